@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, createContext, use, useState } from 'react';
 import { useParams } from 'react-router';
-import { CLUSTER_RANK } from '~domain/verdict/cluster-order.ts';
+import { CLUSTER_RANK } from '~domain/verdict/attention.ts';
 import { clustersQuery } from '../api/queries.ts';
 import { useIncidentCluster } from './incidents/useIncidentCluster.ts';
 

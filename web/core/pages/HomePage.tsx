@@ -1,3 +1,4 @@
+import { CLUSTER_RANK } from '~domain/verdict/attention.ts';
 import { clustersSentence } from '../../lib/status/clusters-sentence.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { formatCount } from '../../lib/text/units.ts';
@@ -16,13 +17,13 @@ import { ClusterGroups } from './fleet/ClusterGroups.tsx';
 import { labelNames } from './fleet/labels.ts';
 import { useClusters } from './fleet/useClusters.ts';
 
-/** Lists all clusters, most severe status first. */
+/** Lists all clusters, in the order of attention. */
 export function HomePage() {
-  const { clusters, proxyLost, nowMs } = useClusters(useAt());
+  const { clusters, proxyLost } = useClusters(useAt());
   const [requestedLabel, setGrouping] = useGrouping();
   const labels = labelNames(clusters);
   const label = labels.includes(requestedLabel) ? requestedLabel : '';
-  const worst = clusters[0];
+  const [worst] = clusters.toSorted((a, b) => CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level]);
   const levelStyle = LEVEL_STYLES[worst?.level ?? 'unknown'];
   usePageTitle(...(worst === undefined ? [] : [`${levelStyle.glyph} ${levelStyle.label}`]), 'Clusters');
   useLevelIcon(worst?.level ?? 'ok');
@@ -33,12 +34,7 @@ export function HomePage() {
     <main className="flex flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
       <header className="flex flex-wrap items-end gap-x-6 gap-y-3">
         <div className="min-w-0 flex-1 basis-72">
-          <h1 className="text-verdict font-medium text-pretty">
-            {clustersSentence(
-              clusters.map(({ level }) => level),
-              proxyLost,
-            )}
-          </h1>
+          <h1 className="text-verdict font-medium text-pretty">{clustersSentence(clusters, proxyLost)}</h1>
           <p className="text-soft">
             {formatCount(clusters.length)} clusters, {formatCount(members)} members
           </p>
@@ -63,7 +59,7 @@ export function HomePage() {
           </label>
         )}
       </header>
-      <ClusterGroups clusters={clusters} label={label} proxyLost={proxyLost} nowMs={nowMs} />
+      <ClusterGroups clusters={clusters} label={label} proxyLost={proxyLost} />
     </main>
   );
 }

@@ -11,5 +11,18 @@ test.each([
   [['unknown', 'unknown'], true, 'No data. This page cannot reach Rollcall.'],
   [['unknown', 'ok'], true, '1 cluster unknown.'],
 ] as const)('summarizes the levels %j (proxy lost: %s)', (levels, proxyLost, sentence) =>
-  expect(clustersSentence(levels, proxyLost)).toBe(sentence),
+  expect(
+    clustersSentence(
+      levels.map((level) => ({ level })),
+      proxyLost,
+    ),
+  ).toBe(sentence),
 );
+
+test('calls a cluster unreachable once it has an incident', () => {
+  const standing = { instances: 5, members: 1, handling: null, outage: 'unreachable' } as const;
+  const problems = [{ key: 'unreachable', level: 'unknown', title: '', sinceMs: 0, standing } as const];
+  expect(clustersSentence([{ level: 'unknown', problems }, { level: 'ok' }], false)).toBe(
+    '1 cluster unreachable.',
+  );
+});

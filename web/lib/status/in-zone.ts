@@ -33,11 +33,11 @@ export function assessmentInZone(assessment: Assessment, writtenAtMs: number, zo
 }
 
 export function summaryInZone(summary: ClusterSummary, writtenAtMs: number, zone: Zone): ClusterSummary {
-  const { sentence, leadingReason: reason } = summary;
+  const { sentence, problems } = summary;
   const local = (text: string): string => textInZone(text, writtenAtMs, zone);
   return {
     ...summary,
     sentence: local(sentence),
-    ...(reason && { leadingReason: { ...reason, text: local(reason.text) } }),
+    ...(problems && { problems: problems.map((each) => ({ ...each, title: local(each.title) })) }),
   };
 }

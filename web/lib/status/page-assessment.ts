@@ -4,7 +4,7 @@ import { statementOf } from '~domain/briefing/statement.ts';
 import { isFresh } from '~domain/freshness.ts';
 import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import { dataGapMs, noDataFor } from '~domain/verdict/recording-gap.ts';
-import type { ClusterResponse, ClusterSummary } from '~wire/api.ts';
+import { type ClusterResponse, type ClusterSummary, type MemberGroup } from '~wire/api.ts';
 import type { Assessment } from '~wire/briefing.ts';
 import type { OwnHost } from '~wire/own-host.ts';
 
@@ -54,6 +54,15 @@ export function pageAssessment(
   };
 }
 
+function withUnknownStates({ domain, members, omitted = [] }: MemberGroup): MemberGroup {
+  const count = omitted.reduce((sum, each) => sum + each.count, 0);
+  return {
+    domain,
+    members: members.map(({ name }) => ({ name, state: 'unknown' })),
+    ...(count > 0 && { omitted: [{ state: 'unknown', count }] }),
+  };
+}
+
 /** Like `pageAssessment`, for an entry in the cluster list that the proxy built at `listedAtMs`. */
 export function pageSummary(
   summary: ClusterSummary,
@@ -63,11 +72,18 @@ export function pageSummary(
 ): ClusterSummary {
   if (isFresh({ observedAtMs: listedAtMs }, summary, nowMs)) return summary;
   const ageMs = nowMs - (summary.observedAtMs ?? listedAtMs);
-  const { maintenanceRun: _outdatedRun, leadingReason: _outdatedReason, ...rest } = summary;
+  const {
+    maintenanceRun: _run,
+    leadingReason: _reason,
+    usage: _usage,
+    problems: _problems,
+    ...rest
+  } = summary;
   return {
     ...rest,
     level: 'unknown',
     statuses: { Unknown: summary.memberCount },
+    memberGroups: (summary.memberGroups ?? []).map(withUnknownStates),
     sentence: `${noDataFor(ageMs)}. ${whyNoData(summary, ageMs, proxyLost)}`,
     quorumSentence: QUORUM_UNKNOWN,
   };

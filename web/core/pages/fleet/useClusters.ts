@@ -1,5 +1,5 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
-import { knownProblemsFirst } from '~domain/verdict/cluster-order.ts';
+import { clustersByAttention } from '~domain/verdict/attention.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { summaryInZone } from '../../../lib/status/in-zone.ts';
 import { pageSummary } from '../../../lib/status/page-assessment.ts';
@@ -9,7 +9,7 @@ import type { At } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
 
 type Clusters = {
-  /** Sorted by last reported severity, so losing the connection to the proxy does not reorder the list. */
+  /** In the last reported order of attention, so losing the connection to the proxy does not reorder the list. */
   clusters: readonly ClusterSummary[];
   proxyLost: boolean;
   nowMs: number;
@@ -21,8 +21,8 @@ export function useClusters(at: At): Clusters {
   const { data } = useSuspenseQuery(clustersQuery(at));
   const zone = useZone();
   const listedAtMs = at === 'live' ? data.nowMs : at;
-  const clusters = data.clusters
-    .toSorted(knownProblemsFirst)
-    .map((summary) => pageSummary(summaryInZone(summary, listedAtMs, zone), listedAtMs, nowMs, proxyLost));
+  const clusters = clustersByAttention(data.clusters).map((summary) =>
+    pageSummary(summaryInZone(summary, listedAtMs, zone), listedAtMs, nowMs, proxyLost),
+  );
   return { clusters, proxyLost, nowMs };
 }

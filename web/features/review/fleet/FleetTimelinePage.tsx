@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
+import { CLUSTER_RANK } from '~domain/verdict/attention.ts';
 import type { ClusterChange } from '~wire/history.ts';
 import { Level } from '~wire/verdict.ts';
 import { useConnection, useNow } from '../../../core/api/live-context.tsx';
@@ -48,7 +49,9 @@ export function FleetTimelinePage() {
   const { clusters } = useClusters('live');
   const levelStyle = LEVEL_STYLES[clusters[0]?.level ?? 'unknown'];
   usePageTitle(`${levelStyle.glyph} ${levelStyle.label}`, 'Timeline', 'All clusters');
-  useLevelIcon(clusters[0]?.level ?? 'unknown');
+  useLevelIcon(
+    clusters.toSorted((a, b) => CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level])[0]?.level ?? 'unknown',
+  );
   const view = useTimelineView();
   const [filter, setFilter] = useFleetFilter();
   const [limit, setLimit] = useState<number>(CHANGE_LIMITS.first);

@@ -1,0 +1,194 @@
+import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
+import type { ClusterSummary } from '~wire/api.ts';
+import { styleOfCluster } from '../../../lib/status/cluster-style.ts';
+import { describeHandling } from '../../../lib/status/handling.ts';
+import { STATE_LABELS } from '../../../lib/status/member-counts.ts';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { formatCount } from '../../../lib/text/units.ts';
+import { Meter } from '../../../ui/Meter.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { StatusShape, TONES } from '../../components/StatusShape.tsx';
+import { usePaths } from '../../url/paths.ts';
+
+/** The widths are fixed, so that the tables of several groups line up and a fault does not move a column. */
+const COLUMNS = [
+  ['Cluster', 'md:w-[18%]'],
+  ['Status', ''],
+  ['Members', 'md:w-[19%]'],
+  ['Instances', 'md:w-28'],
+  ['Memory', 'md:w-24 xl:w-28'],
+  ['Fullest pool', 'md:w-24 xl:w-28'],
+  ['Version', 'max-xl:hidden xl:w-32'],
+] as const;
+
+const CELL = 'md:px-3 md:py-2 md:first:pl-5 md:last:pr-5';
+const MISSING = <span className="text-faint">–</span>;
+
+type ClusterTableProps = { label: string; clusters: readonly ClusterSummary[] };
+
+/** On a phone, each row is stacked. */
+export function ClusterTable({ label, clusters }: ClusterTableProps) {
+  return (
+    <div className="panel overflow-hidden rounded-md border border-line bg-surface">
+      <table aria-label={label} className="w-full table-fixed text-left max-md:block">
+        <thead className="bg-sunken text-sm text-faint max-md:hidden">
+          <tr>
+            {COLUMNS.map(([name, className]) => (
+              <th key={name} scope="col" className={`px-3 py-1.5 font-normal first:pl-5 ${className}`}>
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody className="max-md:block">
+          {clusters.map((cluster) => (
+            <Row key={cluster.key} cluster={cluster} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function Row({ cluster }: { cluster: ClusterSummary }) {
+  const { key, name, level, usage, product, serverVersion, demo } = cluster;
+  const { shape } = styleOfCluster(cluster);
+  return (
+    <tr
+      className={`border-t border-line align-baseline max-md:flex max-md:flex-wrap max-md:gap-x-4 max-md:gap-y-1 max-md:px-4 max-md:py-3 max-md:first:border-t-0 ${level === 'ok' ? 'hover:bg-hover' : `${TONES[shape]} tint-tone`}`}
+    >
+      <th scope="row" className={`${CELL} font-semibold wrap-anywhere max-md:w-full`}>
+        <TextLink look="name" to={usePaths().cluster(key)}>
+          <UntrustedText text={name} />
+        </TextLink>
+      </th>
+      <td className={`${CELL} max-md:w-full`}>
+        <Status cluster={cluster} />
+      </td>
+      <td className={`${CELL} max-md:w-full`}>
+        <MemberCells cluster={cluster} />
+      </td>
+      <td className={CELL}>
+        <Instances cluster={cluster} />
+      </td>
+      <td className={CELL}>
+        <Percent label="memory" percent={usage?.memoryPercent ?? null} />
+      </td>
+      <td className={CELL}>
+        <Percent label="fullest pool" percent={usage?.poolPercent ?? null} />
+      </td>
+      <td className={`${CELL} text-soft max-xl:hidden`}>
+        {product === null ? (
+          MISSING
+        ) : (
+          <UntrustedText text={`${product === 'lxd' ? 'LXD' : 'Incus'} ${serverVersion ?? ''}`} />
+        )}
+        {demo && ' (simulated)'}
+      </td>
+    </tr>
+  );
+}
+
+function Status({ cluster }: { cluster: ClusterSummary }) {
+  const paths = usePaths();
+  const { key, level, sentence, problems = [], omittedProblems = 0, incident, maintenanceRun: run } = cluster;
+  const { shape, label } = styleOfCluster(cluster);
+  const [first] = problems;
+  const more = problems.length + omittedProblems - 1;
+  const [handling] = first ? describeHandling(first, incident) : [];
+  const headline = <UntrustedText text={keepUnits(first?.title ?? sentence)} full />;
+  return (
+    <div className={`${TONES[shape]} flex gap-2`}>
+      <StatusShape shape={shape} className="mt-1 size-3.5" />
+      <div className="min-w-0 wrap-anywhere">
+        <p>
+          <strong className={`mr-2 font-semibold ${level === 'ok' ? '' : 'text-tone'}`}>{label}</strong>{' '}
+          {first && incident ? (
+            <TextLink look="subtle" to={paths.incident(incident.id)}>
+              {headline}
+            </TextLink>
+          ) : (
+            <span className={level === 'ok' ? 'text-soft' : undefined}>{headline}</span>
+          )}
+          {more > 0 && (
+            <span className="text-soft">{` · ${formatCount(more)} more ${more === 1 ? 'problem' : 'problems'}`}</span>
+          )}
+        </p>
+        {handling !== undefined && (
+          <p className="text-sm text-soft">
+            <UntrustedText text={handling} />
+          </p>
+        )}
+        {run !== undefined && (
+          <p className="flex items-center gap-1.5 text-sm">
+            <StatusShape shape={runWarning(run) === null ? 'evacuated' : 'attention'} className="size-3" />
+            <TextLink to={paths.maintenance(key, run.id)} className="min-w-0">
+              <UntrustedText text={`${describeRunPosition(run)} · ${describeRunStep(run)}`} />
+            </TextLink>
+          </p>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** One icon for each member, by failure domain. */
+function MemberCells({ cluster: { memberGroups = [] } }: { cluster: ClusterSummary }) {
+  if (memberGroups.length === 0) return MISSING;
+  return (
+    <div className="flex flex-wrap gap-x-3 gap-y-1">
+      {memberGroups.map(({ domain, members, omitted = [] }) => {
+        const states = [
+          ...members.map(({ name, state }) => `${name} ${STATE_LABELS[state]}`),
+          ...omitted.map(({ state, count }) => `${formatCount(count)} ${STATE_LABELS[state]}`),
+        ];
+        const prefix = memberGroups.length > 1 ? `${domain}: ` : '';
+        return (
+          <span
+            key={domain}
+            role="img"
+            aria-label={prefix + states.join(', ')}
+            className="flex flex-wrap items-center"
+          >
+            {members.map(({ name, state }, index) => (
+              <span key={name} title={prefix + states[index]}>
+                <StatusShape shape={state} className="inline size-3.5 align-[-0.125em]" />
+              </span>
+            ))}
+            {omitted.map(({ state, count }) => (
+              <span key={state} className="ml-1 text-sm whitespace-nowrap text-soft">
+                <StatusShape shape={state} className="inline size-3.5 align-[-0.125em]" />{' '}
+                {formatCount(count)}
+              </span>
+            ))}
+          </span>
+        );
+      })}
+    </div>
+  );
+}
+
+function Instances({ cluster: { key, usage, problems = [] } }: { cluster: ClusterSummary }) {
+  const paths = usePaths();
+  const running = usage?.running ?? null;
+  const lastHad = problems.find(({ standing }) => standing.outage !== undefined)?.standing.instances ?? null;
+  if (running === null)
+    return lastHad === null ? MISSING : <span className="text-faint">last had {formatCount(lastHad)}</span>;
+  return (
+    <TextLink look="name" to={paths.instances(key)} className="whitespace-nowrap">
+      {formatCount(running)} <span className="text-soft">running</span>
+    </TextLink>
+  );
+}
+
+function Percent({ label, percent }: { label: string; percent: number | null }) {
+  if (percent === null) return <span className="max-md:hidden">{MISSING}</span>;
+  return (
+    <span className="whitespace-nowrap">
+      <Meter share={percent / 100} className="mr-2 w-8 max-md:hidden xl:w-10 [&>span]:bg-soft" />
+      <span className="text-soft md:hidden">{label} </span>
+      {percent}%
+    </span>
+  );
+}
