@@ -2,10 +2,12 @@ import { useQuery } from '@tanstack/react-query';
 import { useFollow } from '../../../core/api/live-context.tsx';
 import { clusterQuery } from '../../../core/api/queries.ts';
 import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { WallDashboard } from '../dashboard/WallDashboard.tsx';
 import { useSummaryWatchdog } from '../recovery/useWatchdog.ts';
-import type { WallSummary } from '../wall-summary.ts';
-import { WallCluster } from './WallCluster.tsx';
+import { FittingText } from '../text/FittingText.tsx';
+import { WallSentence } from '../text/WallSentence.tsx';
+import { type WallSummary, levelAppearance } from '../wall-summary.ts';
 
 /** Subscribes to a cluster and shows its dashboard once the stream delivers data. */
 export function LiveCluster({ summary }: { summary: WallSummary }) {
@@ -22,10 +24,16 @@ export function LiveCluster({ summary }: { summary: WallSummary }) {
 function ClusterPlaceholder({ summary }: { summary: WallSummary }) {
   useLevelTitle(summary.level, summary.name);
   useSummaryWatchdog(summary);
+  const { shape, past, word } = levelAppearance(summary);
   return (
-    <div className="absolute inset-0 flex text-[2.4em]">
-      <WallCluster summary={summary} />
-    </div>
+    <section aria-label={`${summary.name}: ${word}`} className="absolute inset-0 p-[0.6em] text-[2.4em]">
+      <h2 className="flex items-center gap-[0.4em] font-semibold">
+        <StatusShape shape={shape} past={past} className="size-[0.9em]" />
+        <FittingText texts={[summary.name]} />
+        <span className="shrink-0 font-normal text-soft">{word}</span>
+      </h2>
+      <WallSentence text={summary.sentence} />
+    </section>
   );
 }
 

@@ -1,20 +1,20 @@
 import { useNow } from '../../../core/api/live-context.tsx';
 import { Prose } from '../../../ui/Prose.tsx';
+import { WallSite } from '../site/WallSite.tsx';
 import { useWallDisplay } from '../wall-display.ts';
+import { LiveCluster } from './LiveCluster.tsx';
 import { useSummaries } from './useSummaries.ts';
 import { WallRotation } from './WallRotation.tsx';
-import { WallSplitView } from './WallSplitView.tsx';
 
 /** Shows all clusters, either on one screen or in rotation. A single cluster fills the screen. */
 export function WallClusters() {
   const { rotateMs } = useWallDisplay();
   const nowMs = useNow();
-  const { clusters, untilMs } = useSummaries();
-  const [worst, ...others] = clusters;
-  if (worst === undefined) return <Prose title="No clusters">Add one in rollcall.yaml.</Prose>;
-  if (rotateMs !== null && others.length > 0) {
-    // Pause the rotation when the data is stale, so that the screen stays on the last cluster shown.
-    return <WallRotation clusters={clusters} periodMs={rotateMs} nowMs={Math.min(nowMs, untilMs)} />;
-  }
-  return <WallSplitView worst={worst} others={others} />;
+  const { clusters, listedAtMs, untilMs } = useSummaries();
+  const [first, second] = clusters;
+  if (first === undefined) return <Prose title="No clusters">Add one in rollcall.yaml.</Prose>;
+  if (second === undefined) return <LiveCluster summary={first} />;
+  if (rotateMs === null) return <WallSite clusters={clusters} listedAtMs={listedAtMs} />;
+  // Pause the rotation when the data is stale, so that the screen stays on the last cluster shown.
+  return <WallRotation clusters={clusters} periodMs={rotateMs} nowMs={Math.min(nowMs, untilMs)} />;
 }

@@ -5,19 +5,13 @@ import { FittingText } from '../text/FittingText.tsx';
 import { type WallSummary, levelAppearance } from '../wall-summary.ts';
 import { LiveCluster, PreloadCluster } from './LiveCluster.tsx';
 import { responderText } from './responder.ts';
-import {
-  type Interruption,
-  type RotationSlot,
-  findInterruptingCluster,
-  levelsOf,
-  slotAt,
-} from './rotation.ts';
+import { type Interruption, type RotationSlot, findInterruptingCluster, slotAt } from './rotation.ts';
 
 type WallRotationProps = { clusters: readonly WallSummary[]; periodMs: number; nowMs: number };
 
 /**
- * Cycles through the cluster dashboards, below a strip that lists all clusters. `clusters` is sorted worst
- * first, and `nowMs` drives the rotation.
+ * Cycles through the cluster dashboards, below a strip that lists all clusters. `clusters` is in the order of
+ * attention, and `nowMs` drives the rotation.
  */
 export function WallRotation({ clusters, periodMs, nowMs }: WallRotationProps) {
   const slot = useRotation(clusters, periodMs, nowMs);
@@ -80,7 +74,7 @@ function useRotation(clusters: readonly WallSummary[], periodMs: number, nowMs: 
   const [previous, setPrevious] = useState(clusters);
   if (previous !== clusters) {
     setPrevious(clusters);
-    const worsened = findInterruptingCluster(levelsOf(previous), clusters);
+    const worsened = findInterruptingCluster(previous, clusters);
     if (worsened !== null) setInterruption({ key: worsened.key, untilMs: nowMs + periodMs });
   }
   return slotAt(clusters, periodMs, nowMs, interruption);

@@ -3,28 +3,29 @@
  * sync.
  */
 
-import { LEVEL_RANK } from '~domain/problems/record.ts';
-import type { Level } from '~wire/verdict.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
+import { CLUSTER_RANK, isUnhandled, seriousnessOf } from '~domain/verdict/attention.ts';
 import type { WallSummary } from '../wall-summary.ts';
 
 /** `progress` is the elapsed share of the period, from 0 to 1. */
 export type RotationSlot = { cluster: WallSummary; next: WallSummary; progress: number };
 
-/** A cluster that has just become one of the worst overrides the rotation until `untilMs`. */
+/** A cluster that has just become more urgent overrides the rotation until `untilMs`. */
 export type Interruption = { key: string; untilMs: number };
 
+/** How urgent a cluster is, or 0 if it has no problem that needs somebody. */
+const urgencyOf = ({ reported: { problems = [] } }: WallSummary): number =>
+  Math.max(0, ...problems.filter(isUnhandled).map((each) => CLUSTER_RANK[seriousnessOf(each)]));
+
 /**
- * Returns the clusters that share the worst level, sorted by name. If all are healthy, that is all of them.
- * Degraded clusters share the rotation with those that have no data, so that neither hides the other.
+ * Takes the clusters in the order of attention, and returns those that need somebody, or all if none does. While the
+ * first one is critical or unreachable, it shares the screen only with others that are.
  */
-export function rotatingClusters(clusters: readonly WallSummary[]): WallSummary[] {
-  const rankOf = ({ reported: { level } }: WallSummary): number =>
-    LEVEL_RANK[level === 'unknown' ? 'degraded' : level];
-  const worst = Math.max(...clusters.map(rankOf));
-  return clusters
-    .filter((cluster) => rankOf(cluster) === worst)
-    .toSorted((a, b) => compareNatural(a.name, b.name));
+export function rotatingClusters(clusters: readonly WallSummary[]): readonly WallSummary[] {
+  const urgent = clusters.filter((each) => urgencyOf(each) > 0);
+  const [first] = urgent;
+  if (first === undefined) return clusters;
+  const isCritical = (cluster: WallSummary): boolean => urgencyOf(cluster) === CLUSTER_RANK.critical;
+  return isCritical(first) ? urgent.filter(isCritical) : urgent;
 }
 
 /** Returns null if there are no clusters. */
@@ -51,22 +52,11 @@ export function slotAt(
   return { cluster, next, progress: Math.min(1, Math.max(0, 1 - remainingMs / periodMs)) };
 }
 
-type Levels = ReadonlyMap<string, Level>;
-
-export const levelsOf = (clusters: readonly WallSummary[]): Levels =>
-  new Map(clusters.map(({ key, reported }) => [key, reported.level]));
-
-/**
- * Returns the first cluster, by name, that got worse since `before` and is now among the worst. A new cluster
- * is treated as previously healthy.
- */
+/** Returns the first cluster of the rotation that has become more urgent. A new cluster was not urgent before. */
 export function findInterruptingCluster(
-  before: Levels,
+  before: readonly WallSummary[],
   clusters: readonly WallSummary[],
 ): WallSummary | null {
-  return (
-    rotatingClusters(clusters).find(
-      ({ key, reported }) => LEVEL_RANK[reported.level] > LEVEL_RANK[before.get(key) ?? 'ok'],
-    ) ?? null
-  );
+  const urgencies = new Map(before.map((each) => [each.key, urgencyOf(each)]));
+  return rotatingClusters(clusters).find((each) => urgencyOf(each) > (urgencies.get(each.key) ?? 0)) ?? null;
 }

@@ -6,17 +6,25 @@ import { useZone } from '../../../core/url/display.tsx';
 import { summaryInZone } from '../../../lib/status/in-zone.ts';
 import { type WallSummary, staleAtMs, wallSummaries } from '../wall-summary.ts';
 
-/**
- * Returns the cluster summaries, sorted by last reported level (worst first), and the time at which the list
- * becomes stale.
- */
-export function useSummaries(): { clusters: readonly WallSummary[]; untilMs: number } {
+type Summaries = {
+  /** In the order of attention. */
+  clusters: readonly WallSummary[];
+  /** When the proxy built the list, and when it becomes stale. */
+  listedAtMs: number;
+  untilMs: number;
+};
+
+export function useSummaries(): Summaries {
   const nowMs = useNow();
   const proxyLost = useConnection().state === 'lost';
   const { data } = useSuspenseQuery(clustersQuery());
   const zone = useZone();
   return useMemo(() => {
     const clusters = data.clusters.map((summary) => summaryInZone(summary, data.nowMs, zone));
-    return { clusters: wallSummaries({ ...data, clusters }, nowMs, proxyLost), untilMs: staleAtMs(data) };
+    return {
+      clusters: wallSummaries({ ...data, clusters }, nowMs, proxyLost),
+      listedAtMs: data.nowMs,
+      untilMs: staleAtMs(data),
+    };
   }, [data, nowMs, proxyLost, zone]);
 }

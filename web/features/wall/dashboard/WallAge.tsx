@@ -6,26 +6,50 @@ import { useConnection } from '../../../core/api/live-context.tsx';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
 import { useZone } from '../../../core/url/display.tsx';
 import { formatInstant } from '../../../lib/time/instant.ts';
+import { wallLookOf } from './wall-look.ts';
 
 /** The member list is overdue after this many poll intervals. */
 const OVERDUE_INTERVALS = 1.5;
+
+/** Shows the age of a cluster's member list. */
+export function WallAge({ board }: { board: ClusterDashboard }) {
+  const { view, stale, nowMs, proxyLost } = board;
+  const { snapshot } = view;
+  const isLive = !stale && isFresh(snapshot.parts.members, snapshot, nowMs);
+  const isCutOff = wallLookOf(board).isCutOff || proxyLost;
+  const partly = `probes live · ${isStandalone(snapshot) ? 'data' : 'member list'} `;
+  return (
+    <DataAge
+      observedAtMs={snapshot.parts.members.observedAtMs}
+      rollCallIntervalMs={snapshot.rollCallIntervalMs}
+      nowMs={nowMs}
+      state={isLive ? null : isCutOff ? 'not live · ' : partly}
+    />
+  );
+}
+
+type DataAgeProps = {
+  observedAtMs: number | null;
+  rollCallIntervalMs: number;
+  nowMs: number;
+  /** The text before the age. Null if the data is live. */
+  state: string | null;
+};
 
 /**
  * Shows the age of the data as text and as a bar. The bar is full while updates arrive on time, shrinks when
  * one is overdue, and is empty when the data is stale. It uses a CSS animation, so it keeps shrinking if
  * scripts stop. Only new data restarts the animation.
  */
-export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: ClusterDashboard }) {
-  const { snapshot } = view;
+export function DataAge({ observedAtMs, rollCallIntervalMs, nowMs, state }: DataAgeProps) {
   const isOpening = useConnection().state === 'opening';
   const zone = useZone();
-  const { observedAtMs } = snapshot.parts.members;
-  const limitMs = staleAfterMs(snapshot);
+  const limitMs = staleAfterMs({ rollCallIntervalMs });
   // A timestamp in the future means that the proxy's clock was set back. The age is unknown, so treat the
   // data as stale.
   const isFromFuture = observedAtMs !== null && observedAtMs - nowMs > limitMs;
   const ageMs = observedAtMs === null || isFromFuture ? limitMs : Math.max(0, nowMs - observedAtMs);
-  const overdueMs = OVERDUE_INTERVALS * snapshot.rollCallIntervalMs;
+  const overdueMs = OVERDUE_INTERVALS * rollCallIntervalMs;
   const drainStyle = useMemo(
     (): CSSProperties => ({
       animationDuration: `${limitMs - overdueMs}ms`,
@@ -36,16 +60,13 @@ export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: C
     [observedAtMs, limitMs, overdueMs, isFromFuture],
   );
   if (observedAtMs === null) return null;
-  const fresh = !stale && !isFromFuture && isFresh(snapshot.parts.members, snapshot, nowMs);
-  const state = fresh
-    ? 'live · '
-    : stale || proxyLost
-      ? 'not live · '
-      : `probes live · ${isStandalone(snapshot) ? 'data' : 'member list'} `;
+  const fresh = state === null && !isFromFuture;
   const age = isFromFuture ? 'age unknown' : `${formatDuration(ageMs)} old`;
   return (
     <p aria-label="Data age" className={`min-w-0 text-[1.2em] ${fresh ? 'text-soft' : 'font-semibold'}`}>
-      {isOpening ? `as of ${formatInstant(observedAtMs, zone, nowMs)}` : state + age}
+      {isOpening
+        ? `as of ${formatInstant(observedAtMs, zone, nowMs)}`
+        : (fresh ? 'live · ' : (state ?? 'not live · ')) + age}
       <span
         key={`${observedAtMs} ${isFromFuture}`}
         aria-hidden="true"

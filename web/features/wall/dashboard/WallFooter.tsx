@@ -47,7 +47,7 @@ function QuorumNote({ quorum: { state, present, voters, headroom } }: { quorum: 
   );
 }
 
-function Clock({ nowMs }: { nowMs: number }) {
+export function Clock({ nowMs }: { nowMs: number }) {
   const zone = useZone();
   return (
     <time

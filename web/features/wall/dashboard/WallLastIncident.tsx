@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
+import { queryOptions, useQuery } from '@tanstack/react-query';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { LastIncident } from '~wire/incident.ts';
@@ -7,13 +7,19 @@ import type { ClusterDashboard } from '../../../core/components/useDashboard.ts'
 import { apiPaths } from '../../../core/url/paths.ts';
 import { FittingText } from '../text/FittingText.tsx';
 
+/** `openId` is the open incident. The result changes when that one is resolved. */
+export const lastIncidentQuery = (cluster: string, openId: string | null) =>
+  queryOptions({
+    queryKey: ['cluster', cluster, 'last-incident', openId],
+    queryFn: ({ signal }) => get<LastIncident>(apiPaths.inCluster(cluster, '/last-incident'), signal),
+    gcTime: 0,
+  });
+
 /** Shows the time since the last incident while the cluster is OK. */
 export function WallLastIncident({ board: { view, verdict, nowMs } }: { board: ClusterDashboard }) {
   const { cluster, incident, recording } = view.snapshot;
   const { data, isError } = useQuery({
-    queryKey: ['cluster', cluster.key, 'last-incident', incident?.id ?? null],
-    queryFn: ({ signal }) => get<LastIncident>(`${apiPaths.cluster(cluster.key)}/last-incident`, signal),
-    gcTime: 0,
+    ...lastIncidentQuery(cluster.key, incident?.id ?? null),
     refetchInterval: MINUTE_MS,
   });
   // A new problem has no incident yet.

@@ -8,32 +8,26 @@ import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 
-type WallMaintenanceProps = { run: MaintenanceSummary; onCard?: boolean };
+type WallMaintenanceProps = { run: MaintenanceSummary; cluster?: string };
 
-/** Shows the active maintenance run, with its warning if it fits. A narrow card needs two lines. */
-export function WallMaintenance({ run, onCard = false }: WallMaintenanceProps) {
+/** Shows the active maintenance run, with its warning if it fits. Pass `cluster` on a wall with several. */
+export function WallMaintenance({ run, cluster }: WallMaintenanceProps) {
   const warning = runWarning(run);
   const [where, step] = [describeRunPosition(run), describeRunStep(run)];
   const details = warning === null ? [step] : [`${step}: ${warning}`, step];
   const shortest = holdReason(run) === null ? where : `Do not reboot ${run.member}`;
+  const texts = [...details.map((text) => `${where} · ${text}`), shortest];
   return (
     <div
       role="group"
       aria-label="Maintenance"
-      className={`shrink-0 leading-[1.3] ${onCard ? 'pt-[0.2em]' : 'wall-label px-[0.2em]'}`}
+      className={`flex shrink-0 items-center gap-[0.4em] px-[0.2em] leading-[1.3] font-semibold ${cluster === undefined ? 'wall-label' : 'h-[1.75em] text-[1.2em]'}`}
     >
-      <div className="flex items-center gap-[0.4em] font-semibold">
-        <StatusShape shape={warning === null ? 'evacuated' : 'attention'} className="size-[0.8em]" />
-        <FittingText
-          texts={onCard ? [where] : [...details.map((text) => `${where} · ${text}`), shortest]}
-          className="flex-1"
-        />
-      </div>
-      {onCard && (
-        <div style={{ paddingLeft: '1.2em' }} className="flex">
-          <FittingText texts={details} className="flex-1" />
-        </div>
-      )}
+      <StatusShape shape={warning === null ? 'evacuated' : 'attention'} className="size-[0.8em]" />
+      <FittingText
+        texts={cluster === undefined ? texts : texts.map((text) => `${cluster} · ${text}`)}
+        className="flex-1"
+      />
     </div>
   );
 }

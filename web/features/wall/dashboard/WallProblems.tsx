@@ -1,41 +1,40 @@
-import { isFaultItem } from '~domain/briefing/statement.ts';
-import { formatDuration } from '~domain/text/duration.ts';
+import { rankedFaults } from '~domain/verdict/attention.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { formatClock, formatDay, zoneName } from '../../../lib/time/instant.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { FittingList } from '../text/FittingList.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
-import { useWallDisplay } from '../wall-display.ts';
+import { Since, LastHad, keepCounts, shortStepOf, Time } from './problem-parts.tsx';
+import { wallLookOf } from './wall-look.ts';
 import { WallAffected } from './WallAffected.tsx';
 
 /** Further problems are counted, so that the worst one stays large. */
 const MAX_PROBLEMS = 4;
 /** A longer title is set smaller. */
 const MAX_LARGE_TITLE = { critical: 72, other: 44 } as const;
-/** A longer next step would make all text too small. */
-const MAX_STEP = 110;
-/** The number of characters for the instance names of a problem. */
-const NAME_BUDGET = { only: 220, first: 110, other: 45 } as const;
+/** The room for the instances of a problem. */
+const LIST_ROOM = {
+  only: { rows: 5, letters: 48 },
+  first: { rows: 3, letters: 40 },
+  other: { rows: 2, letters: 30 },
+} as const;
 const CRITICAL_LABEL = 'rounded-md bg-loud-ink px-[0.45em] py-[0.1em] font-semibold text-loud';
 
-/** Shows what is broken, worst first, and who is working on it. */
+/** Shows what is broken in the order of attention, and who is working on it. */
 export function WallProblems({ board }: { board: ClusterDashboard }) {
-  const { view, verdict, briefing, stale, nowMs, proxyLost } = board;
+  const { view, briefing, nowMs, proxyLost } = board;
   const { cluster, incident } = view.snapshot;
-  const { label, shape } = LEVEL_STYLES[verdict.level];
-  const faults = briefing.filter(isFaultItem);
+  const { level, label, shape, isCutOff } = wallLookOf(board);
+  // A page without fresh data has a statement instead of problems.
+  const faults = isCutOff ? briefing : rankedFaults(briefing);
   return (
     <section
       aria-label="Verdict"
       style={{ container: 'problems / size' }}
-      className={`min-w-0 overflow-hidden rounded-md ${verdict.level === 'unknown' ? 'border-2 border-dashed border-unknown bg-surface' : 'loud'} ${verdict.level === 'critical' ? 'wall-critical-frame flex-[100]' : 'flex-[63]'} ${verdict.level === 'unknown' && !stale ? 'hatched' : ''}`}
+      className={`min-w-0 overflow-hidden rounded-md ${level === 'unknown' ? 'border-2 border-dashed border-unknown bg-surface' : 'loud'} ${level === 'critical' ? 'wall-critical-frame flex-[100]' : 'flex-[63]'} ${level === 'unknown' && !isCutOff ? 'hatched' : ''}`}
     >
       <div className="wall-problems flex h-full flex-col">
         <p className="wall-label flex shrink-0 items-center gap-[0.5em]">
@@ -43,8 +42,8 @@ export function WallProblems({ board }: { board: ClusterDashboard }) {
           <span aria-hidden="true">·</span>
           <span className="flex shrink-0 items-center gap-[0.3em]">
             <StatusShape shape={shape} className="size-[0.8em]" />
-            <span className={verdict.level === 'critical' ? CRITICAL_LABEL : undefined}>
-              {stale ? 'No fresh data' : label}
+            <span className={level === 'critical' ? CRITICAL_LABEL : undefined}>
+              {isCutOff ? 'No fresh data' : label}
             </span>
           </span>
         </p>
@@ -65,7 +64,7 @@ export function WallProblems({ board }: { board: ClusterDashboard }) {
                   <WallSentence text={keepCounts(item.title)} />
                 </h2>
                 <Since item={item} nowMs={nowMs} />
-                <WallAffected groups={item.instances} budget={NAME_BUDGET.other} />
+                <WallAffected groups={item.instances} {...LIST_ROOM.other} />
               </li>
             ),
           )}
@@ -97,9 +96,6 @@ export function WallProblems({ board }: { board: ClusterDashboard }) {
   );
 }
 
-/** Keeps a count on the line of its noun or unit. */
-const keepCounts = (text: string): string => text.replaceAll(/(?<=(?:^| )\d+) /g, '\u00a0');
-
 const quoted = (text: string): string => (text === '' ? '' : `“${text}”`);
 
 type HeadlineProps = { board: ClusterDashboard; item: BriefingItem; isAlone: boolean };
@@ -109,8 +105,7 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
   const title = `${cluster.demo ? 'DEMO: ' : ''}${item.title}`;
   const isLong = title.length > MAX_LARGE_TITLE[item.level === 'critical' ? 'critical' : 'other'];
   const lastListMs = parts.members.observedAtMs;
-  const whole = item.nextStep?.text ?? '';
-  const step = [whole, ...whole.split(/(?<=\.) /, 1)].find((each) => each.length <= MAX_STEP);
+  const step = shortStepOf(item);
   return (
     <>
       <h1 className={`wall-title font-semibold ${isLong ? 'wall-title-long' : ''}`}>
@@ -123,6 +118,7 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
             since <Time atMs={lastListMs} nowMs={nowMs} />
           </p>
         )}
+        <LastHad standing={item.standing} />
       </div>
       {/* The affected instances say more about a degraded cluster than the detail does. */}
       {item.detail !== '' && (item.level !== 'degraded' || item.instances.length === 0) && (
@@ -130,38 +126,12 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
           <WallSentence text={item.detail} />
         </p>
       )}
-      <WallAffected groups={item.instances} budget={isAlone ? NAME_BUDGET.only : NAME_BUDGET.first} />
+      <WallAffected groups={item.instances} {...LIST_ROOM[isAlone ? 'only' : 'first']} />
       {step && (
         <p aria-label="Next step" role="note" className="mt-[0.8em] font-semibold text-pretty">
           <WallSentence text={step} />
         </p>
       )}
     </>
-  );
-}
-
-function Since({ item: { sinceMs, witnessed }, nowMs }: { item: BriefingItem; nowMs: number }) {
-  if (sinceMs === null || sinceMs > nowMs) return null;
-  const duration = keepUnits(formatDuration(nowMs - sinceMs));
-  return (
-    <p>
-      {witnessed !== false ? `for ${duration}, since ` : `for at least ${duration}, since before `}
-      <Time atMs={sinceMs} nowMs={nowMs} />
-    </p>
-  );
-}
-
-/** A time to the minute. It names the zone only if the clock does not. */
-function Time({ atMs, nowMs }: { atMs: number; nowMs: number }) {
-  const zone = useZone();
-  const { show } = useWallDisplay();
-  const day = formatDay(atMs, zone, nowMs);
-  const name = zoneName(atMs, zone);
-  return (
-    <time dateTime={new Date(atMs).toISOString()}>
-      {day !== null && `${day}, `}
-      {formatClock(atMs, zone).slice(0, 'HH:MM'.length)}
-      {(!show.includes('clock') || name !== zoneName(nowMs, zone)) && ` ${name}`}
-    </time>
   );
 }

@@ -50,7 +50,7 @@ export function useSummaryWatchdog(summary: ClusterSummary): void {
 type HeartbeatInput = Omit<WallHeartbeat, 'since' | 'observedAtMs'> & { observedAtMs: number | null };
 
 /** Sends one heartbeat per clock tick, on the animation frame after the render. */
-function useHeartbeat(
+export function useHeartbeat(
   { cluster, observedAtMs, fresh, staleAfterMs: limitMs }: HeartbeatInput,
   nowMs: number,
 ): void {

@@ -1,27 +1,19 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { useParams } from 'react-router';
-import { LEVEL_RANK } from '~domain/problems/record.ts';
-import { useConnection, useNow } from '../../../core/api/live-context.tsx';
+import { isFresh } from '~domain/freshness.ts';
+import { useNow } from '../../../core/api/live-context.tsx';
 import { clustersQuery } from '../../../core/api/queries.ts';
-import { pageSummary } from '../../../lib/status/page-assessment.ts';
 import { type ChimeState, chimeFor } from './chime-for.ts';
 import { type ChimePlayer, createChimePlayer } from './chime.ts';
 
 const GESTURES = ['keydown', 'pointerdown'] as const;
 
-/**
- * Plays a chime when the status changes. Follows the cluster in the URL, or the worst status of all clusters.
- */
+/** Plays a chime for each new problem and each recovery, in the cluster of the URL or in all clusters. */
 export function WallSound() {
   const { cluster } = useParams();
   const nowMs = useNow();
-  const proxyLost = useConnection().state === 'lost';
   const { data } = useQuery({ ...clustersQuery(), enabled: false });
-  const [worst] = (data?.clusters ?? [])
-    .filter(({ key }) => cluster === undefined || key === cluster)
-    .map((summary) => pageSummary(summary, data?.nowMs ?? nowMs, nowMs, proxyLost).level)
-    .toSorted((a, b) => LEVEL_RANK[b] - LEVEL_RANK[a]);
 
   const chimes = useRef<ChimePlayer | null>(null);
   const chimeState = useRef<ChimeState | null>(null);
@@ -47,11 +39,13 @@ export function WallSound() {
     };
   }, []);
   useEffect(() => {
-    if (worst === undefined) return;
-    const step = chimeFor(chimeState.current, worst, nowMs);
+    if (data === undefined) return;
+    const clusters = data.clusters.filter(({ key }) => cluster === undefined || key === cluster);
+    const isCurrent = clusters.every((each) => isFresh({ observedAtMs: data.nowMs }, each, nowMs));
+    const step = chimeFor(chimeState.current, isCurrent ? clusters : null, nowMs);
     chimeState.current = step.state;
     if (step.chime !== null) chimes.current?.play(step.chime);
-  }, [worst, nowMs]);
+  }, [data, cluster, nowMs]);
 
   if (!blocked) return null;
   return (

@@ -1,34 +1,86 @@
-import { LEVEL_RANK } from '~domain/problems/record.ts';
-import type { Level } from '~wire/verdict.ts';
+/** Decides when the wall chimes. */
+
+import { CLUSTER_RANK, inOrderOfAttention, isUnhandled, seriousnessOf } from '~domain/verdict/attention.ts';
+import type { ClusterSummary } from '~wire/api.ts';
 import type { Chime } from './chime.ts';
 
 const MIN_INTERVAL_MS = 10_000;
 
-/**
- * The cluster's health level at the last chime and the time of that chime. `lastKnown` is the most recent
- * level other than `unknown`.
- */
-export type ChimeState = { level: Level; lastKnown: Level | null; atMs: number };
+type HeardProblem = { cluster: string; key: string; rank: number; isUnhandled: boolean };
+
+/** What the last chime stood for. `incidents` has the IDs of the open ones. */
+type Heard = { problems: readonly HeardProblem[]; incidents: readonly string[] };
+
+/** `heard` is the last state with fresh data. */
+export type ChimeState = { heard: Heard; isCutOff: boolean; atMs: number };
+
+const heardOf = (clusters: readonly ClusterSummary[]): Heard => ({
+  problems: inOrderOfAttention(clusters).map(({ cluster, problem }) => ({
+    cluster: cluster.key,
+    key: problem.key,
+    rank: CLUSTER_RANK[seriousnessOf(problem)],
+    isUnhandled: isUnhandled(problem),
+  })),
+  incidents: clusters.flatMap(({ incident }) => incident?.id ?? []),
+});
+
+const twinOf = ({ cluster, key }: HeardProblem, { problems }: Heard): HeardProblem | undefined =>
+  problems.find((each) => each.cluster === cluster && each.key === key);
+
+/** A problem can change its key, as when a host returns without an instance. That is not a new one. */
+const countIn = (cluster: string, { problems }: Heard): number =>
+  problems.filter((each) => each.cluster === cluster).length;
+
+const rankIn = (cluster: string, { problems }: Heard): number =>
+  Math.max(0, ...problems.flatMap((each) => (each.cluster === cluster ? each.rank : [])));
+
+function changeOf(before: Heard, now: Heard, clusters: readonly ClusterSummary[]): Chime | null {
+  const isWorse = (problem: HeardProblem): boolean => {
+    const { cluster } = problem;
+    const isNewsAgain = problem.isUnhandled && twinOf(problem, before)?.isUnhandled === false;
+    return (
+      isNewsAgain ||
+      countIn(cluster, now) > countIn(cluster, before) ||
+      problem.rank > rankIn(cluster, before)
+    );
+  };
+  // An incident that follows a problem which has chimed already is the same news.
+  const hasNewIncident = clusters.some(
+    ({ key, incident }) =>
+      incident !== undefined && !before.incidents.includes(incident.id) && countIn(key, before) === 0,
+  );
+  if (hasNewIncident || now.problems.some(isWorse)) return 'worse';
+  // A cluster without data has not recovered.
+  const known = clusters.filter(({ level }) => level !== 'unknown');
+  return known.some(({ key }) => rankIn(key, now) < rankIn(key, before)) ? 'better' : null;
+}
 
 /**
- * Returns the chime for a change to `level`, and the next state. Changes within `MIN_INTERVAL_MS` of the last
- * chime are deferred, and only the net change is played.
+ * Returns the chime for the present `clusters`, and the next state. They are null while the page has no fresh data.
+ * Changes within `MIN_INTERVAL_MS` of the last chime are deferred, and only the net change is played.
  */
 export function chimeFor(
   state: ChimeState | null,
-  level: Level,
+  clusters: readonly ClusterSummary[] | null,
   nowMs: number,
-): { chime: Chime | null; state: ChimeState } {
-  // The initial level is not a change.
-  if (state === null) return { chime: null, state: { level, lastKnown: knownOf(level), atMs: -Infinity } };
-  if (state.level === level || nowMs - state.atMs < MIN_INTERVAL_MS) return { chime: null, state };
-  const known = knownOf(level);
-  const next: ChimeState = { level, lastKnown: known ?? state.lastKnown, atMs: nowMs };
-  if (known === null) return { chime: 'unknown', state: next };
-  // When data arrives again after an outage, play the `better` chime unless the health level is worse than
-  // the last known one.
-  const worse = LEVEL_RANK[level] > LEVEL_RANK[state.lastKnown ?? level];
-  return { chime: worse ? 'worse' : 'better', state: next };
+): { chime: Chime | null; state: ChimeState | null } {
+  // What a page finds when it opens is not a change.
+  if (state === null)
+    return { chime: null, state: clusters && { heard: heardOf(clusters), isCutOff: false, atMs: -Infinity } };
+  if (nowMs - state.atMs < MIN_INTERVAL_MS) return { chime: null, state };
+  if (clusters === null)
+    return state.isCutOff
+      ? { chime: null, state }
+      : { chime: 'unknown', state: { ...state, isCutOff: true, atMs: nowMs } };
+  const now = heardOf(clusters);
+  const chime = changeOf(state.heard, now, clusters) ?? (state.isCutOff ? 'better' : null);
+  // A brief Unknown hides a cluster's problems, which are not new when they reappear.
+  const hidden = new Set(
+    clusters.flatMap(({ key, level, problems }) => (level === 'unknown' && !problems ? key : [])),
+  );
+  const problems = [...now.problems, ...state.heard.problems.filter(({ cluster }) => hidden.has(cluster))];
+  return {
+    chime,
+    state: { heard: { ...now, problems }, isCutOff: false, atMs: chime === null ? state.atMs : nowMs },
+  };
 }
-
-const knownOf = (level: Level): Level | null => (level === 'unknown' ? null : level);

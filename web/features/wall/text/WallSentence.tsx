@@ -2,8 +2,8 @@ import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { findRtlTokens } from '../../../lib/text/rtl-tokens.ts';
 import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
 
-/** Matches the end of a name such as "prod-node-4", which some browsers break before the digit. */
-const NUMBERED = /([^\s-]+(?:-\d[^\s-]*)+-?)/;
+/** Matches a word with a hyphen, at which browsers would break it. */
+const HYPHENATED = /(?<=^| )([^\s-]+-\S+)/;
 /** Matches a reference to the manual, which nobody can follow on a wall. */
 const REFERENCE = / \(docs\/\S+\)| See docs\/\S+/g;
 
@@ -17,7 +17,7 @@ export function WallSentence({ text }: { text: string }) {
 
 /** Prevents a line break inside a name such as "node-4", if the name fits on one line. */
 function Plain({ text }: { text: string }) {
-  return text.split(NUMBERED).map((part, index) =>
+  return text.split(HYPHENATED).map((part, index) =>
     index % 2 === 0 ? (
       part
     ) : (

@@ -1,0 +1,104 @@
+import { useQuery } from '@tanstack/react-query';
+import { seriousnessOf } from '~domain/verdict/attention.ts';
+import type { BriefingItem, ProblemSummary } from '~wire/briefing.ts';
+import { useFollow, useNow } from '../../../core/api/live-context.tsx';
+import { clusterQuery } from '../../../core/api/queries.ts';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { useZone } from '../../../core/url/display.tsx';
+import { styleOfProblem } from '../../../lib/status/cluster-style.ts';
+import { describeHandling } from '../../../lib/status/handling.ts';
+import { assessmentInZone } from '../../../lib/status/in-zone.ts';
+import { pageAssessment } from '../../../lib/status/page-assessment.ts';
+import { useSize } from '../../../ui/useSize.ts';
+import { LastHad, Since, keepCounts, shortStepOf } from '../dashboard/problem-parts.tsx';
+import { WallAffected } from '../dashboard/WallAffected.tsx';
+import { longestNameEm } from '../members/wall-names.ts';
+import { FittingText } from '../text/FittingText.tsx';
+import { WallSentence } from '../text/WallSentence.tsx';
+import type { WallSummary } from '../wall-summary.ts';
+import type { Room } from './map-layout.ts';
+
+const PADDING_EM = 3.4;
+const TITLE_EM = { min: 1.5, max: 3.3 } as const;
+/** Lines are not filled completely, and the font is semibold. */
+const TITLE_SLACK = 1.15;
+const LIST_ROW_EM = 1.96;
+const LIST_LABEL_EM = 2.2;
+const LIST_LETTER_EM = 0.76;
+
+/** The title takes about two lines, and no word is wider than one. */
+function titleEm(title: string, { widthEm, heightEm }: Room): number {
+  const lineEm = widthEm - PADDING_EM;
+  const fitting = Math.min(
+    lineEm / longestNameEm(title.split(' ')),
+    (2 * lineEm) / (TITLE_SLACK * longestNameEm([title])),
+  );
+  return Math.max(TITLE_EM.min, Math.min(fitting, TITLE_EM.max, heightEm / 8));
+}
+
+/** The list of clusters has only a problem's title. Its instances and its advice arrive with the cluster's own updates. */
+function useDetails(cluster: string, { key }: ProblemSummary): BriefingItem | undefined {
+  useFollow(cluster);
+  const [nowMs, zone] = [useNow(), useZone()];
+  const { data: view } = useQuery({ ...clusterQuery(cluster), enabled: false });
+  if (view === undefined) return undefined;
+  const { briefing } = assessmentInZone(pageAssessment(view, nowMs, false), view.snapshot.observedAtMs, zone);
+  return briefing.find((item) => item.key === key && item.standing !== undefined);
+}
+
+type ProblemPanelProps = { cluster: WallSummary; problem: ProblemSummary; room: Room; emPx: number };
+
+/** Shows the problem that needs attention first. */
+export function ProblemPanel({ cluster, problem, room, emPx }: ProblemPanelProps) {
+  const nowMs = useNow();
+  const item = useDetails(cluster.key, problem);
+  const { ref, size } = useSize();
+  const { label, shape } = styleOfProblem(problem);
+  const level = seriousnessOf(problem);
+  const handling = describeHandling(problem, cluster.incident);
+  const step = item && shortStepOf(item);
+  const listEm = size === null ? room.heightEm / 3 : size.heightPx / emPx;
+  const hasDetail = item !== undefined && item.detail !== '' && item.instances.length === 0;
+  return (
+    <section
+      aria-label="Verdict"
+      data-wall-level={level}
+      className={`site-panel ${level === 'unknown' ? 'hatched border-2 border-dashed border-unknown bg-surface' : 'loud'} ${level === 'critical' ? 'wall-critical-frame' : ''}`}
+    >
+      <p className="flex items-center gap-[0.5em] text-[1.3em]">
+        <FittingText texts={[cluster.name]} />
+        <span aria-hidden="true">·</span>
+        <StatusShape shape={shape} className="size-[0.9em]" />
+        {label}
+      </p>
+      <h1
+        style={{ fontSize: `${titleEm(problem.title, room)}em` }}
+        className="leading-[1.15] font-semibold tracking-tight text-balance"
+      >
+        <WallSentence text={keepCounts(problem.title)} />
+      </h1>
+      <div className="text-[1.4em]">
+        <Since item={{ ...problem, ...item }} nowMs={nowMs} />
+        <LastHad standing={problem.standing} />
+      </div>
+      <div ref={ref} className="min-h-0 flex-1 overflow-hidden">
+        {hasDetail && (
+          <p className="mt-[0.8em] text-[1.1em] text-pretty">
+            <WallSentence text={item.detail} />
+          </p>
+        )}
+        <WallAffected
+          groups={item?.instances ?? []}
+          rows={Math.floor((listEm - LIST_LABEL_EM) / LIST_ROW_EM)}
+          letters={(room.widthEm - PADDING_EM) / LIST_LETTER_EM}
+        />
+      </div>
+      {step && (
+        <p aria-label="Next step" role="note" className="text-[1.25em] font-semibold text-pretty">
+          <WallSentence text={step} />
+        </p>
+      )}
+      {handling.length > 0 && <FittingText texts={handling} className="text-[1.25em]" />}
+    </section>
+  );
+}

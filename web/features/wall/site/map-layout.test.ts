@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import type { Level } from '~wire/verdict.ts';
+import { summaryOf } from '../testing/summaries.ts';
+import { layOutMap } from './map-layout.ts';
+import { mapClusterOf } from './site-clusters.ts';
+
+const SCREEN = { widthEm: 62, heightEm: 24 };
+
+function cluster(name: string, memberCount: number, level: Level = 'ok') {
+  const members = Array.from({ length: memberCount }, (_, index) => ({
+    name: `node-${index}`,
+    state: level !== 'ok' && index === 0 ? ('offline' as const) : ('online' as const),
+  }));
+  const summary = { ...summaryOf(name, level), memberCount, memberGroups: [{ domain: 'default', members }] };
+  return mapClusterOf({ ...summary, reported: summary, isStale: false }, true);
+}
+
+function formsOf(clusters: Parameters<typeof layOutMap>[0]) {
+  const { columns, chips, counted } = layOutMap(clusters, SCREEN);
+  return {
+    cards: columns.flatMap(({ cards }) => cards.map((card) => card.cluster.name)),
+    chips: chips.map(({ name }) => name),
+    counted: counted.map(({ name }) => name),
+  };
+}
+
+it('gives each cluster a card and each single server a chip while there is room', () => {
+  expect(formsOf([cluster('prod', 24), cluster('lab', 3), cluster('edge', 1)])).toEqual({
+    cards: ['prod', 'lab'],
+    chips: ['edge'],
+    counted: [],
+  });
+});
+
+it('counts only healthy clusters when the room runs out, and loses none', () => {
+  const healthy = Array.from({ length: 48 }, (_, index) => cluster(`warehouse-${index}`, 3));
+  const { cards, chips, counted } = formsOf([
+    cluster('a', 3, 'critical'),
+    cluster('b', 5, 'degraded'),
+    ...healthy,
+  ]);
+  expect(cards.slice(0, 2)).toEqual(['a', 'b']);
+  expect(counted.length).toBeGreaterThan(0);
+  expect(new Set([...cards, ...chips, ...counted]).size).toBe(50);
+});

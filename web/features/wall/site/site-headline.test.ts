@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import type { ClusterSummary, ListedMember } from '~wire/api.ts';
+import { problemOf, summaryOf } from '../testing/summaries.ts';
+import { siteHeadline } from './site-headline.ts';
+
+const cluster = (
+  name: string,
+  states: ListedMember['state'][],
+  rest: Partial<ClusterSummary> = {},
+): ClusterSummary => ({
+  ...summaryOf(name, 'ok'),
+  memberCount: states.length,
+  memberGroups: [
+    { domain: 'default', members: states.map((state, index) => ({ name: `n${index}`, state })) },
+  ],
+  usage: { running: 10, loadPercent: null, memoryPercent: null, poolPercent: null },
+  ...rest,
+});
+const noUsage = { running: null, loadPercent: null, memoryPercent: null, poolPercent: null };
+const dead = problemOf('unreachable', 'unknown', { outage: 'unreachable', handling: 'acknowledged' });
+
+it.each([
+  [cluster('b', ['online']), 'online', 'All 3 servers are online', '20 instances are running.'],
+  [
+    cluster('b', ['online'], { usage: noUsage }),
+    'online',
+    'All 3 servers are online',
+    '10 instances are running. Rollcall does not see the instances of b.',
+  ],
+  [
+    cluster('b', ['online', 'evacuated']),
+    'evacuated',
+    '3 of 4 servers are online',
+    '1 server is in maintenance. 20 instances are running.',
+  ],
+  [
+    cluster('b', ['unknown'], { level: 'unknown', usage: noUsage }),
+    'unknown',
+    '2 of 3 servers are online',
+    'No current data from b. 10 instances are running.',
+  ],
+  [
+    cluster('b', ['offline'], { level: 'unknown', usage: noUsage, problems: [dead] }),
+    'offline',
+    '1 of 3 servers is down',
+    '10 instances are running.',
+  ],
+])('claims only what was observed: %#', (other, shape, title, detail) => {
+  expect(siteHeadline([cluster('a', ['online', 'online']), other])).toEqual({ shape, title, detail });
+});
