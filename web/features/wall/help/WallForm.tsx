@@ -45,7 +45,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
     <form className="flex max-w-[26rem] flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
       <Field
         label="Cluster"
-        hint="When all clusters are shown, the one with the worst status gets the most space."
+        hint="All clusters are shown as a map. The problem that needs attention first gets the most space."
       >
         {(ids) => (
           <Select
@@ -161,7 +161,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
         </Checkbox>
         <GroupNote
           error={errorOf('sound')}
-          hint="Plays a chime when the cluster status changes. Most browsers block sound until you press a key or click."
+          hint="Plays a chime for each new problem and each recovery. Most browsers block sound until you press a key or click."
         />
         <Checkbox checked={settings.shift} onChange={({ target: { checked: shift } }) => set({ shift })}>
           Shift the image by one pixel every minute
