@@ -62,7 +62,6 @@ export function ProblemPanel({ cluster, problem, room, emPx }: ProblemPanelProps
   return (
     <section
       aria-label="Verdict"
-      data-wall-level={level}
       className={`site-panel ${level === 'unknown' ? 'hatched border-2 border-dashed border-unknown bg-surface' : 'loud'} ${level === 'critical' ? 'wall-critical-frame' : ''}`}
     >
       <p className="flex items-center gap-[0.5em] text-[1.3em]">

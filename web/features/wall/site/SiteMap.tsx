@@ -106,10 +106,7 @@ function Cell({ name, label, state }: MapCell) {
       className={`site-cell ${TONES[state]} ${isOnline ? 'tint-tone' : ''}`}
     >
       {!isOnline && <StatusShape shape={state} className="size-[1em]" />}
-      <FittingText
-        texts={isOnline ? [label] : [label, '']}
-        className="text-[1.1em] leading-[1.3] font-medium"
-      />
+      <FittingText texts={[label]} className="text-[1.1em] leading-[1.3] font-medium" />
     </li>
   );
 }

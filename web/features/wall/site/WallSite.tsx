@@ -1,5 +1,11 @@
 import { staleAfterMs } from '~domain/freshness.ts';
-import { CLUSTER_RANK, inOrderOfAttention, isUnhandled, leadingConcern } from '~domain/verdict/attention.ts';
+import {
+  CLUSTER_RANK,
+  inOrderOfAttention,
+  isUnhandled,
+  leadingConcern,
+  seriousnessOf,
+} from '~domain/verdict/attention.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
 import { TONES } from '../../../core/components/StatusShape.tsx';
@@ -59,7 +65,11 @@ export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
         {leading === undefined && <Headline {...headline} />}
         <div className={`flex min-h-0 flex-1 gap-[inherit] ${isPortrait(display) ? 'flex-col' : ''}`}>
           {leading && (
-            <div style={{ flex: `${LENGTHS.panelShare} 1 0` }} className="flex min-h-0 min-w-0">
+            <div
+              data-wall-level={seriousnessOf(leading.problem)}
+              style={{ flex: `${LENGTHS.panelShare} 1 0` }}
+              className="flex min-h-0 min-w-0 rounded-[0.35em]"
+            >
               <ProblemPanel key={leading.cluster.key} {...leading} room={panel} emPx={emPx} />
             </div>
           )}
