@@ -96,6 +96,7 @@ const DATABASE = {
   silentHosts: names,
   wasRefused: flag,
   hasOneMember: flag,
+  /** A member's outage has it too, with the number of the domain's members as `domainSize`. */
   domain: text,
 };
 

@@ -17,6 +17,7 @@ import { type Clause, leading, paragraph, words } from '../text/clause.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { timeRange } from '../text/time-range.ts';
 import { isOpenSpan } from './account.ts';
+import { failedDomainOf, hostsClause } from './failed-domain.ts';
 import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown, revealsStartOf } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
@@ -103,17 +104,22 @@ function describeShutdown(
     left.total === 0
       ? ''
       : `, and ${members.length === 1 ? 'is' : 'are'} stopping ${longList(left.names, left.total)}`;
+  const hosts = leading(hostsClause(problems, longList(members)));
   if (total === 0)
-    return `${longList(members)} ${problems[0].code === 'shutting-down' ? 'began to ' : ''}shut down at ${start}${rest}.`;
+    return `${hosts} ${problems[0].code === 'shutting-down' ? 'began to ' : ''}shut down at ${start}${rest}.`;
   const [leadKey] = context.title?.keys ?? [];
   const isFirst = problems.some(({ key }) => key === leadKey);
-  const subject = isFirst ? (members.length === 1 ? 'It' : 'They') : longList(members);
+  const hasPronoun = isFirst && failedDomainOf(problems) === undefined;
+  const subject = hasPronoun ? (members.length === 1 ? 'It' : 'They') : hosts;
   return `${subject} stopped ${longList(names, total)} at ${start}${rest}.`;
 }
 
 function describeHosts(problems: Alike, affected: readonly InstanceGroup[], context: MessageContext): string {
   const [{ host, startedAfterMs, startedAtMs, flapping }] = problems;
-  const [names, start] = [longList(membersOf(problems)), since(problems, context.time)];
+  const [names, start] = [
+    hostsClause(problems, longList(membersOf(problems))),
+    since(problems, context.time),
+  ];
   const isOne = problems.length === 1;
   if (flapping) return sentence(clauseOfAlike(problems, predicateOf(problems[0], 'present')), ' now');
   if (host === undefined) {
@@ -122,8 +128,8 @@ function describeHosts(problems: Alike, affected: readonly InstanceGroup[], cont
   }
   const contact =
     startedAfterMs === undefined
-      ? `No response from ${names} since ${start}.`
-      : `${names} stopped responding ${timeRange(context.time(startedAfterMs), context.time(startedAtMs))}, while Rollcall was not monitoring the cluster.`;
+      ? `No response from ${names.text} since ${start}.`
+      : `${leading(names)} stopped responding ${timeRange(context.time(startedAfterMs), context.time(startedAtMs))}, while Rollcall was not monitoring the cluster.`;
   if (host === 'no-response' || host === 'undetermined') return contact;
   const hosts = isOne ? 'The host is' : 'The hosts are';
   if (host === 'booting') return `${contact} ${hosts} probably booting.`;
@@ -143,13 +149,15 @@ function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alik
       return `The state of ${longList(names, total)} is unknown.`;
     if (state === 'probably-running' && away.length === 0)
       return sentence(instanceClause(same, is('probably still running'), MAX_GROUPS));
-    const subject =
-      index === 0 && members.join() === away.join()
-        ? members.length === 1
-          ? 'It'
-          : 'They'
-        : nameList(members);
-    const list = `${subject} ${members.length === 1 ? 'was' : 'were'} running ${longList(names, total)}`;
+    // A domain is the subject even if some of its members were empty.
+    const isOfDomain =
+      failedDomainOf(hosts.flat()) !== undefined &&
+      same.length === groups.length &&
+      members.every((each) => away.includes(each));
+    const isOne = members.length === 1 && !isOfDomain;
+    const hasPronoun = index === 0 && (isOfDomain || members.join() === away.join());
+    const subject = hasPronoun ? (isOne ? 'It' : 'They') : nameList(members);
+    const list = `${subject} ${isOne ? 'was' : 'were'} running ${longList(names, total)}`;
     if (state === 'probably-running')
       return `${list}, which ${total === 1 ? 'is' : 'are'} probably still running.`;
     return `${list}.`;

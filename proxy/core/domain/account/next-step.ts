@@ -11,6 +11,7 @@ import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import { type Situation, cannotSeeInstances } from '../problems/situation.ts';
 import { orderAdvice, standstillAdvice } from '../problems/upgrade-progress.ts';
+import { failedDomainOf } from './failed-domain.ts';
 import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
 import { isRemoval, lossesOf } from './losses.ts';
@@ -42,7 +43,8 @@ function outageStep(problem: AccountProblem, hosts: readonly AccountProblem[]): 
       ? { text: adviceFor('booting', membersOf([problem]), false), action: null }
       : null;
   const alike = hosts.filter((each) => each.host === host && isShutdown(each) === isShutdown(problem));
-  return { text: adviceFor(host, membersOf(alike), isShutdown(problem)), action: null };
+  const domain = failedDomainOf(alike)?.name;
+  return { text: adviceFor(host, membersOf(alike), isShutdown(problem), domain), action: null };
 }
 
 function quorumStep(voters: readonly AccountProblem[], { spareVoters = -1 }: Account): NextStep | null {

@@ -23,6 +23,7 @@ import {
   longList,
   membersOf,
   pastPredicate,
+  placeOf,
   sharedWordOf,
 } from './topics.ts';
 
@@ -97,7 +98,7 @@ export function otherResults(account: Account): Clause[] {
       groupsByResult(account, 'dependent'),
       was(mayHaveWorked ? 'using the affected storage' : 'without a pool or network'),
     ),
-    ...clausesOf(unknown, was(`last seen running on ${nameList(membersOf(unknown))}`)),
+    ...clausesOf(unknown, was(`last seen running on ${placeOf(unknown, account)}`)),
   ];
 }
 

@@ -6,6 +6,7 @@ import { nameList } from '../problems/phrases.ts';
 import { UPGRADE_KEY } from '../problems/record.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { longestFirst } from './account.ts';
+import { failedDomainOf } from './failed-domain.ts';
 import { hasRebooted, hostEventOf, isHostOutage, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
@@ -44,7 +45,8 @@ function afterHosts(
       : words(`the cluster failed, and ${impact}`);
   }
   const [event, other] = new Set(hosts.map((each) => hostEventOf(each, account)));
-  return named(`${shortList(membersOf(hosts), 'member')} ${other ? 'went down' : event}, and ${impact}`);
+  const subject = failedDomainOf(hosts)?.name ?? shortList(membersOf(hosts), 'member');
+  return named(`${subject} ${other ? 'went down' : event}, and ${impact}`);
 }
 
 function ofInstances(problems: readonly AccountProblem[], lost: readonly InstanceGroup[]): Clause {

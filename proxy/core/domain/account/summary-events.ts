@@ -9,6 +9,7 @@ import { formatSpan } from '../summary/incident-span.ts';
 import { capitalize, leading } from '../text/clause.ts';
 import { MINUTE_MS, SECOND_MS } from '../time.ts';
 import { byOnset, isOpenSpan } from './account.ts';
+import { failedDomainOf, hostsClause } from './failed-domain.ts';
 import { hasRebooted, isHostOutage, isOwnReboot, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
@@ -125,12 +126,12 @@ function describeHosts(problems: Alike, account: Account, time: FormatTime): str
       ? describeState(problems, time)
       : `${longList(membersOf(problems))} had more than one outage ${periodOf(problems, time)}.`;
     return hasRebooted(first, account)
-      ? `${outages} ${membersOf(problems).length === 1 ? 'It' : 'They'} rebooted during that time.`
+      ? `${outages} ${membersOf(problems).length === 1 ? 'It' : failedDomainOf(problems) ? 'The hosts' : 'They'} rebooted during that time.`
       : outages;
   }
   if (!(isNotResponding(first) || hasRebooted(first, account) || isShutdown(first)))
     return describeState(problems, time);
-  const names = longList(membersOf(problems));
+  const names = leading(hostsClause(problems, longList(membersOf(problems))));
   const isBack = problems.every(({ state }) => state === 'recovered');
   if (
     isBack &&
@@ -139,7 +140,8 @@ function describeHosts(problems: Alike, account: Account, time: FormatTime): str
     first.witnessed &&
     haveOnePeriod(problems)
   ) {
-    const daemons = problems.length === 1 ? 'its daemon was' : 'their daemons were';
+    const owner = failedDomainOf(problems) ? 'its' : 'their';
+    const daemons = problems.length === 1 ? 'its daemon was' : `${owner} daemons were`;
     const cause = first.params.isDaemonOnly === true ? `, because ${daemons} down` : '';
     return `${leading(clauseOfAlike(problems, pastPredicate(first)))} ${periodOf(problems, time)}${cause}.`;
   }

@@ -4,12 +4,13 @@ import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.
 import type { Span } from '../../wire/span.ts';
 import { actorClause } from '../activity/operator.ts';
 import { did, is, textParam, was } from '../problems/kind.ts';
-import { instanceCount, nameList } from '../problems/phrases.ts';
+import { instanceCount } from '../problems/phrases.ts';
 import type { FormatTime } from '../problems/situation.ts';
 import { counted } from '../summary/phrases.ts';
 import { type Clause, leading, words } from '../text/clause.ts';
 import { timeRange } from '../text/time-range.ts';
 import { isOpenSpan } from './account.ts';
+import { failedDomainOf } from './failed-domain.ts';
 import { isHostOutage } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
@@ -26,6 +27,7 @@ import {
   instanceClause,
   longList,
   membersOf,
+  placeOf,
 } from './topics.ts';
 import { NO_AUTOSTART } from './why-down.ts';
 
@@ -62,8 +64,8 @@ function keptClause(account: Account, events: readonly Alike[]): Clause[] {
   const [hosts = [], ...others] = events;
   const isOfHosts =
     others.length === 0 && kept.length === account.instances.length && hosts.every(isHostOutage) && total > 1;
-  if (isOfHosts)
-    return [words(`${hosts.length === 1 ? 'its' : 'their'} ${instanceCount(total)} kept running`)];
+  const owner = hosts.length === 1 ? 'its' : failedDomainOf(hosts) ? 'the' : 'their';
+  if (isOfHosts) return [words(`${owner} ${instanceCount(total)} kept running`)];
   return keptClauses(account);
 }
 
@@ -136,7 +138,7 @@ function describeDoubts(account: Account, { doubts }: SummaryContext): string {
   const unknown = inState(account, 'unknown').filter(({ problem }) => problem === undefined);
   const clauses = [
     unknown.length > 0 &&
-      `the state of the instances on ${nameList(membersOf(unknown))} during the outage is unknown`,
+      `the state of the instances on ${placeOf(unknown, account)} during the outage is unknown`,
     inState(account, 'probably-running').length > 0 &&
       'the instances probably kept running, because only the daemon was down',
     ...doubts,

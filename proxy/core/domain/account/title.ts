@@ -11,6 +11,7 @@ import { UPGRADE_KEY, isMemberOutage } from '../problems/record.ts';
 import { usersClause } from '../resources/pool-users.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
+import { failedDomainOf } from './failed-domain.ts';
 import { isHostOutage, isNamedReboot, isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
@@ -37,7 +38,11 @@ import { upgradeBehind } from './upgrade-behind.ts';
 import { isUnexpectedStop } from './why-down.ts';
 
 /** `keys` are the problems that the title states, so that the text below does not repeat it. */
-export type Title = Clause & { keys: ReadonlySet<string> };
+export type Title = Clause & {
+  keys: ReadonlySet<string>;
+  /** Set if the title names this failure domain instead of its members. */
+  failureDomain?: string | undefined;
+};
 
 /** `news` has the keys of the problems that began or ended since the last message. */
 export type TitleOptions = {
@@ -50,7 +55,7 @@ export type TitleOptions = {
 };
 
 /** `brief` counts the subjects that `full` names. */
-type Part = { keys: string[]; full: Clause; brief: Clause };
+type Part = { keys: string[]; full: Clause; brief: Clause; failureDomain?: string | undefined };
 
 type IsNews = (key: string) => boolean;
 
@@ -62,6 +67,7 @@ const problemPart = (problems: Alike, predicate = currentPredicate(problems[0]))
   keys: problems.map(({ key }) => key),
   full: shortClauseOf(problems, predicate, MAX_NAMES),
   brief: shortClauseOf(problems, predicate, 1),
+  failureDomain: failedDomainOf(problems)?.name,
 });
 
 function clusterPart(problems: Alike): Part {
@@ -109,6 +115,10 @@ function hostPart(problems: Alike, isOld: boolean): Part {
   if (!problems.every(isDaemonDown)) return part;
   const [names, stopped] = [membersOf(problems), `${isOld ? 'still ' : ''}not running`];
   if (names.length === 1) return { ...part, full: words(`the daemon of ${names[0]} is ${stopped}`) };
+  if (part.failureDomain !== undefined) {
+    const clause = words(`the daemons of ${part.failureDomain} are ${stopped}`);
+    return { ...part, full: clause, brief: clause };
+  }
   const brief = words(`${names.length} daemons are ${stopped}`);
   return {
     ...part,
@@ -215,13 +225,20 @@ function backPart(hosts: Alike, account: Account): Part {
   const areAllRestarted = total > 0 && back.length === groups.length && !groups.some(isOpenSpan);
   if (!areAllRestarted)
     return problemPart(hosts, isReboot ? ['rebooted and is back', 'rebooted and are back'] : is('back'));
-  const instances = `${names.length === 1 ? 'its' : 'their'} ${total === 1 ? 'instance' : instanceCount(total)}`;
+  const failureDomain = failedDomainOf(hosts)?.name;
+  const isOne = names.length === 1 || failureDomain !== undefined;
+  const instances = `${isOne ? 'its' : 'their'} ${total === 1 ? 'instance' : instanceCount(total)}`;
   const rest = isReboot
     ? `rebooted and ${instances} ${total === 1 ? 'is' : 'are'} back`
     : `and ${instances} are back`;
+  const keys = hosts.map(({ key }) => key);
+  if (failureDomain !== undefined) {
+    const clause = named(`${failureDomain} ${rest}`);
+    return { keys, full: clause, brief: clause, failureDomain };
+  }
   const brief = words(`${names.length} ${names.length === 1 ? 'member' : 'members'} ${rest}`);
   return {
-    keys: hosts.map(({ key }) => key),
+    keys,
     full:
       names.length > MAX_NAMES ? brief : named(`${isReboot ? nameList(names) : names.join(', ')} ${rest}`),
     brief,
@@ -301,6 +318,7 @@ function join(parts: readonly Part[], form: 'full' | 'brief'): Title {
     text: parts.map((part) => part[form].text).join(', '),
     startsWithName: parts[0]?.[form].startsWithName ?? false,
     keys: new Set(parts.flatMap(({ keys }) => keys)),
+    failureDomain: parts.find((part) => part.failureDomain !== undefined)?.failureDomain,
   };
 }
 

@@ -13,6 +13,7 @@ import { type Length, formatBounds, lengthOf } from '../summary/incident-span.ts
 import { type Clause, named, words } from '../text/clause.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { isOpenSpan } from './account.ts';
+import { failedDomainOf } from './failed-domain.ts';
 import { isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
@@ -46,6 +47,13 @@ export const membersOf = (items: readonly (AccountProblem | InstanceGroup)[]): s
   [
     ...new Set(items.flatMap((each) => ('subject' in each ? each.subject.member : each.member) ?? [])),
   ].toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+
+/** Names the members that the instances were on, or the failure domain that went down with them. */
+export function placeOf(groups: readonly InstanceGroup[], { open, ended }: Account): string {
+  const [members, outages] = [membersOf(groups), [...open, ...ended].filter(isMemberOutage)];
+  const areSame = members.join() === membersOf(outages).join();
+  return (areSame ? failedDomainOf(outages)?.name : undefined) ?? nameList(members);
+}
 
 /** What is true of the problem now, or how it ended. */
 export function currentPredicate(problem: AccountProblem): Predicate {
@@ -142,19 +150,22 @@ export function topicsOf(account: Account): Topics {
   };
 }
 
-export const clauseOfAlike = (
+export function clauseOfAlike(
   problems: Alike,
   predicate: Predicate = currentPredicate(problems[0]),
   list: (names: readonly string[]) => string = longList,
-): Clause =>
-  innerClauseOf(problems, predicate, (names) =>
+): Clause {
+  const domain = failedDomainOf(problems);
+  if (domain) return named(`${domain.name} ${predicate[0]}`);
+  return innerClauseOf(problems, predicate, (names) =>
     list(names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))),
   );
+}
 
 /** Counts the subjects if there are more than `maxNames`. */
 export function shortClauseOf(problems: Alike, predicate: Predicate, maxNames: number): Clause {
   const count = countSubjects(problems);
-  return count > maxNames
+  return count > maxNames && failedDomainOf(problems) === undefined
     ? words(`${count} ${problems[0].subject.kind}s ${predicate[1]}`)
     : clauseOfAlike(problems, predicate, nameList);
 }

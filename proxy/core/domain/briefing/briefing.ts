@@ -78,7 +78,10 @@ function causeItem(
   const findings = diagnoseUnreachable(silent, situation.snapshot, situation.nowMs).map(
     ({ finding }) => finding,
   );
-  const members = account.open.flatMap(({ subject }) => subject.member ?? []);
+  // A title that says that a domain is back stands for members whose problems have ended.
+  const back =
+    title.failureDomain === undefined ? [] : account.ended.filter((each) => title.keys.has(each.key));
+  const members = [...account.open, ...back].flatMap(({ subject }) => subject.member ?? []);
   // The restarts of an upgrade share its headline, also if the cluster works in between.
   const isRestart = key === UPGRADE_KEY && !title.keys.has(UPGRADE_KEY);
   return {
@@ -86,6 +89,7 @@ function causeItem(
     key,
     members: [...new Set([...facts.members, ...members])],
     title: isRestart ? 'The cluster is being upgraded' : leading(title),
+    ...(!isRestart && title.failureDomain !== undefined && { failureDomain: title.failureDomain }),
     detail: paragraph(
       isRestart ? `${leading(title)}.` : '',
       detailOf(groups, parts.consequences, title.keys, account, situation),

@@ -76,8 +76,14 @@ function findingOf(cause: UnreachableCause, members: Member[]): string {
   }[cause];
 }
 
-export function adviceFor(cause: UnreachableCause, members: readonly string[], isShutdown: boolean): string {
-  const names = nameList(members);
+/** `domain` is the failure domain that the members make up. */
+export function adviceFor(
+  cause: UnreachableCause,
+  members: readonly string[],
+  isShutdown: boolean,
+  domain?: string,
+): string {
+  const names = domain === undefined ? nameList(members) : `the members of ${domain}`;
   const start = `Start the daemon on ${names}`;
   // A reboot, a power-off and a stop of the daemon alone all look the same at first.
   if (isShutdown && cause.startsWith('daemon-down')) return `${start} if it does not start by itself.`;
@@ -91,7 +97,7 @@ export function adviceFor(cause: UnreachableCause, members: readonly string[], i
     'daemon-down-unseen': `${start}.`,
     'daemon-starting': `If the daemon on ${names} does not respond once there is quorum, check its log.`,
     booting: `${start} if it does not start by itself.`,
-    'no-response': `Check the power and network of ${names}.`,
+    'no-response': `Check the power and network of ${domain ?? names}.`,
     undetermined: `Check the power, network and daemon of ${names}.`,
   }[cause];
 }

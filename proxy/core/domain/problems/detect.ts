@@ -43,6 +43,15 @@ export const detectPastProblems = (situation: Situation): ProblemRecord[] =>
     })),
   );
 
+/** Only a domain that is a part of the cluster says more than the names of its members do. */
+function domainParams({ subject }: Detected, { snapshot, memberNamed }: Situation): Detected['params'] {
+  const domain = memberNamed(subject.member)?.failure_domain ?? '';
+  const domainSize = snapshot.members.filter((each) => each.failure_domain === domain).length;
+  // A domain with the name of a member would read as that member.
+  const hasOwnName = domain !== '' && domain !== 'default' && memberNamed(domain) === undefined;
+  return hasOwnName && domainSize > 1 && domainSize < snapshot.members.length ? { domain, domainSize } : {};
+}
+
 /** If several kinds report the same key, the first in the registry applies. */
 export function detectProblems(situation: Situation): Map<string, Detected> {
   const found = new Map<string, Detected>();
@@ -50,8 +59,12 @@ export function detectProblems(situation: Situation): Map<string, Detected> {
   for (const code of CODES) {
     for (const finding of KINDS[code].detect(situation)) {
       const problem = identify(code, finding);
-      if (offlineThresholdMs && isMemberOutage(problem))
-        problem.params = { ...problem.params, offlineThresholdMs };
+      if (isMemberOutage(problem))
+        problem.params = {
+          ...problem.params,
+          ...(offlineThresholdMs && { offlineThresholdMs }),
+          ...domainParams(problem, situation),
+        };
       if (!found.has(problem.key)) found.set(problem.key, problem);
     }
   }

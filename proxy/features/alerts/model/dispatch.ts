@@ -1,6 +1,7 @@
 /** What a channel knows and reads of an incident, and the form of a message to it. */
 
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { Account, AccountProblem } from '../../../core/wire/account.ts';
 import type { Alert, AlertMessage } from '../../../core/wire/alerts.ts';
 import { summaryOf } from './record.ts';
 import { type Recipient, concerns } from './routing.ts';
@@ -52,6 +53,19 @@ export function reportFor(channel: Recipient, dispatch: Dispatch): Report {
   };
 }
 
+function withoutDomain(problem: AccountProblem): AccountProblem {
+  const { domain: _domain, domainSize, ...params } = problem.params;
+  return domainSize === undefined ? problem : { ...problem, params };
+}
+
+/** Receivers depend on the webhook's fields, so it omits those that only choose the wording. */
+const webhookAccount = (account: Account): Account => ({
+  ...account,
+  open: account.open.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutDomain),
+  ended: account.ended.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutDomain),
+  instances: account.instances.slice(0, MAX_ACCOUNT_ENTRIES),
+});
+
 export function createMessage(
   channel: Recipient,
   { id, kind, alert }: Pick<AlertMessage, 'id' | 'kind'> & { alert: Alert },
@@ -73,14 +87,8 @@ export function createMessage(
   if (channel.type !== 'webhook') return addressed;
   // For webhooks, `link` is documented as the dashboard at the time of the message.
   const dashboard = `${publicUrl}/clusters/${encodeURIComponent(incident.cluster)}?at=${new Date(nowMs).toISOString()}`;
-  const limited = {
-    ...account,
-    open: account.open.slice(0, MAX_ACCOUNT_ENTRIES),
-    ended: account.ended.slice(0, MAX_ACCOUNT_ENTRIES),
-    instances: account.instances.slice(0, MAX_ACCOUNT_ENTRIES),
-  };
   const links = link === null ? {} : { link: dashboard, incidentLink: link };
-  return { ...addressed, message: { ...message, ...links, account: limited } };
+  return { ...addressed, message: { ...message, ...links, account: webhookAccount(account) } };
 }
 
 /** Without `incident`, PagerDuty and Alertmanager identify the message by its alert. */

@@ -82,7 +82,14 @@ export const phase = (
     resolved: is('back'),
   },
   groupBy: ({
-    params: { beganAs: _beganAs, isDaemonOnly: _isDaemonOnly, isShutdown: _isShutdown, ...params },
+    params: {
+      beganAs: _beganAs,
+      isDaemonOnly: _isDaemonOnly,
+      isShutdown: _isShutdown,
+      domain: _domain,
+      domainSize: _domainSize,
+      ...params
+    },
     state: progress,
   }) => [params, progress],
   nextStep: ({ subject, params }) =>
