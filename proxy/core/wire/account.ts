@@ -32,6 +32,9 @@ export const AccountProblem = z.extend(Span, {
 });
 export type AccountProblem = z.infer<typeof AccountProblem>;
 
+export const ProjectCount = z.object({ project: z.string(), count: z.number() });
+export type ProjectCount = z.infer<typeof ProjectCount>;
+
 /** Instances of one member that fared alike. */
 export const InstanceGroup = z.extend(Span, {
   state: z.enum([
@@ -47,8 +50,10 @@ export const InstanceGroup = z.extend(Span, {
     'dependent',
   ]),
   member: z.nullable(z.string()),
-  instances: z.array(InstanceRef),
+  instances: z.array(z.extend(InstanceRef, { watched: z.exactOptional(z.literal(true)) })),
   count: z.number(),
+  /** The projects of those that `count` includes and `instances` omits, as far as they are recorded. */
+  omitted: z.exactOptional(z.array(ProjectCount)),
   problem: z.exactOptional(z.string()),
   firstEndedAtMs: z.exactOptional(z.number()),
   shortestMs: z.exactOptional(z.number()),

@@ -656,3 +656,13 @@ it('does not postpone a deadline if the clock is behind after a restart', () => 
   s.advance(16 * SECOND);
   expect([...s.reported]).toEqual(['db stopped']);
 });
+
+it('records which instances of a workload are watched, and counts those that it does not wait for', () => {
+  const s = begin({}, { watch: false });
+  powerOff(s);
+  expect(recordOf(s, 'workload/node-2')?.params).toMatchObject({
+    pending: ['db'],
+    watched: ['db'],
+    'unawaitedOmitted/default': 1,
+  });
+});

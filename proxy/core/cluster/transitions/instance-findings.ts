@@ -79,8 +79,9 @@ function interruptedOf(
 }
 
 function workloadsOf(
-  { instances }: InstanceFindingsDeps,
+  { instances, watch }: InstanceFindingsDeps,
   awaited: readonly InstanceRecord[],
+  excluded: readonly InstanceRecord[],
   observe: Observe,
   snapshot: ClusterSnapshot,
 ): Map<string, Workload> {
@@ -95,6 +96,11 @@ function workloadsOf(
         const isInDoubt = instance?.status !== 'Stopped' && !isByHost(record);
         return instance === undefined || isInDoubt || (isStatusMasked(observed) && !isShutDown(record));
       },
+      isWatched(record) {
+        const instance = instances.lastReading(record);
+        return instance !== undefined && isWatched(instance, watch());
+      },
+      unawaited: excluded.filter((record) => record.member === member),
       awaitsStop: (record) => awaitsStop(record, observe(record)),
       queuedBehind(pending) {
         const hosted = instances.byMember().get(member) ?? [];
@@ -277,7 +283,7 @@ export function deriveInstanceFindings(
         ends,
         hidden,
         ...lateEvidenceOf(deps),
-        workloads: observe && workloadsOf(deps, awaited, observe, snapshot),
+        workloads: observe && workloadsOf(deps, awaited, excluded, observe, snapshot),
         leftStopped: (member) => leftStoppedOn(deps, member),
         lastRunning: () => lastRunningOf(deps),
         unread: watched.map(qualifiedName).toSorted(),

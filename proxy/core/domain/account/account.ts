@@ -6,6 +6,7 @@ import type { Member } from '../../wire/snapshot.ts';
 import type { Span } from '../../wire/span.ts';
 import { SAME_CHANGE_MS } from '../database/cut-off.ts';
 import { hasRestarted, isReturning } from '../disruptions/phase.ts';
+import { UNAWAITED, omittedIn, sumByProject, totalOf } from '../instances/instance-lists.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import { isOutweighed } from '../problems/kinds/ceph-health.ts';
 import { DATABASE_KEY, isMemberOutage } from '../problems/record.ts';
@@ -79,11 +80,19 @@ function withHost(problem: AccountProblem, situation: Situation | null): Account
 }
 
 /** A workload lists only the instances that must come back. The outage also affects the others that were running. */
-function withUnawaited(groups: readonly InstanceGroup[], situation: Situation | null): InstanceGroup[] {
+function withUnawaited(
+  groups: readonly InstanceGroup[],
+  workload: AccountProblem,
+  situation: Situation | null,
+): InstanceGroup[] {
   return groups.map((group) => {
     const isWhole = groups.length === 1 && (group.state === 'unknown' || group.state === 'probably-running');
     const running = situation?.memberNamed(group.member)?.vitals.instances?.lastKnown?.running ?? 0;
-    return isWhole && isOpenSpan(group) ? { ...group, count: Math.max(group.count, running) } : group;
+    if (!isWhole || !isOpenSpan(group) || running <= group.count) return group;
+    const recorded = omittedIn(workload, UNAWAITED);
+    // The record and the member's counts can be from different readings.
+    const unawaited = group.count + totalOf(recorded) <= running ? recorded : [];
+    return { ...group, count: running, omitted: sumByProject([...(group.omitted ?? []), ...unawaited]) };
   });
 }
 
@@ -131,6 +140,7 @@ export function accountOf(
     ].flatMap((workload) =>
       withUnawaited(
         groupsOfWorkload(workload, { open, projects, affected }),
+        workload,
         projects === null ? situation : null,
       ),
     ),

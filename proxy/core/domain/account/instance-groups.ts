@@ -1,10 +1,10 @@
 /** Finds what happened to the instances of an incident. */
 
-import type { AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { AccountProblem, InstanceGroup, ProjectCount } from '../../wire/account.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import { downtimeIn } from '../instances/downtime.ts';
-import { instancesIn, countOf, namesIn } from '../instances/instance-lists.ts';
-import { qualifiedName } from '../instances/instance-name.ts';
+import { instancesIn, countOf, namesIn, oneEach, sumByProject } from '../instances/instance-lists.ts';
+import { parseQualifiedName, qualifiedName } from '../instances/instance-name.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { POOL_USERS } from '../resources/pool-users.ts';
 import { spanOf } from '../summary/incident-span.ts';
@@ -112,7 +112,7 @@ export function groupsOfWorkload(workload: AccountProblem, context: WorkloadCont
     const endedAtMs = startedAtMs + afterMs;
     return { ...group, ...span, endedAtMs, ...(endedAfterMs < endedAtMs && { endedAfterMs }) };
   };
-  const moved = groupOf('healed', 'moved');
+  const { omitted, ...moved } = groupOf('healed', 'moved');
   const targets = namesIn(workload, 'healedOn');
   const targetOf = new Map(namesIn(workload, 'healed').map((name, index) => [name, targets[index]]));
   const byTarget = Map.groupBy(moved.instances, (each) => targetOf.get(qualifiedName(each)));
@@ -130,7 +130,7 @@ export function groupsOfWorkload(workload: AccountProblem, context: WorkloadCont
       count: instances.length,
       ...(to && { to }),
     })),
-    { ...moved, instances: [], count: moved.count - moved.instances.length },
+    { ...moved, instances: [], count: moved.count - moved.instances.length, ...(omitted && { omitted }) },
     groupOf('keptRunning', 'kept-running'),
     groupOf('removed', 'removed'),
   ];
@@ -199,14 +199,56 @@ export function withoutFalseSurvivors(groups: readonly InstanceGroup[]): Instanc
   });
 }
 
-/** Lists each instance once. `total` includes those whose names are not recorded. */
+/** More names are no longer read. */
+export const MAX_INSTANCE_NAMES = 10;
+
+const unlistedIn = ({ count, instances }: InstanceGroup): number => count - instances.length;
+
+/** Returns the groups whose unnamed instances count. A member that reboots twice restarts the same ones. */
+const distinctGroups = (groups: readonly InstanceGroup[]): InstanceGroup[] =>
+  [...Map.groupBy(groups, (each) => (each.state === 'restarted' ? each.member : each)).values()].flatMap(
+    (same) => same.toSorted((a, b) => unlistedIn(b) - unlistedIn(a)).slice(0, 1),
+  );
+
+/** Returns the qualified names of the watched instances. One with a problem of its own counts as watched. */
+export const watchedIn = (groups: readonly InstanceGroup[]): Set<string> =>
+  new Set(
+    groups.flatMap(({ instances, problem }) =>
+      instances.filter(({ watched }) => watched === true || problem !== undefined).map(qualifiedName),
+    ),
+  );
+
+/**
+ * Lists each instance once, with the watched ones first if there are too many to name. `total` includes those whose
+ * names are not recorded.
+ */
 export function tally(groups: readonly InstanceGroup[]): { names: string[]; total: number } {
   const names = [...new Set(groups.flatMap(({ instances }) => instances.map(qualifiedName)))].toSorted();
-  // A member that reboots twice restarts the same instances.
-  const sets = Map.groupBy(groups, (each) => (each.state === 'restarted' ? each.member : each));
-  const unlisted = [...sets.values()].reduce(
-    (sum, same) => sum + Math.max(...same.map(({ count, instances }) => count - instances.length)),
-    0,
-  );
-  return { names, total: names.length + unlisted };
+  const total = distinctGroups(groups).reduce((sum, each) => sum + unlistedIn(each), names.length);
+  if (total <= MAX_INSTANCE_NAMES) return { names, total };
+  const watched = watchedIn(groups);
+  return { names: names.toSorted((a, b) => Number(watched.has(b)) - Number(watched.has(a))), total };
 }
+
+/**
+ * Counts the instances of each project, the largest first. The counts omit the instances of which not even the
+ * project is recorded. There are none if a list was cut without counting by project, because they would be too low.
+ */
+export function projectsOf(groups: readonly InstanceGroup[]): ProjectCount[] {
+  const isCut = (each: InstanceGroup): boolean =>
+    each.instances.length > 0 && unlistedIn(each) > 0 && each.omitted === undefined;
+  if (groups.some(isCut)) return [];
+  return sumByProject([
+    ...oneEach(tally(groups).names.map(parseQualifiedName)),
+    ...distinctGroups(groups).flatMap(({ omitted = [] }) => omitted),
+  ]);
+}
+
+/** Whether a list gives the count of each project instead of names. */
+export const isListedByProject = ({
+  total,
+  projects,
+}: {
+  total: number;
+  projects: readonly ProjectCount[];
+}): boolean => total > MAX_INSTANCE_NAMES && projects.length > 1;

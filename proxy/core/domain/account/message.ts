@@ -34,6 +34,7 @@ import {
   groupAlike,
   inState,
   instanceClause,
+  instanceList,
   isNotResponding,
   keyOfGroup,
   longList,
@@ -95,15 +96,13 @@ function describeShutdown(
   account: Account,
   context: MessageContext,
 ): string {
-  const [members, { names, total }] = [membersOf(problems), tally(stopped)];
+  const [members, { total }] = [membersOf(problems), tally(stopped)];
   const start = since(problems, context.time);
-  const left = tally(
-    inState(account, 'stopping').filter((each) => isOpenSpan(each) && members.includes(each.member ?? '')),
+  const left = inState(account, 'stopping').filter(
+    (each) => isOpenSpan(each) && members.includes(each.member ?? ''),
   );
   const rest =
-    left.total === 0
-      ? ''
-      : `, and ${members.length === 1 ? 'is' : 'are'} stopping ${longList(left.names, left.total)}`;
+    left.length === 0 ? '' : `, and ${members.length === 1 ? 'is' : 'are'} stopping ${instanceList(left)}`;
   const hosts = leading(hostsClause(problems, longList(members)));
   if (total === 0)
     return `${hosts} ${problems[0].code === 'shutting-down' ? 'began to ' : ''}shut down at ${start}${rest}.`;
@@ -111,7 +110,7 @@ function describeShutdown(
   const isFirst = problems.some(({ key }) => key === leadKey);
   const hasPronoun = isFirst && failedDomainOf(problems) === undefined;
   const subject = hasPronoun ? (members.length === 1 ? 'It' : 'They') : hosts;
-  return `${subject} stopped ${longList(names, total)} at ${start}${rest}.`;
+  return `${subject} stopped ${instanceList(stopped)} at ${start}${rest}.`;
 }
 
 function describeHosts(problems: Alike, affected: readonly InstanceGroup[], context: MessageContext): string {
@@ -143,10 +142,9 @@ function describeHosts(problems: Alike, affected: readonly InstanceGroup[], cont
 function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alike[]): string[] {
   const away = membersOf(hosts.flat());
   return [...Map.groupBy(groups, ({ state }) => state)].map(([state, same], index) => {
-    const { names, total } = tally(same);
+    const { total } = tally(same);
     const members = membersOf(same);
-    if (same.some(({ member }) => member === null))
-      return `The state of ${longList(names, total)} is unknown.`;
+    if (same.some(({ member }) => member === null)) return `The state of ${instanceList(same)} is unknown.`;
     if (state === 'probably-running' && away.length === 0)
       return sentence(instanceClause(same, is('probably still running'), MAX_GROUPS));
     // A domain is the subject even if some of its members were empty.
@@ -157,7 +155,7 @@ function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alik
     const isOne = members.length === 1 && !isOfDomain;
     const hasPronoun = index === 0 && (isOfDomain || members.join() === away.join());
     const subject = hasPronoun ? (isOne ? 'It' : 'They') : nameList(members);
-    const list = `${subject} ${isOne ? 'was' : 'were'} running ${longList(names, total)}`;
+    const list = `${subject} ${isOne ? 'was' : 'were'} running ${instanceList(same)}`;
     if (state === 'probably-running')
       return `${list}, which ${total === 1 ? 'is' : 'are'} probably still running.`;
     return `${list}.`;

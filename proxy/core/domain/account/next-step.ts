@@ -6,11 +6,12 @@ import { isVoter } from '../database/roles.ts';
 import { adviceFor, isHostUp } from '../members/unreachable.ts';
 import { membersToUpgrade } from '../members/upgrade-roles.ts';
 import { instanceRefOf, textParam } from '../problems/kind.ts';
-import { nameList } from '../problems/phrases.ts';
+import { instanceCount, nameList } from '../problems/phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import { type Situation, cannotSeeInstances } from '../problems/situation.ts';
 import { orderAdvice, standstillAdvice } from '../problems/upgrade-progress.ts';
+import { countsByProject } from './by-project.ts';
 import { failedDomainOf } from './failed-domain.ts';
 import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
@@ -64,9 +65,11 @@ function quorumStep(voters: readonly AccountProblem[], { spareVoters = -1 }: Acc
 }
 
 function restoreStep(member: string, { instances }: Account): NextStep {
-  const { names, total } = tally(instances.filter((each) => each.state === 'down' && each.member === member));
-  const purpose =
-    total === 0 ? 'when it is ready to run instances' : `to start ${nameList(names, { total })}`;
+  const down = instances.filter((each) => each.state === 'down' && each.member === member);
+  const { names, total } = tally(down);
+  // The impact, which precedes the step, has the counts of the projects.
+  const which = countsByProject(down) === null ? nameList(names, { total }) : instanceCount(total);
+  const purpose = total === 0 ? 'when it is ready to run instances' : `to start ${which}`;
   return { text: `Restore ${member} ${purpose}.`, action: { kind: 'restore', member } };
 }
 

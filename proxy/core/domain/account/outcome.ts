@@ -19,6 +19,7 @@ import {
   groupAlike,
   inState,
   instanceClause,
+  instanceList,
   isNotResponding,
   longList,
   membersOf,
@@ -36,11 +37,11 @@ const followedBy = (clause: Clause, rest: string): Clause => ({ ...clause, text:
 export function movedClause(account: Account): Clause | null {
   const moved = inState(account, 'moved');
   if (moved.length === 0) return null;
-  const { names, total } = tally(moved);
+  const { total } = tally(moved);
   const byTarget = Map.groupBy(moved, ({ to }) => to);
   const isShort = !byTarget.has(undefined) && byTarget.size <= MAX_TARGETS && total <= 2 * MAX_TARGETS;
   const places = [...byTarget].map(([to, groups]) => `${longList(tally(groups).names)} on ${to}`);
-  const elsewhere = `${longList(names, total)} on ${total === 1 ? 'another member' : 'other members'}`;
+  const elsewhere = `${instanceList(moved)} on ${total === 1 ? 'another member' : 'other members'}`;
   return words(`the cluster restarted ${isShort ? nameList(places) : elsewhere}`);
 }
 

@@ -21,6 +21,7 @@ import {
   type Alike,
   clauseOfAlike,
   formatLongest,
+  instanceList,
   isNotResponding,
   longList,
   membersOf,
@@ -65,7 +66,7 @@ export function describeLosses(account: Account, time: FormatTime): string {
   const { outages, groups } = lossesOf(account);
   if (outages.length === 0) return '';
   const { names, total } = tally(groups);
-  const lost = names.length === 0 ? instanceCount(total) : longList(names, total);
+  const lost = names.length === 0 ? instanceCount(total) : instanceList(groups);
   const [removal, when] = [removalClause(outages), endOf(outages, time)];
   return outages.length === 1 && outages[0]?.endedAfterMs === undefined
     ? `${leading(removal)} ${when}, together with ${lost}.`

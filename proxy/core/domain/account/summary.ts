@@ -25,7 +25,7 @@ import {
   groupAlike,
   inState,
   instanceClause,
-  longList,
+  instanceList,
   membersOf,
   placeOf,
 } from './topics.ts';
@@ -91,14 +91,13 @@ function describeImpact(account: Account, events: readonly Alike[]): string {
 /** Says how the instances with a problem of their own came back. */
 function describeRepair(account: Account, problems: readonly AccountProblem[], time: FormatTime): string {
   const groups = groupsOf(account, problems);
-  const { names, total } = tally(groups);
   const [actor, other] = new Set(problems.map((each) => textParam(each, 'by')));
   const [restore] = actorClauses({ ...account, ended: account.ended.filter(needsRestore) });
   const end = `${endOf(groups, time)}, after a downtime of ${formatLongest(groups)}`;
   const running = instanceClause(groups, was(`running again ${end}`));
   if (restore) return sentenceOf([restore, running], ', and ');
   return sentenceOf(
-    [actor && !other ? actorClause(actor, `started ${longList(names, total)} ${end}`) : running],
+    [actor && !other ? actorClause(actor, `started ${instanceList(groups)} ${end}`) : running],
     '',
   );
 }

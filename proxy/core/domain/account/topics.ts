@@ -13,6 +13,7 @@ import { type Length, formatBounds, lengthOf } from '../summary/incident-span.ts
 import { type Clause, named, words } from '../text/clause.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { isOpenSpan } from './account.ts';
+import { countsByProject } from './by-project.ts';
 import { failedDomainOf } from './failed-domain.ts';
 import { isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
@@ -37,6 +38,12 @@ const MAX_NAMES = 10;
 /** Names ten items, and counts the rest. */
 export const longList = (names: readonly string[], total = names.length): string =>
   nameList(names.slice(0, MAX_NAMES), { max: Infinity, total });
+
+/** Names the instances, or counts them by project if the names do not fit. */
+export function instanceList(groups: readonly InstanceGroup[]): string {
+  const { names, total } = tally(groups);
+  return countsByProject(groups) ?? longList(names, total);
+}
 
 export const keyOfGroup = ({ problem, member }: InstanceGroup): string => problem ?? workloadKey(member);
 
@@ -180,7 +187,7 @@ export function instanceClause(
   const verb = predicate[total === 1 ? 0 : 1];
   return total > maxNames || names.length === 0
     ? words(`${instanceCount(total)} ${verb}`)
-    : named(`${longList(names, total)} ${verb}`);
+    : named(`${instanceList(groups)} ${verb}`);
 }
 
 /** Without `shortestMs`, a member's instances were lost at some time after its outage began. */

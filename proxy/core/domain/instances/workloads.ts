@@ -5,7 +5,7 @@ import type { Since } from '../../wire/snapshot.ts';
 import { isDaemonOnly } from '../disruptions/outage.ts';
 import { downtimeParams } from './downtime.ts';
 import type { InstanceProblemEnd, Workload } from './instance-evidence.ts';
-import { listParams, namesIn } from './instance-lists.ts';
+import { UNAWAITED, WATCHED, listParams, namesIn, omittedParams, oneEach } from './instance-lists.ts';
 import { qualifiedName } from './instance-name.ts';
 import { type InstanceRecord, outcomeOf } from './interruption.ts';
 
@@ -56,8 +56,15 @@ export function workloadOf(
     isStateUnknown,
     isLocal,
     awaitsStop,
+    isWatched,
     queuedBehind,
-  }: Record<'isStateUnknown' | 'isLocal' | 'awaitsStop', (record: InstanceRecord) => boolean> & {
+    unawaited,
+  }: Record<
+    'isStateUnknown' | 'isLocal' | 'awaitsStop' | 'isWatched',
+    (record: InstanceRecord) => boolean
+  > & {
+    /** The member's other interrupted instances, which need not come back. */
+    unawaited: readonly InstanceRecord[];
     queuedBehind(pending: readonly InstanceRecord[]): string | undefined;
   },
 ): Workload | undefined {
@@ -80,8 +87,18 @@ export function workloadOf(
       lost.some(({ bootAtMs }) => bootAtMs !== undefined) ||
       (outage?.rebooted ?? (results.has('keptRunning') ? false : null)),
   };
+  const watched = new Set(records.filter(isWatched).map(qualifiedName));
   for (const list of LISTS)
-    Object.assign(params, listParams(list, results.get(list)?.map(qualifiedName) ?? []));
+    Object.assign(params, listParams(list, results.get(list)?.map(qualifiedName) ?? [], watched));
+  if (stopping.size > 0)
+    Object.assign(params, listParams('stopping', [...stopping].map(qualifiedName), watched));
+  const listed = [...LISTS, 'stopping'].flatMap((list) => namesIn({ params }, list));
+  if (watched.size > 0) params[WATCHED] = listed.filter((name) => watched.has(name)).toSorted();
+  if (results.has('pending'))
+    Object.assign(
+      params,
+      omittedParams(UNAWAITED, oneEach(unawaited.filter((each) => resultOf(each) === 'pending'))),
+    );
   for (const list of ['restarted', 'healed'] as const) {
     const [first, ...later] = startsOf(results.get(list) ?? []).map(({ atMs }) =>
       Math.max(0, atMs - since.atMs),
@@ -105,7 +122,6 @@ export function workloadOf(
   if (results.get('pending')?.every(isLocal)) params.arePendingLocal = true;
   const delaying = results.has('pending') && queuedBehind(results.get('pending') ?? []);
   if (delaying) params.queuedBehind = delaying;
-  if (stopping.size > 0)
-    return { since, params: { ...params, ...listParams('stopping', [...stopping].map(qualifiedName)) } };
+  if (stopping.size > 0) return { since, params };
   return { since, params, ...(!results.has('pending') && { end: endOf(results, startsOf(records).at(-1)) }) };
 }

@@ -6,6 +6,7 @@ import { knownUntil } from '../../domain/problems/record.ts';
 import { poolsAffectedBy } from '../../domain/resources/ceph.ts';
 import { POOL_USERS, usesPool } from '../../domain/resources/pool-users.ts';
 import type { Result } from '../../util/result.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
@@ -25,7 +26,7 @@ async function usersOf(past: PoolPast, problem: ProblemRecord, nowMs: number): P
   const listed = instancesIn(problem, POOL_USERS);
   const instances = (await unwrap(past.allInstances(atMs))).value ?? [];
   const locations = new Map(instances.map((each) => [instanceKey(each), each.location]));
-  const users = new Map(listed.instances.map((each) => [instanceKey(each), each]));
+  const users = new Map<string, InstanceRef>(listed.instances.map((each) => [instanceKey(each), each]));
   if (listed.count > users.size) {
     const pools =
       subject.name === null

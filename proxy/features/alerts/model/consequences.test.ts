@@ -348,3 +348,20 @@ it('damps a pool that keeps filling up, but does not call it flapping', () => {
   });
   expect(titles.slice(4)).toEqual([expect.stringContaining('is almost full again')]);
 });
+
+it('names a failed rack and counts its projects, without new fields for a webhook', () => {
+  const cluster = new Scenario({ channels: [channel('webhook')] });
+  const rack = { failure_domain: 'rack-3' };
+  cluster.memberOverrides = { 'node-4': rack, 'node-5': rack };
+  const params = { pending: ['lab/db', 'shop/db'], pendingCount: 30, 'pendingOmitted/shop': 28 };
+  const since = { atMs: NOW_MS, witnessed: true };
+  const evidence = showWorkload(cluster, { pending: params.pending }).overrides.instanceEvidence;
+  const workloads = new Map([['node-4', { since, params: { ...params, watched: ['shop/db'] } }]]);
+  if (evidence) cluster.overrides.instanceEvidence = { ...evidence, workloads };
+
+  const [began] = cluster.stop('node-4', 'node-5').run(40);
+  expect(began?.title).toContain('rack-3 is unreachable');
+  expect(began?.text).toContain('29 in shop and 1 in lab');
+  expect(began?.account?.instances).toMatchObject([{ count: 30 }]);
+  expect(JSON.stringify(began?.account)).not.toMatch(/omitted|watched|domain/);
+});

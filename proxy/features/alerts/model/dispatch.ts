@@ -63,7 +63,10 @@ const webhookAccount = (account: Account): Account => ({
   ...account,
   open: account.open.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutDomain),
   ended: account.ended.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutDomain),
-  instances: account.instances.slice(0, MAX_ACCOUNT_ENTRIES),
+  instances: account.instances.slice(0, MAX_ACCOUNT_ENTRIES).map(({ omitted: _omitted, ...group }) => ({
+    ...group,
+    instances: group.instances.map(({ project, name }) => ({ project, name })),
+  })),
 });
 
 export function createMessage(

@@ -24,7 +24,14 @@ import {
 } from '../../database/quorum.ts';
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { isVoter, usesVoterRole } from '../../database/roles.ts';
-import { countOf, listParams, namesIn, recordedListParams } from '../../instances/instance-lists.ts';
+import {
+  countOf,
+  listParams,
+  namesIn,
+  omittedIn,
+  omittedParams,
+  recordedListParams,
+} from '../../instances/instance-lists.ts';
 import { isBeingReplaced, isUpgradeDisruptive } from '../../members/upgrade-roles.ts';
 import { ELECTION_LIMIT_MS, UPGRADE_PAUSE_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -141,7 +148,13 @@ function unseenInstances(hidden: ReadonlySet<string>, { snapshot }: Situation): 
     (sum, each) => sum + countOf(workloads.get(each) ?? { params: {} }, 'pending'),
     0,
   );
-  return count === 0 ? {} : { ...listParams('unseen', names), unseenCount: count };
+  const params = listParams('unseen', names);
+  // The lists of the workloads are capped already.
+  const omitted = [
+    ...omittedIn({ params }, 'unseen'),
+    ...[...hidden].flatMap((member) => omittedIn(workloads.get(member) ?? { params: {} }, 'pending')),
+  ];
+  return count === 0 ? {} : { ...params, ...omittedParams('unseen', omitted), unseenCount: count };
 }
 
 /** It is critical because quorum may be lost. */

@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest';
+import type { InstanceGroup } from '../../wire/account.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import { affectedLists } from '../briefing/affected-instances.ts';
+import { UNAWAITED, WATCHED, listParams, omittedParams } from '../instances/instance-lists.ts';
+import { NO_INSTANCES } from '../instances/instance.ts';
+import { situationOf } from '../problems/situation.ts';
+import { problemInterval } from '../testing/problem-intervals.ts';
+import { MINUTE, NOW_MS, offline, snapshotOf, vitals } from '../testing/snapshots.ts';
+import { type AccountSources, accountOf } from './account.ts';
+import { fromRecord } from './recorded.ts';
+import { instanceList } from './topics.ts';
+
+const namesOf = (counts: Record<string, number>, prefix = 'app'): string[] =>
+  Object.entries(counts).flatMap(([project, length]) =>
+    Array.from({ length }, (_, index) => `${project}/${prefix}-${index + 10}`),
+  );
+
+const pending = (member: string, names: string[], params: ProblemRecord['params'] = {}): ProblemRecord =>
+  problemInterval('workload-down', member, 0, null, {
+    params: { ...listParams('pending', names), unknownCount: names.length, ...params },
+  });
+
+const groupsOf = (records: readonly ProblemRecord[], sources: AccountSources = {}): InstanceGroup[] =>
+  accountOf(records.map(fromRecord), sources).instances;
+
+const rack = ['h3', 'h6'].map((member) =>
+  pending(member, namesOf({ analytics: 8, payments: 21, shop: 27 }, member)),
+);
+
+it('counts each project, largest first, including the names that are not recorded', () => {
+  expect(instanceList(groupsOf(rack))).toBe('112 instances (54 in shop, 42 in payments and 16 in analytics)');
+  expect(affectedLists(groupsOf(rack))).toMatchObject([
+    {
+      total: 112,
+      projects: [
+        { project: 'shop', count: 54 },
+        { project: 'payments', count: 42 },
+        { project: 'analytics', count: 16 },
+      ],
+    },
+  ]);
+});
+
+it('tells a team only of its own projects', () => {
+  expect(instanceList(groupsOf(rack, { projects: ['shop', 'analytics'] }))).toBe(
+    '70 instances (54 in shop and 16 in analytics)',
+  );
+  const own = groupsOf(rack, { projects: ['payments'] });
+  expect(instanceList(own)).toMatch(/^payments\/.+ and 32 others$/);
+  expect(JSON.stringify(own)).not.toMatch(/shop|analytics/);
+});
+
+it('names ten instances of several projects', () => {
+  const names = namesOf({ analytics: 5, shop: 5 });
+  expect(instanceList(groupsOf([pending('h3', names)])).split(/, | and /)).toEqual(names);
+});
+
+it('adds up the smallest of many projects', () => {
+  const counts = Object.fromEntries(Array.from({ length: 13 }, (_, index) => [`p${index + 1}`, index + 1]));
+  expect(instanceList(groupsOf([pending('h3', namesOf(counts))]))).toMatch(
+    /^91 instances \(13 in p13, .+ 4 in p4 and 6 in 3 other projects\)$/,
+  );
+});
+
+it.each([
+  [16, '16 instances (12 in shop and 4 in ci)'],
+  [17, '17 instances (12 in shop, 4 in ci and 1 more)'],
+])('includes the instances that need not come back, of %i that were running', (running, expected) => {
+  const instances = { ...NO_INSTANCES, unknown: running, lastKnown: { running, atMs: 0 } };
+  const members = [offline('h3', MINUTE, { vitals: vitals({ instances }) })];
+  const unawaited = omittedParams(UNAWAITED, [{ project: 'ci', count: 4 }]);
+  const situation = situationOf(snapshotOf({ members }), NOW_MS);
+  expect(instanceList(groupsOf([pending('h3', namesOf({ shop: 12 }), unawaited)], { situation }))).toBe(
+    expected,
+  );
+});
+
+it('gives no counts for a list that was cut without them', () => {
+  const groups = groupsOf([pending('h3', namesOf({ analytics: 3, shop: 3 }), { pendingCount: 50 })]);
+  expect(affectedLists(groups)).toMatchObject([{ total: 50, projects: [] }]);
+});
+
+it('records and names a watched instance before the others', () => {
+  const [names, watched] = [namesOf({ shop: 30 }), 'shop/app-39'];
+  const params = { ...listParams('pending', names, new Set([watched])), [WATCHED]: [watched] };
+  const groups = groupsOf([pending('h3', names, params)]);
+  expect(instanceList(groups)).toMatch(/^shop\/app-39, shop\/app-10, .+ and 20 others$/);
+  expect(affectedLists(groups)[0]?.instances[0]).toMatchObject({ name: 'app-39' });
+});
