@@ -23,7 +23,7 @@ export function failedDomainOf(problems: readonly AccountProblem[]): FailedDomai
       isMemberOutage(each) &&
       each.state !== 'removed' &&
       each.params.domain === name &&
-      each.params.domainSize === size,
+      each.params['domainSize'] === size,
   );
   if (!isWhole) return undefined;
   const downAt = (atMs: number): AccountProblem[] =>
