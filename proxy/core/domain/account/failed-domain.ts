@@ -4,7 +4,7 @@ import type { AccountProblem } from '../../wire/account.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 
-export type FailedDomain = { name: string; size: number };
+type FailedDomain = { name: string; size: number };
 
 const countMembers = (problems: readonly AccountProblem[]): number =>
   new Set(problems.map(({ subject }) => subject.member)).size;

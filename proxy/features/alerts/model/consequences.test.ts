@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import type { ObservedSnapshot, Workload } from '../../../core/domain/instances/instance-evidence.ts';
 import { instanceId } from '../../../core/domain/instances/instance.ts';
 import { DAY, NOW_MS, failed, pendingPart } from '../../../core/domain/testing/snapshots.ts';
@@ -355,9 +355,10 @@ it('names a failed rack and counts its projects, without new fields for a webhoo
   cluster.memberOverrides = { 'node-4': rack, 'node-5': rack };
   const params = { pending: ['lab/db', 'shop/db'], pendingCount: 30, 'pendingOmitted/shop': 28 };
   const since = { atMs: NOW_MS, witnessed: true };
-  const evidence = showWorkload(cluster, { pending: params.pending }).overrides.instanceEvidence;
+  const overrides: Partial<ObservedSnapshot> = showWorkload(cluster, { pending: params.pending }).overrides;
   const workloads = new Map([['node-4', { since, params: { ...params, watched: ['shop/db'] } }]]);
-  if (evidence) cluster.overrides.instanceEvidence = { ...evidence, workloads };
+  assert(overrides.instanceEvidence);
+  overrides.instanceEvidence = { ...overrides.instanceEvidence, workloads };
 
   const [began] = cluster.stop('node-4', 'node-5').run(40);
   expect(began?.title).toContain('rack-3 is unreachable');
