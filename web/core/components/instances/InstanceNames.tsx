@@ -10,7 +10,13 @@ import { usePaths } from '../../url/paths.ts';
 import { StatusShape } from '../StatusShape.tsx';
 import { useDashboard } from '../useDashboard.ts';
 import { findingsOf } from './findings.ts';
-import { type InstanceRow, describeLastStatus, shownStatus, toRows } from './instance-rows.ts';
+import {
+  type InstanceRow,
+  describeLastStatus,
+  shownStatus,
+  sortByImportance,
+  toRows,
+} from './instance-rows.ts';
 import { InstanceLink } from './InstanceLink.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
 
@@ -40,7 +46,10 @@ function countFitting(names: readonly string[], widthRem: number): number {
   return tooWide < 0 ? names.length : tooWide;
 }
 
-/** Names a member's instances: those with a problem first, then the running ones. It renders flex items. */
+/**
+ * Names a member's instances: those with a problem first, then the running ones. If only some fit, those with the
+ * highest memory limits lead, because the overview does not load their usage. It renders flex items.
+ */
 export function InstanceNames({
   member,
   instances,
@@ -58,9 +67,10 @@ export function InstanceNames({
       : (lastKnown?.status ?? status) === 'Stopped'
         ? 2
         : 1;
-  const sorted = toRows(instances, [], findingsOf(snapshot, briefing, part, nowMs)).toSorted(
-    (a, b) => rankOf(a) - rankOf(b) || compareNatural(qualifiedName(a), qualifiedName(b)),
-  );
+  const rows = toRows(instances, [], findingsOf(snapshot, briefing, part, nowMs));
+  const byName = rows.toSorted((a, b) => compareNatural(qualifiedName(a), qualifiedName(b)));
+  const doAllFit = rows.length <= Math.min(max, countFitting(byName.map(qualifiedName), widthRem));
+  const sorted = (doAllFit ? byName : sortByImportance(rows)).toSorted((a, b) => rankOf(a) - rankOf(b));
   const names = sorted.map(qualifiedName);
   const shown = Math.min(max, countFitting(names, widthRem));
   const more = sorted.length - shown;

@@ -15,7 +15,15 @@ import {
 import { instance as running } from '~domain/testing/snapshots.ts';
 import type { Instance } from '~wire/instance.ts';
 import { findingsOf } from './findings.ts';
-import { countStatuses, filterInstances, isUp, shownStatus, sortInstances, toRows } from './instance-rows.ts';
+import {
+  countStatuses,
+  filterInstances,
+  isUp,
+  shownStatus,
+  sortByImportance,
+  sortInstances,
+  toRows,
+} from './instance-rows.ts';
 
 const instance = (name: string, differs: Partial<Instance> = {}): Instance =>
   running(name, 'node-1', { createdAtMs: 1000, lastUsedAtMs: 2000, ...differs });
@@ -161,4 +169,29 @@ it('keeps a stopped instance Stopped only while its member is unreachable', () =
     findings({ members: [offline(idle.location)] }),
   );
   expect(rows.map(shownStatus)).toEqual(['Stopped', 'Unknown', 'Unknown']);
+});
+
+describe('sortByImportance', () => {
+  const sized = (name: string, memory: string, differs: Partial<Instance> = {}): Instance =>
+    instance(name, { limits: { memory }, ...differs });
+
+  it('puts instances in trouble before the largest, and stopped ones last', () => {
+    const rows = [
+      sized('a', '64GiB', { status: 'Stopped' }),
+      sized('b', '1GiB', { watched: true }),
+      sized('c', '8GiB', { watched: false }),
+      sized('d', '1MiB', { status: 'Error' }),
+    ];
+    expect(names(sortByImportance(rows))).toEqual(['d', 'c', 'b', 'a']);
+  });
+
+  it('puts watched instances first among those in trouble', () => {
+    const unknown = { status: 'Unknown', lastKnown: { status: 'Running', atMs: 0 } };
+    const rows = [
+      sized('a', '8GiB', { ...unknown, watched: false }),
+      sized('b', '1GiB', { ...unknown, watched: true }),
+      sized('c', '2GiB', { ...unknown, watched: true }),
+    ];
+    expect(names(sortByImportance(rows))).toEqual(['c', 'b', 'a']);
+  });
 });

@@ -1,8 +1,9 @@
 import { isUnwantedStop } from '~domain/briefing/missing-instances.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { addressesOf, instanceId } from '~domain/instances/instance.ts';
+import { addressesOf, instanceId, isRunningStatus } from '~domain/instances/instance.ts';
 import { asUnknown } from '~domain/instances/unknown-instances.ts';
 import { briefCause } from '~domain/instances/why-stopped.ts';
+import { memoryConfigOf, memoryNeedOf } from '~domain/placement/memory.ts';
 import type { InstanceGroup } from '~wire/account.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
@@ -193,12 +194,14 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
   description: ({ description }) => description,
 };
 
+const HEALTHY_RANK = 5;
+
 /** Stopped and Frozen are normal states, so they rank with Running. */
 function severityRank({ problem, quiet, status, down, staysStopped, isAway }: InstanceRow): number {
   if (problem ? problem.watched : down) return 0;
   if (quiet?.some(({ level }) => level !== 'notice') === true) return 1;
   if ((problem ?? quiet) !== undefined || status === 'Error') return 2;
-  if (status !== 'Unknown' || staysStopped) return 5;
+  if (status !== 'Unknown' || staysStopped) return HEALTHY_RANK;
   return isAway ? 3 : 4;
 }
 
@@ -215,6 +218,22 @@ export function sortInstances(
       (a, b) => severityRank(a) - severityRank(b) || compareNatural(qualifiedName(a), qualifiedName(b)),
     );
   return sortRows(byName, KEYS[column], descending);
+}
+
+/** Without a reading, as on a member that is down, the size is what the instance may use. */
+function sizeOf(row: InstanceRow): number {
+  const { usage, type, status, lastKnown } = row;
+  if (!isRunningStatus(lastKnown?.status ?? status)) return -1;
+  return usage?.memoryBytes ?? memoryNeedOf({ type, expanded_config: memoryConfigOf(row) }, null)?.bytes ?? 0;
+}
+
+/** For a list that shows only its first rows: those in trouble, of which the watched ones lead, and then the largest. */
+export function sortByImportance(instances: readonly InstanceRow[]): InstanceRow[] {
+  const watchRank = (row: InstanceRow): number =>
+    Number(severityRank(row) === HEALTHY_RANK || row.watched === false);
+  return sortInstances(instances, { column: null, descending: false }).toSorted(
+    (a, b) => severityRank(a) - severityRank(b) || watchRank(a) - watchRank(b) || sizeOf(b) - sizeOf(a),
+  );
 }
 
 /** Leads with the worst state, so that "running" is the headline only if nothing is wrong or unknown. */

@@ -1,7 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { useLocation } from 'react-router';
 import { isDown } from '~domain/conditions.ts';
+import { instanceId } from '~domain/instances/instance.ts';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
@@ -9,7 +10,7 @@ import { TextLink } from '../../../../ui/TextLink.tsx';
 import { usageQuery } from '../../../api/instance-queries.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
 import { findingsOf } from '../../../components/instances/findings.ts';
-import { sortInstances, toRows } from '../../../components/instances/instance-rows.ts';
+import { sortByImportance, sortInstances, toRows } from '../../../components/instances/instance-rows.ts';
 import { InstanceTable } from '../../../components/instances/InstanceTable.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import type { At } from '../../../url/at.tsx';
@@ -18,6 +19,7 @@ import { useDisplay } from '../../../url/display.tsx';
 import { INSTANCE_SORT } from '../../../url/instances.ts';
 import { useParam } from '../../../url/param.ts';
 import { pagePaths } from '../../../url/paths.ts';
+import { useHeldOrder, usePanelInUse } from '../../overview/held-order.ts';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 
@@ -25,7 +27,7 @@ import { MemberQueryNote } from '../MemberQueryNote.tsx';
 const MAX_ROWS = 6;
 const COLUMNS = ['name', 'status', 'cpu', 'memory', 'history'] as const;
 
-/** Lists the member's first instances: those with a problem, or the top consumers once a column is sorted. */
+/** Lists the member's first instances: those in trouble and then the largest, unless a column is sorted. */
 export function InstancesPanel() {
   const { cluster, member, at, view, briefing, nowMs } = useMember();
   const { snapshot } = view;
@@ -38,7 +40,14 @@ export function InstancesPanel() {
   const last = isDown(member, snapshot, nowMs) ? lastKnownRunning(member, snapshot) : null;
   const instances = query.data?.value;
   const findings = findingsOf(snapshot, briefing, query.data?.part, nowMs);
-  const rows = sortInstances(toRows(instances ?? [], readings, findings), sort);
+  const rows = toRows(instances ?? [], readings, findings);
+  const isShortened = sort.column === null && rows.length > MAX_ROWS;
+  const first = (isShortened ? sortByImportance(rows) : sortInstances(rows, sort)).slice(0, MAX_ROWS);
+  const table = useRef<HTMLDivElement>(null);
+  // Each reading can change which instances are the largest.
+  const order = useHeldOrder(first.map(instanceId), usePanelInUse(table) && isShortened);
+  const rowById = new Map(rows.map((row) => [instanceId(row), row]));
+  const shown = order.flatMap((id) => rowById.get(id) ?? []).slice(0, MAX_ROWS);
   const linkAt = (atMs: At, text: ReactNode): ReactNode => (
     <TextLink to={pagePaths(display, atMs).member(cluster, name, 'instances', chosenRange(search))}>
       {text}
@@ -61,16 +70,18 @@ export function InstancesPanel() {
     <Panel title="Instances" tools={tools}>
       {!instances && <MemberQueryNote query={query} part={snapshot.rings.instances} topic="instances" />}
       {instances?.length === 0 && <p className="px-5 py-2.5 text-soft">No visible instances.</p>}
-      {rows.length > 0 && (
-        <InstanceTable
-          instances={rows.slice(0, MAX_ROWS)}
-          columns={COLUMNS}
-          range={range}
-          sort={sort}
-          onSort={setSort}
-          nowMs={nowMs}
-        />
-      )}
+      <div ref={table} className="contents">
+        {rows.length > 0 && (
+          <InstanceTable
+            instances={shown}
+            columns={COLUMNS}
+            range={range}
+            sort={sort}
+            onSort={setSort}
+            nowMs={nowMs}
+          />
+        )}
+      </div>
     </Panel>
   );
 }
