@@ -42,7 +42,13 @@ const QUERY_RULES: Readonly<Record<string, Rules>> = {
     activity: exactly('changes|events'),
   },
   '/clusters/:cluster/compare': { from: TIME, to: exactly(`${INSTANT}|now`) },
-  '/clusters/:cluster/instances': TABLE,
+  '/clusters/:cluster/instances': {
+    ...TABLE,
+    affected: exactly('down|stopping|unknown|dependent|probably-running|moved|restarted'),
+    problem: NAMES,
+    project: NAMES,
+    member: NAMES,
+  },
   '/clusters/:cluster/instances/:project/:instance': CHART_RANGE,
   '/clusters/:cluster/maintenance': { members: NAMES },
   '/clusters/:cluster/members/:member': {

@@ -4,6 +4,7 @@ import { use, useMemo } from 'react';
 import { type Bounds } from '../../lib/time/intervals.ts';
 import { KeptAtContext } from '../../lib/time/kept-at.ts';
 import { urlOf, timeParam, rangeParams, type Query } from '../../lib/url.ts';
+import type { AffectedScope } from './affected.ts';
 import { type At } from './at.tsx';
 import { withBasePath } from './base-path.ts';
 import { type Appearance, useDisplay, withDisplay } from './display.tsx';
@@ -52,6 +53,7 @@ export type PagePaths = {
   compare(cluster: string, fromMs?: number, toMs?: number | null): string;
   /** `text` is the initial filter. */
   instances(cluster: string, text?: string): string;
+  affectedInstances(cluster: string, scope: AffectedScope): string;
   instance(cluster: string, project: string, name: string): string;
   resilience(cluster: string): string;
   /** Omit `run` for the list of runs. */
@@ -100,6 +102,7 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
         to: timeParam(toMs) ?? 'now',
       }),
     instances: (cluster, q) => page(`${inCluster(cluster)}/instances`, { q }),
+    affectedInstances: (cluster, scope) => page(`${inCluster(cluster)}/instances`, scope),
     instance: (cluster, project, name) =>
       page(`${inCluster(cluster)}/instances${below(project)}${below(name)}`),
     resilience: (cluster) => page(`${inCluster(cluster)}/resilience`),

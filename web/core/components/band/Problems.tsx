@@ -45,7 +45,12 @@ function Consequences({ board, item, member, children }: ItemProps & { children?
   return (
     <>
       <div className="flex flex-col gap-2 empty:hidden md:pr-48">
-        <AffectedInstances groups={item.instances} member={member} />
+        <AffectedInstances
+          cluster={board.view.snapshot.cluster.key}
+          problem={item.key}
+          groups={item.instances}
+          member={member}
+        />
         {item.level !== 'notice' && <NextStepText board={board} item={item} />}
       </div>
       <Evidence board={board} item={item}>

@@ -16,6 +16,7 @@ import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useStableValue } from '../../../ui/useStableValue.ts';
 import { useCanAct } from '../../api/useCanAct.ts';
+import { AFFECTED } from '../../url/affected.ts';
 import { useAt } from '../../url/at.tsx';
 import { FILTER, toggleStatus } from '../../url/filters.ts';
 import { CHOSEN_COLUMNS, INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
@@ -25,6 +26,7 @@ import { QueryStatusNote } from '../QueryStatusNote.tsx';
 import { RowTools } from '../slots.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { TextFilter } from '../TextFilter.tsx';
+import { affectedRows, describeScope } from './affected-rows.ts';
 import { findingsOf } from './findings.ts';
 import {
   HAS_PROBLEM,
@@ -95,7 +97,12 @@ export function InstanceList({
     () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, findings)),
     [metricsOnly, instances, readings, findings],
   );
-  const { rows, isSettled, caveat } = useInstanceFilter(cluster.key, all, filter);
+  const [scope, setScope] = useParam(AFFECTED);
+  const inScope = useMemo(
+    () => (scope ? affectedRows(all, findings.briefing, scope) : all),
+    [all, findings, scope],
+  );
+  const { rows, isSettled, caveat } = useInstanceFilter(cluster.key, inScope, filter);
   const shown = useMemo(() => sortInstances(rows, sort), [rows, sort]);
   const count =
     shown.length === all.length || !isSettled
@@ -196,6 +203,20 @@ export function InstanceList({
         </p>
       )}
       {all.length > 0 && note}
+      {all.length > 0 && scope !== null && (
+        <p className={NOTE}>
+          <UntrustedText
+            text={
+              inScope.length === 0
+                ? 'These instances are no longer affected in this way.'
+                : describeScope(scope)
+            }
+          />{' '}
+          <Button look="link" onClick={() => setScope(null)}>
+            Show all
+          </Button>
+        </p>
+      )}
       {all.length > 0 && (metricsOnly || !isOutdated) && <UsageNote query={usage} className={NOTE} />}
       {all.length > 0 && caveat !== '' && (
         <p role="status" className={NOTE}>
@@ -203,12 +224,12 @@ export function InstanceList({
         </p>
       )}
       {hasData && !isDenied && all.length === 0 && <NoInstances title={emptyMessage} cluster={cluster} />}
-      {all.length > 0 && shown.length === 0 && isSettled && (
+      {inScope.length > 0 && shown.length === 0 && isSettled && (
         <EmptyState
           title="No matching instances."
           action={
             <Button onClick={() => setFilter({ text: '', statuses: [] })}>
-              Show all {formatCount(all.length)}
+              Show all {formatCount(inScope.length)}
             </Button>
           }
         />

@@ -6,7 +6,7 @@ import { isInstanceListCurrent } from '~domain/members/readings.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
 
-type Briefing = readonly Pick<BriefingItem, 'instances'>[];
+type Briefing = readonly Pick<BriefingItem, 'key' | 'instances'>[];
 
 /** The parts of the snapshot and briefing that determine the displayed status of instances. */
 export type Findings = Pick<ClusterSnapshot, 'instanceProblems' | 'problems'> & {
@@ -39,7 +39,7 @@ export function findingsOf(
     instanceProblems,
     problems: problems.filter(({ subject }) => subject.kind === 'instance'),
     // The sentences contain durations, which would rebuild all rows with every poll.
-    briefing: briefing?.map(({ instances }) => ({ instances })) ?? [],
+    briefing: briefing?.map(({ key, instances }) => ({ key, instances })) ?? [],
     isSnapshotFresh,
     isListCurrent:
       isInstanceListCurrent(snapshot, nowMs) &&

@@ -36,6 +36,8 @@ function LiveSteps({ cluster }: { cluster: string }) {
               {items.length > 1 && <UntrustedText text={item.title} className="leading-6 font-semibold" />}
               <NextStepText board={board} item={item} />
               <AffectedInstances
+                cluster={cluster}
+                problem={item.key}
                 groups={item.instances.filter(({ endedAtMs }) => endedAtMs === null)}
                 member={undefined}
               />

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { instance } from '~domain/testing/snapshots.ts';
+import type { InstanceGroup } from '~wire/account.ts';
+import type { AffectedScope } from '../../url/affected.ts';
+import { affectedRows } from './affected-rows.ts';
+import type { InstanceRow } from './instance-rows.ts';
+
+const unknown = (name: string, member: string, project: string, status = 'Running'): InstanceRow =>
+  instance(name, member, { project, status: 'Unknown', lastKnown: { status, atMs: 0 } });
+
+const rows = [
+  unknown('named', 'h3', 'shop'),
+  unknown('unnamed', 'h3', 'shop'),
+  unknown('stopped', 'h3', 'shop', 'Stopped'),
+  unknown('similar', 'h3', 'shop-test'),
+  instance('elsewhere', 'h1', { project: 'shop' }),
+];
+const group: InstanceGroup = {
+  state: 'unknown',
+  member: 'h3',
+  instances: [
+    { project: 'shop', name: 'named' },
+    { project: 'shop-test', name: 'similar' },
+  ],
+  count: 3,
+  omitted: [{ project: 'shop', count: 1 }],
+  startedAtMs: 0,
+  witnessed: true,
+  endedAtMs: null,
+};
+
+it.each<[string, Partial<AffectedScope>, string[]]>([
+  ['all that the band counts', {}, ['named', 'unnamed', 'similar']],
+  ['those of exactly one project', { project: 'shop' }, ['named', 'unnamed']],
+  ['those of several projects', { project: 'lab,shop-test' }, ['similar']],
+  ['none of another member', { member: 'h1' }, []],
+  ['none in another state', { affected: 'down' }, []],
+  ['none of a problem that has ended', { problem: 'member/h2' }, []],
+])('lists %s', (_case, differs, expected) => {
+  const scope = { affected: 'unknown', problem: 'outage', ...differs };
+  const found = affectedRows(rows, [{ key: 'outage', instances: [group] }], scope);
+  expect(found.map(({ name }) => name)).toEqual(expected);
+});

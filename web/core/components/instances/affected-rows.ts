@@ -1,0 +1,52 @@
+/** Finds the rows behind a count of the band. */
+
+import { affectedLists } from '~domain/briefing/affected-instances.ts';
+import { instanceId, isRunningStatus } from '~domain/instances/instance.ts';
+import { nameList } from '~domain/problems/phrases.ts';
+import type { InstanceGroup } from '~wire/account.ts';
+import type { BriefingItem } from '~wire/briefing.ts';
+import type { AffectedScope } from '../../url/affected.ts';
+import { parseList } from '../../url/lists.ts';
+import type { InstanceRow } from './instance-rows.ts';
+
+/** A group records only some names. The others are recognized by their project, their member and their status. */
+function isAmongUnnamed(
+  row: InstanceRow,
+  { state, member, omitted, count, instances }: InstanceGroup,
+): boolean {
+  const { project, location, evacuatedFrom, status, lastKnown, down, isAway } = row;
+  const isOfProject = omitted?.some((each) => each.project === project) ?? true;
+  const origin = state === 'moved' ? evacuatedFrom : location;
+  const isOfMember = member === null ? state === 'dependent' || isAway === true : origin === member;
+  if (count === instances.length || !isOfProject || !isOfMember) return false;
+  return state === 'down' ? down !== undefined : isRunningStatus(lastKnown?.status ?? status);
+}
+
+export function affectedRows(
+  rows: readonly InstanceRow[],
+  briefing: readonly Pick<BriefingItem, 'key' | 'instances'>[],
+  { affected, problem, project, member }: AffectedScope,
+): InstanceRow[] {
+  const groups = (briefing.find(({ key }) => key === problem)?.instances ?? []).filter(
+    (each) => member === undefined || each.member === member,
+  );
+  const own = groups.filter(({ state }) => state === affected);
+  const stateById = new Map(
+    affectedLists(groups).flatMap(({ state, instances }) =>
+      instances.map((each) => [instanceId(each), state]),
+    ),
+  );
+  const projects = parseList(project ?? '');
+  return rows.filter((row) => {
+    if (projects.length > 0 && !projects.includes(row.project)) return false;
+    const state = stateById.get(instanceId(row));
+    return state === undefined ? own.some((group) => isAmongUnnamed(row, group)) : state === affected;
+  });
+}
+
+/** Returns a sentence such as `Only the affected instances in shop are listed.` */
+export function describeScope({ project = '', member }: AffectedScope): string {
+  const origin = member === undefined ? '' : ` of ${member}`;
+  const place = project === '' ? '' : ` in ${nameList(parseList(project))}`;
+  return `Only the affected instances${origin}${place} are listed.`;
+}
