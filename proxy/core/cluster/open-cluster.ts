@@ -173,16 +173,24 @@ export async function openCluster(
     // A configuration that was reloaded in the meantime takes precedence.
     if (config === before) use(next);
   };
-  /** Adds the parts of a snapshot that come from features instead of polling. */
+  /** A cluster that stays unreachable across a restart keeps its size, which ranks its outage. */
+  const savedRunning = (): Pick<ClusterSnapshot, 'lastRunning'> => {
+    const saved = members.instances.list() === null ? members.instances.lastKnown() : [];
+    const running = saved.filter(({ status, lastKnown }) => (lastKnown?.status ?? status) === 'Running');
+    return running.length > 0 ? { lastRunning: running.length } : {};
+  };
+  /** Adds the parts of a snapshot that do not come from polling. */
   const annotate = ({
     actions: _actions,
     incident: _incident,
     parked: _outOfService,
     maintenanceRun: _maintenanceRun,
     endedMaintenanceRun: _endedRun,
+    lastRunning: _lastRunning,
     ...rest
   }: ClusterSnapshot): ClusterSnapshot => ({
     ...rest,
+    ...savedRunning(),
     ...(actions.length > 0 && { actions }),
     ...(incident !== null && { incident }),
     ...(outOfService !== undefined && { parked: outOfService }),

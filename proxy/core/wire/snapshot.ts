@@ -293,6 +293,8 @@ export const SnapshotFrame = z.object({
   incident: z.exactOptional(LiveIncident),
   /** Set only in live snapshots, and only if a member is out of service. The name is part of the API. */
   parked: z.exactOptional(OutOfServiceMembers),
+  /** How many instances ran when history last saw them. Set only in live snapshots, until a list has been read. */
+  lastRunning: z.exactOptional(z.number()),
   /** The active rolling maintenance run. */
   maintenanceRun: z.exactOptional(MaintenanceSummary),
   /** The latest run that ended within a day. */

@@ -57,7 +57,7 @@ function standingOf(
   cause: string | undefined,
   situation: Situation,
 ): Standing {
-  const { members, incident } = situation.snapshot;
+  const { members, incident, lastRunning = 0 } = situation.snapshot;
   const hasLostQuorum = problems.some(({ code }) => code === 'quorum-lost');
   const outage = problems.some(isTotalOutage) ? 'unreachable' : hasLostQuorum ? 'quorum' : undefined;
   const failed = new Set(problems.filter(isMemberOutage).map(({ subject }) => subject.member));
@@ -65,6 +65,7 @@ function standingOf(
   // The groups keep the instances that are back, so the count does not shrink during a recovery.
   const instances = Math.max(
     lastRunningOn(lost),
+    outage === undefined ? 0 : lastRunning,
     tally(item.instances).total,
     problems.filter(({ subject }) => subject.kind === 'instance').length,
   );

@@ -50,10 +50,12 @@ export function memberStates(
   isUnreachable: boolean,
 ): MemberWithState[] {
   const withFault = new Set(memberFaults(snapshot, nowMs).map(({ subject }) => subject.member));
-  const stateOf = (member: Member): ListedMember['state'] =>
-    verdict.level === 'unknown' && !isUnreachable && reportedStatusOf(member, snapshot, nowMs).stale
+  const stateOf = (member: Member): ListedMember['state'] => {
+    if (isUnreachable && member.probe.state === 'silent') return 'offline';
+    return verdict.level === 'unknown' && reportedStatusOf(member, snapshot, nowMs).stale
       ? 'unknown'
       : memberState(member, snapshot, nowMs, withFault.has(member.server_name));
+  };
   return snapshot.members
     .map((member) => ({
       name: member.server_name,

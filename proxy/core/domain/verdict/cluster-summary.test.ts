@@ -1,14 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import {
+  MINUTE,
   POLL_INTERVAL_MS,
   NOW_MS,
   TOO_OLD_MS,
+  failed,
   offline,
   online,
   silent,
   pendingPart,
   snapshotOf,
   threeHealthy,
+  vitals,
 } from '../testing/snapshots.ts';
 import { summaryOf } from './cluster-summary.ts';
 
@@ -68,6 +71,16 @@ describe('a cluster summary', () => {
 });
 
 describe('the summary for a map of the site', () => {
+  const INCIDENT = {
+    id: 'a1',
+    cluster: 'prod',
+    title: '',
+    severity: 'critical',
+    currentSeverity: 'critical',
+    startedAtMs: NOW_MS - MINUTE,
+    endedAtMs: null,
+    acknowledgment: null,
+  } as const;
   const inRack = (name: string, rack: string) => online(name, [], { failure_domain: rack });
 
   it('groups the members by failure domain', () => {
@@ -92,10 +105,35 @@ describe('the summary for a map of the site', () => {
   });
 
   it('has a problem for a failed member, but none for an unknown status without an incident', () => {
-    const failed = summaryOf(snapshotOf({ members: [...threeHealthy(), offline('node-4')] }), NOW_MS);
-    expect(failed.problems).toMatchObject([{ level: 'degraded', standing: { members: 1, handling: null } }]);
+    const degraded = summaryOf(snapshotOf({ members: [...threeHealthy(), offline('node-4')] }), NOW_MS);
+    expect(degraded.problems).toMatchObject([
+      { level: 'degraded', standing: { members: 1, handling: null } },
+    ]);
     const old = summaryOf(snapshotOf({ members: threeHealthy() }), NOW_MS + TOO_OLD_MS);
     expect([old.level, old.problems]).toEqual(['unknown', undefined]);
+  });
+
+  it('counts the instances from history if the cluster is unreachable after a restart', () => {
+    const members = threeHealthy().map((each) => ({
+      ...each,
+      probe: silent({ forMs: 4 * MINUTE }),
+      vitals: vitals({ instances: null }),
+    }));
+    const snapshot = snapshotOf({
+      members,
+      parts: { members: failed('timeout', 4 * MINUTE), server: failed('timeout', 4 * MINUTE) },
+      incident: INCIDENT,
+      lastRunning: 867,
+    });
+    expect(summaryOf(snapshot, NOW_MS).memberGroups?.[0]?.members.map(({ state }) => state)).toEqual([
+      'offline',
+      'offline',
+      'offline',
+    ]);
+    expect(summaryOf(snapshot, NOW_MS).problems?.[0]?.standing).toMatchObject({
+      outage: 'unreachable',
+      instances: 867,
+    });
   });
 
   it('has no usage once the readings are old', () => {
