@@ -39,7 +39,7 @@ export function HomePage() {
             {formatCount(clusters.length)} clusters, {formatCount(members)} members
           </p>
         </div>
-        <Button data-shortcut="palette" className="max-sm:flex-1">
+        <Button data-shortcut="palette" className="whitespace-nowrap max-sm:flex-1">
           <Icon name="search" className="size-3.5" />
           Find a member or instance
         </Button>

@@ -23,7 +23,7 @@ const COLUMNS = [
 ] as const;
 
 const CELL = 'md:px-3 md:py-2 md:first:pl-5 md:last:pr-5';
-const MISSING = <span className="text-faint">–</span>;
+const MISSING = <span className="text-faint max-md:hidden">–</span>;
 
 type ClusterTableProps = { label: string; clusters: readonly ClusterSummary[] };
 
@@ -99,8 +99,8 @@ function Status({ cluster }: { cluster: ClusterSummary }) {
   const [handling] = first ? describeHandling(first, incident) : [];
   const headline = <UntrustedText text={keepUnits(first?.title ?? sentence)} full />;
   return (
-    <div className={`${TONES[shape]} flex gap-2`}>
-      <StatusShape shape={shape} className="mt-1 size-3.5" />
+    <div className={`${TONES[shape]} flex items-baseline gap-2`}>
+      <StatusShape shape={shape} className="mt-1 size-3.5 self-start" />
       <div className="min-w-0 wrap-anywhere">
         <p>
           <strong className={`mr-2 font-semibold ${level === 'ok' ? '' : 'text-tone'}`}>{label}</strong>{' '}
@@ -183,7 +183,7 @@ function Instances({ cluster: { key, usage, problems = [] } }: { cluster: Cluste
 }
 
 function Percent({ label, percent }: { label: string; percent: number | null }) {
-  if (percent === null) return <span className="max-md:hidden">{MISSING}</span>;
+  if (percent === null) return MISSING;
   return (
     <span className="whitespace-nowrap">
       <Meter share={percent / 100} className="mr-2 w-8 max-md:hidden xl:w-10 [&>span]:bg-soft" />
