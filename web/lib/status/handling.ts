@@ -12,5 +12,5 @@ export function describeHandling({ standing }: ProblemSummary, incident: LiveInc
   const plain = by === null ? 'Acknowledged' : `Acknowledged by ${by}`;
   const quoted =
     comment === '' ? [] : [`${plain}: “${comment}”`, ...(by === null ? [] : [`${by}: “${comment}”`])];
-  return [...quoted, plain];
+  return [...new Set([...quoted, plain, 'Acknowledged'])];
 }

@@ -44,15 +44,17 @@ function Line({ cluster, problem, isPast }: SiteConcern & { isPast: boolean }) {
   const { shape } = styleOfProblem(problem);
   const { title, sinceMs, witnessed, standing } = problem;
   const handling = describeHandling(problem, cluster.incident);
-  const prefix = `${isPast ? 'Last known: ' : ''}${cluster.name}: `;
+  // The shorter text leaves room for the comment.
+  const text =
+    standing.outage === 'unreachable' ? `${cluster.name} is unreachable` : `${cluster.name}: ${title}`;
   return (
     <li
       className={`site-box site-line border-l-(--glow) ${TONES[isPast ? 'unknown' : shape]} ${standing.handling === null && !isPast ? 'tint-tone [--tint:22%]' : ''}`}
     >
       <StatusShape shape={shape} past={isPast} className="size-[1.1em]" />
-      <FittingText texts={[prefix + title]} className="text-[1.2em] font-semibold" />
+      <FittingText texts={[isPast ? `Last known: ${text}` : text]} className="text-[1.2em] font-semibold" />
       {sinceMs !== null && !isPast && (
-        <span className="shrink-0 text-[1.2em] text-soft">
+        <span className="shrink-0 text-[1.2em] text-soft portrait:hidden">
           {formatDuration(nowMs - sinceMs)}
           {witnessed === false && '+'}
         </span>

@@ -55,6 +55,7 @@ export function ProblemPanel({ cluster, problem, room, emPx }: ProblemPanelProps
   const { ref, size } = useSize();
   const { label, shape } = styleOfProblem(problem);
   const level = seriousnessOf(problem);
+  const title = problem.title.replace(/^The cluster\b/, () => cluster.name);
   const handling = describeHandling(problem, cluster.incident);
   const step = item && shortStepOf(item);
   const listEm = size === null ? room.heightEm / 3 : size.heightPx / emPx;
@@ -64,17 +65,17 @@ export function ProblemPanel({ cluster, problem, room, emPx }: ProblemPanelProps
       aria-label="Verdict"
       className={`site-panel ${level === 'unknown' ? 'hatched border-2 border-dashed border-unknown bg-surface' : 'loud'} ${level === 'critical' ? 'wall-critical-frame' : ''}`}
     >
-      <p className="flex items-center gap-[0.5em] text-[1.3em]">
+      <p className="flex items-center gap-[0.5em] text-[1.3em] whitespace-nowrap">
         <FittingText texts={[cluster.name]} />
         <span aria-hidden="true">·</span>
         <StatusShape shape={shape} className="size-[0.9em]" />
         {label}
       </p>
       <h1
-        style={{ fontSize: `${titleEm(problem.title, room)}em` }}
+        style={{ fontSize: `${titleEm(title, room)}em` }}
         className="leading-[1.15] font-semibold tracking-tight text-balance"
       >
-        <WallSentence text={keepCounts(problem.title)} />
+        <WallSentence text={keepCounts(title)} />
       </h1>
       <div className="text-[1.4em]">
         <Since item={{ ...problem, ...item }} nowMs={nowMs} />

@@ -14,7 +14,7 @@ import { WallMaintenance } from '../dashboard/WallMaintenance.tsx';
 import { WallNight } from '../dashboard/WallNight.tsx';
 import { useHeartbeat } from '../recovery/useWatchdog.ts';
 import { WallSentence } from '../text/WallSentence.tsx';
-import { isPortrait, useWallDisplay } from '../wall-display.ts';
+import { useWallDisplay } from '../wall-display.ts';
 import type { WallSummary } from '../wall-summary.ts';
 import { ProblemLines } from './ProblemLines.tsx';
 import { ProblemPanel } from './ProblemPanel.tsx';
@@ -31,7 +31,10 @@ type WallSiteProps = { clusters: readonly WallSummary[]; listedAtMs: number };
 export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
   const display = useWallDisplay();
   const nowMs = useNow();
-  const cutOff = clusters.find(({ isStale }) => isStale);
+  // A cluster that was unreachable before has older data than the wall.
+  const [cutOff] = clusters
+    .filter(({ isStale }) => isStale)
+    .toSorted((a, b) => (b.observedAtMs ?? 0) - (a.observedAtMs ?? 0));
   const concerns = inOrderOfAttention(
     clusters.map((each) => ({ ...each, problems: each.reported.problems ?? [] })),
   );
@@ -44,6 +47,8 @@ export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
     problems: others.length + omitted,
     runs: runs.length,
   });
+  // Until a server-rendered wall is measured, it assumes a landscape screen.
+  const fontSize = display.unit === undefined ? `${fontEm}em` : `${(100 * emPx) / display.area.heightPx}vmin`;
   const rest = others.slice(lineCount);
   const mapped = useStableValue(clusters.map((each) => mapClusterOf(each, display.show.includes('numbers'))));
   const headline: SiteHeadline = cutOff ? noDataHeadline(cutOff) : siteHeadline(clusters);
@@ -54,7 +59,7 @@ export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
   useHeartbeat({ cluster: '', observedAtMs: listedAtMs, fresh: !cutOff, staleAfterMs: limitMs }, nowMs);
   return (
     <>
-      <main data-stale={cutOff && true} style={{ fontSize: `${fontEm}em` }} className="site-stack site-wall">
+      <main data-stale={cutOff && true} style={{ fontSize }} className="site-stack site-wall">
         <p role="status" className="sr-only">
           {leading
             ? `${leading.cluster.name}: ${leading.problem.title}`
@@ -63,7 +68,7 @@ export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
               : headline.title}
         </p>
         {leading === undefined && <Headline {...headline} />}
-        <div className={`flex min-h-0 flex-1 gap-[inherit] ${isPortrait(display) ? 'flex-col' : ''}`}>
+        <div className="site-body">
           {leading && (
             <div
               data-wall-level={seriousnessOf(leading.problem)}

@@ -40,10 +40,16 @@ it.each([
     'No current data from b. 10 instances are running.',
   ],
   [
-    cluster('b', ['offline'], { level: 'unknown', usage: noUsage, problems: [dead] }),
+    cluster('b', ['offline', 'unknown'], { level: 'unknown', usage: noUsage, problems: [dead] }),
     'offline',
-    '1 of 3 servers is down',
+    '2 of 4 servers are unreachable',
     '10 instances are running.',
+  ],
+  [
+    cluster('b', ['online', 'offline'], { level: 'degraded', problems: [problemOf('n1', 'degraded')] }),
+    'attention',
+    '1 of 4 servers is down',
+    '20 instances are running.',
   ],
 ])('claims only what was observed: %#', (other, shape, title, detail) => {
   expect(siteHeadline([cluster('a', ['online', 'online']), other])).toEqual({ shape, title, detail });

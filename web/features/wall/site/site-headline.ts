@@ -40,7 +40,11 @@ const namesOf = (clusters: readonly ClusterSummary[]): string =>
 
 export function siteHeadline(clusters: readonly ClusterSummary[]): SiteHeadline {
   const total = sumOf(clusters.map(({ memberCount }) => memberCount));
-  const [down, evacuated] = [countMembers(clusters, 'offline'), countMembers(clusters, 'evacuated')];
+  const { cutOff = [], reached = [] } = Object.groupBy(clusters, ({ problems = [] }) =>
+    problems.some(({ standing }) => standing.outage === 'unreachable') ? 'cutOff' : 'reached',
+  );
+  const down = countMembers(reached, 'offline') + sumOf(cutOff.map(({ memberCount }) => memberCount));
+  const evacuated = countMembers(reached, 'evacuated');
   const online = countMembers(clusters, 'online') + countMembers(clusters, 'attention');
   const problems = inOrderOfAttention(clusters).map(({ problem }) => problem);
   const unknown = clusters.filter((each) => each.level === 'unknown' && each.problems === undefined);
@@ -60,7 +64,8 @@ export function siteHeadline(clusters: readonly ClusterSummary[]): SiteHeadline 
     const isAnyDown = [first, ...others].some((each) => styleOfProblem(each).shape === 'offline');
     return {
       shape: isAnyDown ? 'offline' : styleOfProblem(first).shape,
-      title: down > 0 ? `${ofAll(down)} down` : rest,
+      // The servers of an unreachable cluster may be running behind a failed network.
+      title: down > 0 ? `${ofAll(down)} ${cutOff.length > 0 ? 'unreachable' : 'down'}` : rest,
       detail,
     };
   }
