@@ -231,6 +231,17 @@ it('tells a team only about the instances of its projects', () => {
   ).toEqual(['shop', 'lab']);
 });
 
+it("names no other project in any field of a team's webhook", () => {
+  const channels = [channel('webhook', { name: 'shop', projects: ['shop'] })];
+  const cluster = showWorkload(new Scenario({ channels }), { pending: ['db-1', 'shop/web'] });
+  const began = cluster.stop('node-4').run(70);
+  showWorkload(cluster, { restarted: ['db-1', 'shop/web'] }, { atMs: NOW_MS + 70_000, outcome: 'recovered' });
+  const messages = [...began, ...cluster.start('node-4').run(20)];
+  expect(messages.map(({ kind }) => kind)).toEqual(['began', 'ended']);
+  expect(JSON.stringify(messages)).toContain('shop/web');
+  expect(JSON.stringify(messages)).not.toContain('db-1');
+});
+
 it('silences what a member causes, except a quorum loss', () => {
   const cluster = withoutLeader(new Scenario().silence(600, { member: 'node-1' }));
   expect(cluster.run(30)).toEqual([]);

@@ -83,7 +83,8 @@ export function createMessage(
     title,
     text,
     link,
-    alert,
+    // The alert's own text covers all projects.
+    alert: channel.projects === null ? alert : { ...alert, text },
     incident: summaryOf(incident),
   };
   const addressed = { channel: channel.name, message, problems: [...news].slice(0, MAX_ACCOUNT_ENTRIES) };
