@@ -1,7 +1,7 @@
 /** Marks the values on a member's tabs that are only last known. */
 
-import type { SlowPolls } from '~wire/snapshot.ts';
 import { type Freshness, describeAge, freshnessOf } from '~domain/members/readings.ts';
+import type { SlowPolls } from '~wire/snapshot.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { useMember } from './member-context.tsx';

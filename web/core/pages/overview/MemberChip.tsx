@@ -1,8 +1,8 @@
 import { Link } from 'react-router';
 import type { DatabaseRole } from '~domain/database/roles.ts';
 import { isWaiting, reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
-import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { type Reading, readingsOf } from '~domain/members/readings.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
 import { usePaths } from '../../url/paths.ts';

@@ -1,10 +1,10 @@
 import { type ReactNode, lazy } from 'react';
 import { Link, useParams } from 'react-router';
 import { type StatusShapeKind, formatLatency, isWaiting } from '~domain/members/member-status.ts';
+import { describeRole } from '~domain/members/readings.ts';
 import { abridge } from '~domain/text/abridge.ts';
 import { describeTrendPeriod } from '~domain/trend-ranges.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { describeRole } from '~domain/members/readings.ts';
 import { versionOf, versionsDiffer } from '../../../lib/status/member-version.ts';
 import { textWidthRem } from '../../../lib/text/short-names.ts';
 import { formatInstant } from '../../../lib/time/instant.ts';

@@ -5,18 +5,13 @@ import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
+import { type MemberReadings, describeRole, isUnreachable, readingsOf } from '~domain/members/readings.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
-import {
-  type MemberReadings,
-  describeRole,
-  isUnreachable,
-  readingsOf,
-} from '~domain/members/readings.ts';
 import { versionOf } from '../../../lib/status/member-version.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import type { Column } from '../../url/overview.ts';

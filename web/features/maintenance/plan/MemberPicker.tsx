@@ -1,10 +1,10 @@
 import { useParams } from 'react-router';
 import { isOutOfService } from '~domain/maintenance/maintenance.ts';
 import { conclusionOf } from '~domain/members/conclusion.ts';
+import { describeRole, readingsOf } from '~domain/members/readings.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { describeRole, readingsOf } from '~domain/members/readings.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

@@ -4,6 +4,7 @@ import { describeGrant } from '~domain/access/grant.ts';
 import { changedCertificate } from '~domain/access/trust.ts';
 import { memberOfWarning } from '~domain/activity/warning.ts';
 import { isFresh } from '~domain/freshness.ts';
+import { readingsOf } from '~domain/members/readings.ts';
 import { share } from '~domain/resources/usage.ts';
 import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
@@ -11,7 +12,6 @@ import type { ClusterGroup, ClusterSnapshot, Member, PartState, PoolTotal } from
 import type { Warning } from '~wire/warning.ts';
 import { textInZone } from '../../../lib/status/in-zone.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { readingsOf } from '~domain/members/readings.ts';
 import { type Zone, formatFull } from '../../../lib/time/instant.ts';
 import { type Difference, type Fact, differences, measuredShare, yesNo } from './difference.ts';
 import { memberFacts } from './member-facts.ts';

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { readingsOf } from '~domain/members/readings.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import {
   MAX_DETAILED_MEMBERS,
@@ -10,7 +11,6 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { LoadTrends } from '~wire/trends.ts';
 import { get } from '../../../core/api/client.ts';
 import { apiPaths } from '../../../core/url/paths.ts';
-import { readingsOf } from '~domain/members/readings.ts';
 
 /** Load per CPU thread. All members share `top`, the end of the scale. */
 export type LoadTrend = { values: (number | null)[]; current: number | null; top: number; period: string };

@@ -39,7 +39,7 @@ export type WallMember = TileStatus & {
 type Board = Pick<ClusterDashboard, 'view' | 'briefing' | 'stale' | 'nowMs'>;
 
 /** A last known Online status is drawn as unknown. */
-export const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
+const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
   shape: past && shape === 'online' ? 'unknown' : shape,
   past,
 });

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { describeAge, readingsOf } from '~domain/members/readings.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { MemberState } from '~wire/detail.ts';
-import { describeAge, readingsOf } from '~domain/members/readings.ts';
 import {
   formatBytes,
   formatCount,

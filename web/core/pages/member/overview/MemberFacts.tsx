@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { describeFact, readingsOf } from '~domain/members/readings.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
-import { describeFact, readingsOf } from '~domain/members/readings.ts';
 import { describeVersions } from '../../../../lib/status/member-version.ts';
 import { formatInstant } from '../../../../lib/time/instant.ts';
 import { Panel } from '../../../../ui/Panel.tsx';

@@ -1,13 +1,13 @@
 /** Words the facts about a cluster that can be unknown, out of date or taken from another source. */
 
 import { isFresh } from '~domain/freshness.ts';
+import { describeFact, readingsOf } from '~domain/members/readings.ts';
 import { canHeal } from '~domain/server-behavior.ts';
 import { DEFAULT_OFFLINE_THRESHOLD_S } from '~domain/server-timings.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { SECOND_MS } from '~domain/time.ts';
 import type { ClusterThresholds } from '~wire/cluster-details.ts';
 import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
-import { describeFact, readingsOf } from '~domain/members/readings.ts';
 
 const CONFIGURED = 'according to Rollcall’s configuration';
 
