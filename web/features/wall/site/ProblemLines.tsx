@@ -47,12 +47,17 @@ function Line({ cluster, problem, isPast }: SiteConcern & { isPast: boolean }) {
   // The shorter text leaves room for the comment.
   const text =
     standing.outage === 'unreachable' ? `${cluster.name} is unreachable` : `${cluster.name}: ${title}`;
+  const lastHad = standing.outage === 'unreachable' && standing.handling === null ? standing.instances : null;
+  const sized = lastHad ? [`${text}, last had ${formatCount(lastHad)} running`] : [];
   return (
     <li
       className={`site-box site-line border-l-(--glow) ${TONES[isPast ? 'unknown' : shape]} ${standing.handling === null && !isPast ? 'tint-tone [--tint:22%]' : ''}`}
     >
       <StatusShape shape={shape} past={isPast} className="size-[1.1em]" />
-      <FittingText texts={[isPast ? `Last known: ${text}` : text]} className="text-[1.2em] font-semibold" />
+      <FittingText
+        texts={[...sized, text, cluster.name].map((each) => (isPast ? `Last known: ${each}` : each))}
+        className="text-[1.2em] font-semibold"
+      />
       {sinceMs !== null && !isPast && (
         <span className="shrink-0 text-[1.2em] text-soft portrait:hidden">
           {formatDuration(nowMs - sinceMs)}

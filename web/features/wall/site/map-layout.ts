@@ -140,8 +140,14 @@ export function layOutMap(clusters: readonly MapCluster[], room: Room): MapLayou
   const forms = new Map<MapCluster, Form>();
   const arrangeWith = (own: ReadonlyMap<MapCluster, Form>) =>
     arrange(clusters, (each) => own.get(each) ?? 'counted', room, 1);
-  for (const { cluster, form } of wishes)
-    if (forms.get(cluster) !== 'card' && arrangeWith(new Map(forms).set(cluster, form)).fits)
+  for (const { cluster, form } of wishes) {
+    // The cells of a healthy cluster must not outshine a failed one that has none.
+    const mustYield =
+      form === 'card' &&
+      cluster.isHealthy &&
+      troubled.some((each) => hasCard(each) && forms.get(each) !== 'card');
+    if (!mustYield && forms.get(cluster) !== 'card' && arrangeWith(new Map(forms).set(cluster, form)).fits)
       forms.set(cluster, form);
+  }
   return arrangeWith(forms).layout;
 }
