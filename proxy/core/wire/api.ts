@@ -53,7 +53,7 @@ export const ClusterSummary = z.object({
   members: z.exactOptional(z.array(ListedMember)),
   memberGroups: z.exactOptional(z.array(MemberGroup)),
   usage: z.exactOptional(ClusterUsage),
-  /** The faults, in the order of attention. An unknown status counts as one once it has an incident. */
+  /** The faults, in the order of attention. An unknown status counts as one once an incident includes it. */
   problems: z.exactOptional(z.array(ProblemSummary)),
   /** The number of faults that `problems` omits. */
   omittedProblems: z.exactOptional(z.number()),

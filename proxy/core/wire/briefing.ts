@@ -13,6 +13,8 @@ export const Standing = z.object({
   handling: z.nullable(z.enum(['acknowledged', 'silenced'])),
   /** Set if the whole cluster is out of service. The counts then cover all of it. */
   outage: z.exactOptional(z.enum(['quorum', 'unreachable'])),
+  /** Set while Rollcall has lost sight of the cluster and no incident confirms a fault. That is often brief. */
+  unconfirmed: z.exactOptional(z.literal(true)),
   /** The key of the item that explains this one. */
   cause: z.exactOptional(z.string()),
 });

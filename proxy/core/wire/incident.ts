@@ -90,7 +90,9 @@ export type IncidentSummary = z.infer<typeof IncidentSummary>;
 export const LiveIncident = z.extend(IncidentSummary, {
   /** What must happen before it is resolved. A clause with a `problem` applies only while that problem is open. */
   waitsFor: z.exactOptional(z.array(z.object({ problem: z.nullable(z.string()), clause: z.string() }))),
-  /** The keys of open problems that are not the consequence of another. They outlast a cleared acknowledgment. */
+  /** The keys of the open problems, except for those of instances that follow from another. */
+  openProblems: z.exactOptional(z.array(z.string())),
+  /** Those of them that are acknowledged. They outlast a cleared acknowledgment. */
   acknowledgedProblems: z.exactOptional(z.array(z.string())),
   silencedProblems: z.exactOptional(z.array(z.string())),
   /** The last acknowledgment as a sentence, if a new problem has cleared it. */

@@ -50,6 +50,19 @@ function handlingOf(
   return unsilenced.length === 0 ? 'silenced' : 'acknowledged';
 }
 
+/** A cluster that stops responding is Degraded for a moment before it is Unknown, so the probes decide as well. */
+function isUnconfirmed(
+  item: BriefingItem,
+  problems: readonly ItemProblem[],
+  { snapshot }: Situation,
+): boolean {
+  const probes = new Set(snapshot.members.map(({ probe }) => probe.state));
+  const isOutOfSight = probes.has('silent') && !probes.has('answering') && problems.some(isOutage);
+  if (item.level !== 'unknown' && !isOutOfSight) return false;
+  const deciding = problems.some(isTotalOutage) ? problems.filter(isTotalOutage) : problems;
+  return !deciding.some(({ key }) => snapshot.incident?.openProblems?.includes(key));
+}
+
 /** `cause` is the key of another item that explains this one. */
 function standingOf(
   item: BriefingItem,
@@ -77,6 +90,7 @@ function standingOf(
     members: outage === undefined ? item.members.length : members.length,
     handling: handlingOf(problems, incident),
     ...(outage && { outage }),
+    ...(isUnconfirmed(item, problems, situation) && { unconfirmed: true }),
     ...(cause !== undefined && { cause }),
   };
 }

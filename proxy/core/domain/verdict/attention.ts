@@ -56,6 +56,10 @@ const isRanked = (item: BriefingItem): item is RankedFault => item.standing !== 
 export const rankedFaults = (briefing: readonly BriefingItem[]): RankedFault[] =>
   inOrderOfAttention([{ problems: briefing.filter(isRanked) }]).map(({ problem }) => problem);
 
+/** Leaves out what may be over in a few seconds, and must not take a screen. */
+export const confirmedFaults = (briefing: readonly BriefingItem[]): RankedFault[] =>
+  rankedFaults(briefing).filter(({ standing }) => standing.unconfirmed === undefined);
+
 /** Sorts clusters by their first problem. The others keep the order of the configuration, with the healthy ones last. */
 export function clustersByAttention<Cluster extends Pick<ClusterSummary, 'level' | 'problems'>>(
   clusters: readonly Cluster[],

@@ -122,7 +122,7 @@ describe('the summary for a map of the site', () => {
     const snapshot = snapshotOf({
       members,
       parts: { members: failed('timeout', 4 * MINUTE), server: failed('timeout', 4 * MINUTE) },
-      incident: INCIDENT,
+      incident: { ...INCIDENT, openProblems: ['cluster/unreachable'] },
       lastRunning: 867,
     });
     expect(summaryOf(snapshot, NOW_MS).memberGroups?.[0]?.members.map(({ state }) => state)).toEqual([
@@ -134,6 +134,20 @@ describe('the summary for a map of the site', () => {
       outage: 'unreachable',
       instances: 867,
     });
+  });
+
+  it.each([
+    [
+      'once its member list is old',
+      { members: failed('timeout', MINUTE), server: failed('timeout', MINUTE) },
+    ],
+    ['while its member list is still current', {}],
+  ])('has no problem for a silent cluster whose incident is about something else, %s', (_, parts) => {
+    const members = threeHealthy().map((each) => ({ ...each, probe: silent({ forMs: 4000 }) }));
+    const incident = { ...INCIDENT, openProblems: ['pool-full/node-3'] };
+    const { level, problems } = summaryOf(snapshotOf({ members, parts, incident }), NOW_MS);
+    expect(level).not.toBe('ok');
+    expect(problems).toBeUndefined();
   });
 
   it('has no usage once the readings are old', () => {

@@ -9,7 +9,7 @@ import { listedMembers, memberStates, memberGroupsOf } from '../members/listed-m
 import { reportedStatusOf } from '../members/member-status.ts';
 import { situationOf } from '../problems/situation.ts';
 import { assess, leadingReason } from './assess.ts';
-import { rankedFaults } from './attention.ts';
+import { confirmedFaults } from './attention.ts';
 import { usageOf } from './cluster-usage.ts';
 
 /** The cluster list is sent with every poll. */
@@ -19,16 +19,14 @@ function problemsOf(snapshot: ClusterSnapshot, nowMs: number): ProblemSummary[] 
   const briefing = isSnapshotCurrent(snapshot, snapshot.parts.members, nowMs)
     ? assessmentOf(snapshot).briefing
     : briefingOf(situationOf(snapshot, nowMs));
-  return rankedFaults(briefing)
-    .filter(({ level }) => level !== 'unknown' || snapshot.incident !== undefined)
-    .map(({ key, level, title, sinceMs, witnessed, standing }) => ({
-      key,
-      level,
-      title,
-      sinceMs,
-      ...(witnessed !== undefined && { witnessed }),
-      standing,
-    }));
+  return confirmedFaults(briefing).map(({ key, level, title, sinceMs, witnessed, standing }) => ({
+    key,
+    level,
+    title,
+    sinceMs,
+    ...(witnessed !== undefined && { witnessed }),
+    standing,
+  }));
 }
 
 /**

@@ -1,7 +1,10 @@
 import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Incident, LiveIncident } from '../../../core/wire/incident.ts';
 
-type Handled = Pick<LiveIncident, 'acknowledgedProblems' | 'silencedProblems' | 'clearedAcknowledgment'>;
+type Handled = Pick<
+  LiveIncident,
+  'openProblems' | 'acknowledgedProblems' | 'silencedProblems' | 'clearedAcknowledgment'
+>;
 
 /** Says which problems of an open incident somebody has taken on, so that a wall can put a new one first. */
 export function handledOf(incident: Incident, tracked: readonly TrackedProblem[]): Handled {
@@ -13,6 +16,7 @@ export function handledOf(incident: Incident, tracked: readonly TrackedProblem[]
   const silenced = causes.flatMap(({ key, isSilenced }) => (isSilenced ? key : []));
   const entry = incident.history.findLast(({ kind }) => kind === 'acknowledged');
   return {
+    openProblems: causes.map(({ key }) => key),
     ...(acknowledged.length > 0 && { acknowledgedProblems: acknowledged }),
     ...(silenced.length > 0 && { silencedProblems: silenced }),
     ...(entry && incident.acknowledgment === null && { clearedAcknowledgment: entry.text }),

@@ -1,4 +1,4 @@
-import { rankedFaults } from '~domain/verdict/attention.ts';
+import { confirmedFaults, rankedFaults } from '~domain/verdict/attention.ts';
 import type { Level } from '~wire/verdict.ts';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
 import { type ClusterStyle, styleOfCluster } from '../../../lib/status/cluster-style.ts';
@@ -10,13 +10,11 @@ export type WallLook = ClusterStyle & {
   isCutOff: boolean;
 };
 
-export function wallLookOf({ view, verdict: { level }, briefing }: ClusterDashboard): WallLook {
-  const faults = rankedFaults(briefing);
-  // Without an incident, an unknown status may be over in a few seconds.
-  const style = styleOfCluster({ level, problems: view.snapshot.incident === undefined ? [] : faults });
+export function wallLookOf({ verdict: { level }, briefing }: ClusterDashboard): WallLook {
+  const style = styleOfCluster({ level, problems: confirmedFaults(briefing) });
   return {
     ...style,
     level: style.shape === 'offline' ? 'critical' : level,
-    isCutOff: level === 'unknown' && faults.length === 0,
+    isCutOff: level === 'unknown' && rankedFaults(briefing).length === 0,
   };
 }

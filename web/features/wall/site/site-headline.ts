@@ -47,7 +47,7 @@ export function siteHeadline(clusters: readonly ClusterSummary[]): SiteHeadline 
   const evacuated = countMembers(reached, 'evacuated');
   const online = countMembers(clusters, 'online') + countMembers(clusters, 'attention');
   const problems = inOrderOfAttention(clusters).map(({ problem }) => problem);
-  const unknown = clusters.filter((each) => each.level === 'unknown' && each.problems === undefined);
+  const unknown = clusters.filter((each) => each.level !== 'ok' && each.problems === undefined);
   const detail = [
     ...(unknown.length > 0 ? [`No current data from ${namesOf(unknown)}.`] : []),
     ...(evacuated > 0 ? [`${are(evacuated, 'server')} in maintenance.`] : []),

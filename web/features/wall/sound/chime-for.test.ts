@@ -64,8 +64,13 @@ it('plays "better" when data returns, unless there is a new problem', () => {
   expect(hear([0, 'critical'], [20, null], [40, 'critical'])).toEqual([null, 'unknown', 'better']);
 });
 
-it('is silent while a cluster is briefly unknown', () => {
-  expect(hear([0, 'degraded'], [20, 'unknown'], [40, 'degraded'])).toEqual([null, null, null]);
+it('plays "unknown" for a cluster without data, whose problems are no news when they reappear', () => {
+  expect(hear([0, 'degraded'], [20, 'unknown'], [30, 'unknown'], [40, 'degraded'])).toEqual([
+    null,
+    'unknown',
+    null,
+    'better',
+  ]);
 });
 
 it('chimes for a new problem while a worse one is open in another cluster', () => {

@@ -8,8 +8,8 @@ const MIN_INTERVAL_MS = 10_000;
 
 type HeardProblem = { cluster: string; key: string; rank: number; isUnhandled: boolean };
 
-/** What the last chime stood for. `incidents` has the IDs of the open ones. */
-type Heard = { problems: readonly HeardProblem[]; incidents: readonly string[] };
+/** What the last chime stood for. `incidents` has the IDs of the open ones, and `hidden` the clusters without data. */
+type Heard = { problems: readonly HeardProblem[]; incidents: readonly string[]; hidden: readonly string[] };
 
 /** `heard` is the last state with fresh data. */
 export type ChimeState = { heard: Heard; isCutOff: boolean; atMs: number };
@@ -22,6 +22,7 @@ const heardOf = (clusters: readonly ClusterSummary[]): Heard => ({
     isUnhandled: isUnhandled(problem),
   })),
   incidents: clusters.flatMap(({ incident }) => incident?.id ?? []),
+  hidden: clusters.flatMap(({ key, level, problems }) => (level !== 'ok' && !problems ? key : [])),
 });
 
 const twinOf = ({ cluster, key }: HeardProblem, { problems }: Heard): HeardProblem | undefined =>
@@ -50,9 +51,12 @@ function changeOf(before: Heard, now: Heard, clusters: readonly ClusterSummary[]
       incident !== undefined && !before.incidents.includes(incident.id) && countIn(key, before) === 0,
   );
   if (hasNewIncident || now.problems.some(isWorse)) return 'worse';
+  if (now.hidden.some((key) => !before.hidden.includes(key))) return 'unknown';
   // A cluster without data has not recovered.
-  const known = clusters.filter(({ level }) => level !== 'unknown');
-  return known.some(({ key }) => rankIn(key, now) < rankIn(key, before)) ? 'better' : null;
+  const known = clusters.filter(({ key, level }) => level !== 'unknown' && !now.hidden.includes(key));
+  const isBetter = ({ key }: ClusterSummary): boolean =>
+    before.hidden.includes(key) || rankIn(key, now) < rankIn(key, before);
+  return known.some(isBetter) ? 'better' : null;
 }
 
 /**
@@ -75,10 +79,10 @@ export function chimeFor(
   const now = heardOf(clusters);
   const chime = changeOf(state.heard, now, clusters) ?? (state.isCutOff ? 'better' : null);
   // A brief Unknown hides a cluster's problems, which are not new when they reappear.
-  const hidden = new Set(
-    clusters.flatMap(({ key, level, problems }) => (level === 'unknown' && !problems ? key : [])),
-  );
-  const problems = [...now.problems, ...state.heard.problems.filter(({ cluster }) => hidden.has(cluster))];
+  const problems = [
+    ...now.problems,
+    ...state.heard.problems.filter(({ cluster }) => now.hidden.includes(cluster)),
+  ];
   return {
     chime,
     state: { heard: { ...now, problems }, isCutOff: false, atMs: chime === null ? state.atMs : nowMs },
