@@ -1,5 +1,8 @@
 /** What a channel knows and reads of an incident, and the form of a message to it. */
 
+import { pastTitleOf } from '../../../core/domain/account/past-title.ts';
+import { titleOf } from '../../../core/domain/account/title.ts';
+import { leading, paragraph } from '../../../core/domain/text/clause.ts';
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Account, AccountProblem } from '../../../core/wire/account.ts';
 import type { Alert, AlertMessage } from '../../../core/wire/alerts.ts';
@@ -69,6 +72,11 @@ const webhookAccount = (account: Account): Account => ({
   })),
 });
 
+function titleForTeam(account: Account, messageTitle: string): string {
+  const clause = account.open.length > 0 ? titleOf({ ...account, ended: [] }) : pastTitleOf(account);
+  return clause ? paragraph(leading(clause)) : messageTitle;
+}
+
 export function createMessage(
   channel: Recipient,
   { id, kind, alert }: Pick<AlertMessage, 'id' | 'kind'> & { alert: Alert },
@@ -83,9 +91,13 @@ export function createMessage(
     title,
     text,
     link,
-    // The alert's own text covers all projects.
-    alert: channel.projects === null ? alert : { ...alert, text },
+    alert,
     incident: summaryOf(incident),
+    // The alert's text and the incident's title cover all projects.
+    ...(channel.projects !== null && {
+      alert: { ...alert, text },
+      incident: { ...summaryOf(incident), title: titleForTeam(account, title) },
+    }),
   };
   const addressed = { channel: channel.name, message, problems: [...news].slice(0, MAX_ACCOUNT_ENTRIES) };
   if (channel.type !== 'webhook') return addressed;
