@@ -10,8 +10,8 @@ const earlier = [
 
 test('different pages never have the same abridged text', () => {
   const pages = [
-    ...earlier.map(({ lines }) => ['New', lines[1]!]),
-    ...earlier.map(({ lines }) => [lines[1]!, 'New']),
+    ...earlier.map(({ lines }) => ['New', ...lines.slice(1, 2)]),
+    ...earlier.map(({ lines }) => [...lines.slice(1, 2), 'New']),
     ...earlier.map(({ lines }) => ['New', ...lines]),
   ];
   const texts = pages.map((lines) => abridge([...earlier, { title: 'last', lines }]));

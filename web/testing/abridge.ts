@@ -1,5 +1,6 @@
 /** Keeps a page transcript short, by writing out a passage only the first time. */
 
+// oxlint-disable-next-line no-restricted-imports -- only tests load this file
 import { createHash } from 'node:crypto';
 
 /** A section that `isKnown` is written down in another transcript. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { ClusterSummary } from '../../wire/api.ts';
 import type { ProblemSummary, Standing } from '../../wire/briefing.ts';
 import { clustersByAttention, inOrderOfAttention, leadingConcern } from './attention.ts';
 
@@ -68,12 +69,12 @@ describe('the order of attention', () => {
   });
 
   it('leaves healthy clusters in the order of the configuration', () => {
-    const clusters = [
+    const clusters: Pick<ClusterSummary, 'name' | 'level' | 'problems'>[] = [
       { name: 'z', level: 'ok' },
       { name: 'a', level: 'ok' },
       { name: 'silent', level: 'unknown' },
       { name: 'broken', level: 'degraded', problems: [problem('node-1')] },
-    ] as const;
+    ];
     expect(clustersByAttention(clusters).map(({ name }) => name)).toEqual(['broken', 'silent', 'z', 'a']);
   });
 });
