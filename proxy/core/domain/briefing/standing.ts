@@ -59,8 +59,11 @@ function isUnconfirmed(
   const probes = new Set(snapshot.members.map(({ probe }) => probe.state));
   const isOutOfSight = probes.has('silent') && !probes.has('answering') && problems.some(isOutage);
   if (item.level !== 'unknown' && !isOutOfSight) return false;
-  const deciding = problems.some(isTotalOutage) ? problems.filter(isTotalOutage) : problems;
-  return !deciding.some(({ key }) => snapshot.incident?.openProblems?.includes(key));
+  const isInIncident = ({ key }: ItemProblem): boolean =>
+    snapshot.incident?.openProblems?.includes(key) ?? false;
+  // An earlier outage of one member confirms nothing about the others.
+  const outages = problems.filter(problems.some(isTotalOutage) ? isTotalOutage : isOutage);
+  return !(outages.length > 0 ? outages.every(isInIncident) : problems.some(isInIncident));
 }
 
 /** `cause` is the key of another item that explains this one. */
