@@ -51,7 +51,7 @@ function Line({ cluster, problem, isPast }: SiteConcern & { isPast: boolean }) {
   const sized = lastHad ? [`${text}, last had ${formatCount(lastHad)} running`] : [];
   return (
     <li
-      className={`site-box site-line border-l-(--glow) ${TONES[isPast ? 'unknown' : shape]} ${standing.handling === null && !isPast ? 'tint-tone [--tint:22%]' : ''}`}
+      className={`site-box site-line border-l-(--glow) ${TONES[isPast ? 'unknown' : shape]} ${standing.handling === null && !isPast ? 'tint-tone [--tint:12%]' : ''}`}
     >
       <StatusShape shape={shape} past={isPast} className="size-[1.1em]" />
       <FittingText
