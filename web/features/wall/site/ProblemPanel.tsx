@@ -22,6 +22,7 @@ const PADDING_EM = 3.4;
 const TITLE_EM = { min: 1.5, max: 3.3 } as const;
 /** Lines are not filled completely, and the font is semibold. */
 const TITLE_SLACK = 1.15;
+const DETAIL = { font: 1.1, margin: 0.8, line: 1.25 } as const;
 const LIST_ROW_EM = 1.96;
 const LIST_LABEL_EM = 2.2;
 const LIST_LETTER_EM = 0.76;
@@ -35,6 +36,12 @@ function titleEm(title: string, { widthEm, heightEm }: Room): number {
   );
   return Math.max(TITLE_EM.min, Math.min(fitting, TITLE_EM.max, heightEm / 8));
 }
+
+/** The height of the detail, with its margin. */
+const detailEm = (detail: string, { widthEm }: Room): number =>
+  DETAIL.font *
+  (DETAIL.margin +
+    DETAIL.line * Math.ceil((TITLE_SLACK * DETAIL.font * longestNameEm([detail])) / (widthEm - PADDING_EM)));
 
 /** The list of clusters has only a problem's title. Its instances and its advice arrive with the cluster's own updates. */
 function useDetails(cluster: string, { key }: ProblemSummary): BriefingItem | undefined {
@@ -59,7 +66,11 @@ export function ProblemPanel({ cluster, problem, room, emPx }: ProblemPanelProps
   const handling = describeHandling(problem, cluster.incident);
   const step = item && shortStepOf(item);
   const listEm = size === null ? room.heightEm / 3 : size.heightPx / emPx;
-  const hasDetail = item !== undefined && item.detail !== '' && item.instances.length === 0;
+  const hasDetail =
+    item !== undefined &&
+    item.detail !== '' &&
+    item.instances.length === 0 &&
+    detailEm(item.detail, room) <= listEm;
   return (
     <section
       aria-label="Verdict"
