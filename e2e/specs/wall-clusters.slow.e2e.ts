@@ -2,62 +2,6 @@ import type { Page } from '@playwright/test';
 import { awaitKeyboard, expect, expectAccessible, expectNoOverlap, test } from '../fixtures.ts';
 import { SCREENS, THREE_CLUSTERS, cutOff, fontPx, wallOf } from '../fixtures/wall.ts';
 
-test.describe('several clusters', () => {
-  test.use({ plans: THREE_CLUSTERS, failedRequestsExpected: true });
-
-  test('share one screen that features the worst, and go stale without the proxy', async ({
-    page,
-    clusters,
-    rollcall,
-  }) => {
-    const { title, verdict, tiles, clock, age } = wallOf(page);
-    const others = page.getByRole('complementary', { name: 'Other clusters' });
-    await page.goto('/wall');
-    await expect(verdict).toContainText('alpha');
-    await expect(others.getByRole('heading')).toHaveText(['beta', 'gamma']);
-    await expect(others.getByRole('img', { name: /^Members/ }).first()).toHaveAccessibleName(
-      /node-1 online.*node-5 online$/,
-    );
-
-    await clusters.get('gamma')?.control.kill('node-3');
-    await expect(verdict).toContainText('gamma');
-    await expect(title).toContainText('node-3');
-    await expect(tiles).toHaveCount(2);
-    await expect(others.getByRole('heading')).toHaveText(['alpha', 'beta']);
-    for (const screen of SCREENS) {
-      await page.setViewportSize(screen);
-      await expectNoOverlap(wallOf(page).members.or(verdict).or(others), `${screen.width} wide`);
-      await expect.poll(() => cutOff(others.locator('p')), `cut off, ${screen.width} wide`).toEqual([]);
-    }
-
-    await clusters.get('beta')?.control.evacuate('node-5');
-    await expect(others).toContainText('4 of 5 members are online');
-    await expect(title).toContainText('The daemon of node-3 is not running');
-    await expectAccessible(page, 'several clusters');
-    await awaitKeyboard(page);
-    rollcall.freeze();
-    await expect(page.locator('main[data-stale]')).toBeVisible();
-    await expect(others.locator('.hatched')).toHaveCount(2);
-    // The same cluster stays in the main area, with all its details.
-    await expect(verdict).toContainText(/No fresh data.*since \d\d:\d\d/);
-    await expect(verdict).toContainText('gamma');
-    await expect(wallOf(page).apart.or(tiles).filter({ hasText: 'was Offline' })).toHaveCount(1);
-    await expect(clock.or(age)).toHaveCount(2);
-    await expect(page).toHaveTitle(/^\? Unknown · gamma/);
-    await expect(others.getByRole('heading')).toHaveText(['beta', 'alpha']);
-    await expect(others).toContainText('Last known: 4 of 5 members are online');
-    await expect(others).toContainText('Last known: All 3 members are online and reachable.');
-    await expect(others.getByRole('img', { name: /node-5 was evacuated/ })).toBeVisible();
-    await expect(others.locator('.tone-online, .tone-attention, .tone-offline')).toHaveCount(0);
-    await page.setViewportSize({ width: 1920, height: 1080 });
-    await expect.poll(() => cutOff(others.locator('p'))).toEqual([]);
-    await expectAccessible(page, 'several clusters, old');
-    rollcall.thaw();
-    await expect(others).not.toContainText('Last known');
-    await expect(title).toContainText('The daemon of node-3 is not running');
-  });
-});
-
 const stripOf = (page: Page) => {
   const strip = page.getByRole('list', { name: 'Clusters' });
   return { strip, entries: strip.getByRole('listitem'), current: strip.locator('[aria-current]') };

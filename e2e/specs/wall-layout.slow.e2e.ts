@@ -14,14 +14,13 @@ import {
   silent,
   vitals,
 } from '../fixtures/fake-clusters.ts';
-import { fakeFleet } from '../fixtures/fake-fleet.ts';
 import { LAPTOP, longName } from '../fixtures/long-names.ts';
+import { clustersOnMap, expectSiteFits, siteWallOf } from '../fixtures/site-wall.ts';
 import {
   ALL_SCREENS,
   LARGEST_SCREEN,
   PHONE,
   SCREENS,
-  cutOff,
   expectNoOverflow,
   expectReadableLayout,
   expectValidLayout,
@@ -172,27 +171,6 @@ test.describe('with all members unhealthy', () => {
       }
     });
   }
-
-  test('each of 12 clusters is named or counted without clipping', async ({ page, serve }) => {
-    const clusters = Array.from({ length: 12 }, (_, index) => ({
-      key: `prod-region-${index + 1}`,
-      members: allBroken(index === 0 ? 200 : 12, 40),
-    }));
-    const boards = await serve(clusters);
-    await page.goto(`${boards.url}/wall?shift=off`);
-    const others = page.getByRole('complementary', { name: 'Other clusters' });
-    await expect(others.getByRole('heading')).not.toHaveCount(0);
-    for (const screen of SCREENS) {
-      await resizeWall(page, screen);
-      await expectReadableLayout(page, screen, `${screen.width} wide`);
-      const texts = others.locator('h2, p, li');
-      await expect.poll(() => cutOff(texts), `cut off, ${screen.width} wide`).toEqual([]);
-      await expectNoOverflow(others.getByRole('list'), `${screen.width} wide`);
-      const shown = await others.getByRole('heading').count();
-      const rest = /and (\d+) more/.exec(await others.innerText())?.[1] ?? '0';
-      expect(shown + Number(rest)).toBe(11);
-    }
-  });
 });
 
 // A cluster has three voters unless `cluster.max_voters` is set.
@@ -263,21 +241,6 @@ test('several problems share the area, worst first', async ({ page, serve }) => 
     await resizeWall(page, screen);
     await expectReadableLayout(page, screen, `${screen.width} wide`);
   }
-});
-
-test('clusters without data do not displace a degraded cluster', async ({ page, serve }) => {
-  const unknown = Array.from({ length: 11 }, (_, index) => ({
-    key: `away-${index + 1}`,
-    members: memberRow(3, (name, number) => online(name, rolesOf(number), { probe: silent() })),
-    parts: { server: timedOut, members: timedOut },
-  }));
-  const degraded = ['prod', 'test'].map((key) => ({ key, members: membersWithProblems(12) }));
-  const boards = await serve([...unknown, ...degraded]);
-  const others = page.getByRole('complementary', { name: 'Other clusters' });
-  await page.goto(`${boards.url}/wall?shift=off`);
-  await expect(wallOf(page).verdict).toContainText('prod');
-  await expect(others.getByRole('heading').first()).toHaveText('test');
-  await expect(others).toContainText(/and (\d+) more: \1 Unknown/);
 });
 
 test('long names are shortened where they are alike', async ({ page, serve }) => {
@@ -414,14 +377,16 @@ test('right-to-left names do not reverse sentences or lists', async ({ page, ser
   const { title, tiles } = wallOf(page);
   await page.setViewportSize(WIDE);
   await page.goto(`${boards.url}/wall?shift=off`);
-  const panel = page.getByRole('complementary').locator('p');
-  await expect(title).toContainText(`${HEBREW.join(' and ')} are offline`);
-  await expect(panel).toContainText(`${HEBREW.join(' and ')} have been offline for 4 min.`);
-  for (const sentence of [title, panel]) {
-    await expect(sentence.locator('bdi')).toHaveText(HEBREW);
+  const line = siteWallOf(page).lines.locator('bdi').first();
+  await expect(line).toContainText(`beta: ${HEBREW.join(' and ')} are offline`);
+  await expect(line).toHaveCSS('direction', 'ltr');
+  for (const path of ['/wall', '/wall/alpha']) {
+    await page.goto(`${boards.url}${path}?shift=off`);
+    await expect(title).toContainText(`${HEBREW.join(' and ')} are offline`);
+    await expect(title.locator('bdi')).toHaveText(HEBREW);
     // Retry, because the layout can shift between the two measurements.
     await expect(async () => {
-      expect(await textLeft(sentence.locator('bdi').first())).toBeCloseTo(await textLeft(sentence), 0);
+      expect(await textLeft(title.locator('bdi').first())).toBeCloseTo(await textLeft(title), 0);
     }).toPass();
   }
   // At this size both names are on one line, in left-to-right order.
@@ -478,26 +443,17 @@ test('long cluster names stay distinct, and clusters that do not fit are counted
   const boards = await serve(
     ENDS.map((end, index) => ({ key: `${LONG}${end}`, members: brokenRow(60, index < 2 ? [2, 7, 9] : []) })),
   );
-  const others = page.getByRole('complementary', { name: 'Other clusters' });
   const strip = page.getByRole('list', { name: 'Clusters' });
   for (const scale of [1, 3]) {
     // Skip the phone at scale 3, which is meant for a viewing distance of 15 meters.
     const screens = scale === 1 ? [...SCREENS, PHONE] : SCREENS;
     await page.goto(`${boards.url}/wall?shift=off&scale=${scale}`);
-    await expect(others).toBeVisible();
     for (const screen of screens) {
       const state = `${screen.width} wide, scale ${scale}`;
-      await resizeWall(page, screen, scale);
-      await expectValidLayout(page, screen, state);
-      await expect.poll(() => cutOff(others.locator('h2, p, li, header')), state).toEqual([]);
-      await expectNoOverflow(others.getByRole('list'), state);
-      const names = await others.getByRole('heading').allInnerTexts();
-      expect(names.length, state).toBeGreaterThan(0);
-      // A card has its own count of the members that do not fit.
-      const counts = others.getByRole('listitem').filter({ hasNot: page.getByRole('region') });
-      const last = (await counts.allInnerTexts()).at(-1) ?? '';
-      // The cluster with the worst status is in the main area.
-      await expectDistinctNames([`${LONG}alpha`, ...names], restIn(last), state);
+      await expectSiteFits(page, screen, `scale ${scale}`);
+      const { named, counted } = await clustersOnMap(page);
+      expect(named.length, state).toBeGreaterThan(0);
+      await expectDistinctNames(named, counted, state);
     }
     await page.goto(`${boards.url}/wall?shift=off&rotate=5m&scale=${scale}`);
     await expect(strip).toBeVisible();
@@ -514,25 +470,4 @@ test('long cluster names stay distinct, and clusters that do not fit are counted
       );
     }
   }
-});
-
-test('a wall of a hundred clusters names the worst, counts the others and fits', async ({ page, serve }) => {
-  const boards = await serve(fakeFleet(100, 30));
-  const others = page.getByRole('complementary', { name: 'Other clusters' });
-  await page.goto(`${boards.url}/wall?shift=off`);
-  for (const screen of SCREENS) {
-    await resizeWall(page, screen);
-    await expectReadableLayout(page, screen, `${screen.width} wide`);
-    await expect.poll(() => cutOff(others.locator('h2, p, li')), `${screen.width} wide`).toEqual([]);
-    await expectNoOverflow(others.getByRole('list'), `${screen.width} wide`);
-    const shown = await others.getByRole('heading').count();
-    const rest = /and (\d+) more/.exec(await others.innerText())?.[1];
-    expect(shown + Number(rest)).toBe(99);
-    const counts = await others
-      .getByRole('list', { name: 'All clusters' })
-      .getByRole('listitem')
-      .allInnerTexts();
-    expect(counts.reduce((sum, text) => sum + Number.parseInt(text, 10), 0)).toBe(100);
-  }
-  await expectAccessible(page, 'a wall of a hundred clusters');
 });
