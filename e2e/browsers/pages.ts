@@ -13,7 +13,7 @@ const NOT_FOUND: ExpectedPage = { title: 'Page not found', status: 404 };
 const MEMBER = 'node-2 · prod';
 
 export const PAGES: Readonly<Record<string, ExpectedPage>> = {
-  '/': { title: 'Clusters' },
+  '/': { title: 'Clusters', shows: 'tbody tr' },
   '/*': NOT_FOUND,
   '/clusters/:cluster': { title: 'prod', shows: '[role=rowheader]' },
   '/clusters/:cluster/*': NOT_FOUND,
@@ -48,6 +48,6 @@ export const PAGES: Readonly<Record<string, ExpectedPage>> = {
   '/settings/storage': { title: 'Storage · Settings' },
   '/settings/tokens': { title: 'Tokens and displays · Settings' },
   '/timeline': { title: 'Timeline · All clusters' },
-  '/wall': { title: 'lab' },
+  '/wall': { title: 'All clusters', shows: '.site-panel' },
   '/wall/:cluster': { title: 'prod' },
 };

@@ -1,27 +1,41 @@
 import { checkedStep, expect, expectAccessible, test } from '../fixtures.ts';
 
-test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10, version: 'incus-6' } } });
+test.use({ plans: { lab: { members: 1, speed: 10, version: 'incus-6' }, prod: { members: 3, speed: 10 } } });
 
-test('several clusters have a card each, the worst first', async ({ board, page, sim }) => {
+test('several clusters have a row each, in the order of attention', async ({ board, clusters, page }) => {
   await page.goto('/');
-  const cards = page.getByRole('main').getByRole('article');
+  const table = page.getByRole('table', { name: 'Clusters' });
+  const rows = table.locator('tbody tr');
   await expect(board.title).toHaveText('Both clusters are fine.');
-  await expect(cards.getByRole('heading')).toHaveText(['lab', 'prod']);
-  await expect(cards.first()).toContainText(/Incus 6\.0\.4/);
-  await expect(cards.first()).toContainText(
+  await expect(table.getByRole('columnheader')).toHaveText([
+    'Cluster',
+    'Status',
+    'Members',
+    'Instances',
+    'Memory',
+    'Fullest pool',
+    'Version',
+  ]);
+  // Healthy clusters keep the order of the configuration.
+  await expect(table.getByRole('rowheader')).toHaveText(['lab', 'prod']);
+  await expect(rows.first()).toContainText(/Incus 6\.0\.4/);
+  await expect(rows.first()).toContainText(
     'The only member is online and reachable. Instances are not monitored.',
   );
+  await expect(rows.last()).toContainText(/\d+%.*\d+%/);
   await expect(page).toHaveTitle('● OK · Clusters · Rollcall');
 
-  await sim.control.kill('node-3');
+  await clusters.get('prod')?.control.kill('node-3');
   await expect(board.title).toHaveText('1 cluster degraded.');
-  await expect(cards.getByRole('heading')).toHaveText(['prod', 'lab']);
-  await expect(cards.first()).toContainText('Degraded');
-  await expect(cards.first()).toContainText('1 Offline');
+  await expect(table.getByRole('rowheader')).toHaveText(['prod', 'lab']);
+  await expect(rows.first()).toContainText(/Degraded.*node-3/);
+  await expect(rows.first().getByRole('img')).toHaveAccessibleName(
+    'node-1 online, node-2 online, node-3 down',
+  );
   await expect(page).toHaveTitle('▲ Degraded · Clusters · Rollcall');
   await expectAccessible(page, 'several clusters, one of them in trouble');
 
-  await cards.first().click();
+  await table.getByRole('link', { name: 'prod', exact: true }).click();
   await expect(page).toHaveURL(/\/clusters\/prod$/);
   await expect(board.rows).toHaveCount(3);
 });
@@ -29,7 +43,7 @@ test('several clusters have a card each, the worst first', async ({ board, page,
 test(
   'clusters are switched and monitored independently',
   { tag: '@slow' },
-  async ({ board, clusters, page, sim }) => {
+  async ({ board, clusters, page }) => {
     await checkedStep(page, 'the cluster switcher opens another cluster or the cluster list', async () => {
       await board.open('/clusters/prod');
       await page.getByRole('button', { name: 'Cluster: prod' }).click();
@@ -57,7 +71,7 @@ test(
       await expect(board.header).toContainText(/(?<!not )live · /);
       await expect(board.staleBanner).toBeHidden();
 
-      await sim.control.evacuate('node-2');
+      await clusters.get('prod')?.control.evacuate('node-2');
       await expect(board.statusCell('node-2')).toContainText('Evacuated');
       await expect(board.title).toContainText('node-2 is evacuated');
     });
@@ -76,7 +90,9 @@ test.describe('with the proxy down', () => {
       await expect(page.getByRole('banner')).toContainText('live');
       await rollcall.kill();
       await expect(board.title).toContainText('No data');
-      await expect(page.getByRole('main').getByRole('article').first()).toContainText('Unknown');
+      const rows = page.getByRole('table', { name: 'Clusters' }).locator('tbody tr');
+      await expect(rows).toContainText(['Unknown', 'Unknown']);
+      await expect(rows.filter({ hasText: '%' }).or(rows.locator('.tone-online'))).toHaveCount(0);
     },
   );
 });

@@ -31,6 +31,7 @@ import {
   vitals,
 } from '../fixtures/fake-clusters.ts';
 import { fullBrowserTest, fullContext } from '../fixtures/full-browser.ts';
+import { siteWallOf } from '../fixtures/site-wall.ts';
 import { expectValidLayout, wallOf } from '../fixtures/wall.ts';
 
 /** The minimum difference in L* between two status icons. */
@@ -57,9 +58,9 @@ const MEMBERS = { online: 'node-1', attention: 'node-3', evacuated: 'node-4', of
 
 /** All members are voters, and the first is the leader. */
 const rolesOf = (number: number): string[] => (number === 1 ? ['database-leader', 'database'] : ['database']);
-/** Two of three voters are unreachable, so quorum is lost. */
+/** Two of three voters are unreachable, so quorum is lost. It has instances, so it gets attention before prod. */
 const lostRow = memberRow(3, (name, number) =>
-  online(name, rolesOf(number), number === 1 ? {} : { probe: silent() }),
+  online(name, rolesOf(number), { vitals: vitals(), ...(number > 1 && { probe: silent() }) }),
 );
 const prodRow = memberRow(8, (name, number) => {
   if (name === MEMBERS.attention)
@@ -134,18 +135,13 @@ async function openSilentTable({ page, statusCell }: Dashboard, url: string): Pr
 /** Opens the wall of all clusters and returns an element for each level. */
 async function openLevels(page: Page, url: string): Promise<Record<string, Locator>> {
   await page.goto(url);
-  const { verdict } = wallOf(page);
-  const others = page.getByRole('complementary', { name: 'Other clusters' });
-  const places = {
-    critical: verdict,
-    degraded: others.getByRole('region', { name: 'prod' }),
-    ok: others.getByRole('region', { name: 'calm' }),
-    unknown: others.getByRole('region', { name: 'silent' }),
-  };
+  const { panel, lines, place, age } = siteWallOf(page);
+  await expect(age).toContainText(/^live/);
+  const places = { critical: panel, degraded: lines.first(), ok: place('calm'), unknown: place('silent') };
   await expect(places.critical).toContainText('Critical');
-  await expect(places.degraded).toContainText('Degraded');
-  await expect(places.ok).toContainText('OK');
-  await expect(places.unknown).toContainText('Unknown');
+  await expect(places.degraded).toContainText('prod: ');
+  await expect(places.ok.getByRole('heading')).toHaveAccessibleName('calm: OK');
+  await expect(places.unknown.getByRole('heading')).toHaveAccessibleName('silent: Unknown');
   return places;
 }
 

@@ -86,13 +86,17 @@ test(
 );
 
 test.describe('a relative time', () => {
-  test.use({ plans: { prod: { members: 1, speed: 10 }, lab: { members: 1, speed: 10 } } });
+  test.use({ certificate: 'viewer', plans: { prod: { members: 1, speed: 10, instances: 0 } } });
 
-  test('shows the exact time on hover and focus', { tag: '@slow' }, async ({ board, page }) => {
-    await page.goto('/');
-    await expect(board.title).toHaveText('Both clusters are fine.');
+  test('shows the exact time on hover and focus', { tag: '@slow' }, async ({ page, sim }) => {
+    await sim.control.createInstance({ name: 'db-1', member: 'node-1', status: 'Running' });
+    await page.goto('/clusters/prod/instances/default/db-1');
     await awaitKeyboard(page);
-    const time = page.getByRole('main').getByRole('time').first();
+    const time = page
+      .getByRole('main')
+      .getByText(/^Read /)
+      .getByRole('time')
+      .first();
     const hint = page.locator('[popover].hint');
     await time.hover();
     await expect(hint).toHaveText(/^\d\d:\d\d:\d\d UTC$/);
@@ -101,7 +105,9 @@ test.describe('a relative time', () => {
     await page.mouse.move(0, 0);
     await expect(hint).toBeHidden();
 
-    await page.getByRole('main').getByRole('link').first().focus();
+    await time.focus();
+    await page.keyboard.press('Shift+Tab');
+    await expect(hint).toBeHidden();
     await page.keyboard.press('Tab');
     await expect(time).toBeFocused();
     await expect(hint).toHaveText(/^\d\d:\d\d:\d\d UTC$/);

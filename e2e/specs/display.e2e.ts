@@ -11,6 +11,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { startKiosk } from '../fixtures/kiosk.ts';
+import { SITE_HEALTHY, siteWallOf } from '../fixtures/site-wall.ts';
 import { expectBriefingFromSnapshot, wallOf } from '../fixtures/wall.ts';
 
 test.use({
@@ -107,7 +108,7 @@ test(
     await screen.goto('/clusters/prod/members/node-1');
     await expect(screen.getByText('Your role does not allow this.').first()).toBeVisible();
     await screen.goto('/wall?theme=light');
-    await expect(wallOf(screen).title).toHaveText(HEALTHY);
+    await expect(wallOf(screen).title).toHaveText(SITE_HEALTHY);
 
     const { rows } = displaysOf(page);
     await expect(rows).toHaveText([/Hall, left.*all clusters.*by ana.*seen in the last hour/]);
@@ -115,7 +116,7 @@ test(
     const refusal = screen.getByRole('heading', { name: 'This display link was revoked' });
     await expect(refusal).toBeVisible();
     await expect(screen.getByText('/help/wall')).toBeVisible();
-    await expect(screen.getByRole('list', { name: 'Members' })).toHaveCount(0);
+    await expect(siteWallOf(screen).map).toHaveCount(0);
     await expectAccessible(screen, 'a wall that was revoked');
     await screen.goto(`${address}#display=${token}`);
     await expect(refusal).toBeVisible();
@@ -228,7 +229,7 @@ test(
     const link = await makeLink(page);
     const kiosk = await startKiosk(launchOptions.executablePath ?? chromium.executablePath(), link);
     const screen = await kiosk.attach();
-    await expect(wallOf(screen).title).toHaveText(HEALTHY);
+    await expect(wallOf(screen).title).toHaveText(SITE_HEALTHY);
     expect(screen.url()).toBe(`${rollcall.url}/wall`);
     await kiosk.close();
   },
@@ -242,7 +243,7 @@ test(
     const { page: screen } = await newVisitor();
     await screen.clock.install();
     await screen.goto(link);
-    await expect(wallOf(screen).title).toHaveText(HEALTHY);
+    await expect(wallOf(screen).title).toHaveText(SITE_HEALTHY);
     const shown = screen.waitForResponse(
       (response) => response.request().method() === 'HEAD' && response.url().endsWith('/api/clusters'),
     );

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { accessSettings, expect, openAs, test } from '../fixtures.ts';
 import { dashboardOf } from '../fixtures/dashboard.ts';
 import { HEALTHY, waitUntilHealthy } from '../fixtures/healthy.ts';
+import { siteWallOf } from '../fixtures/site-wall.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 2, speed: 10 } } });
 
@@ -47,6 +48,7 @@ test.describe('without JavaScript', () => {
   test('overview, member, wall and cluster list show the status and its time', async ({ page, rollcall }) => {
     const board = dashboardOf(page);
     await waitUntilHealthy(rollcall);
+    await expect.poll(async () => (await rollcall.cluster('lab')).verdict.level).toBe('ok');
     await page.goto('/clusters/prod');
     await expect(board.title).toHaveText(HEALTHY);
     await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3']);
@@ -62,9 +64,13 @@ test.describe('without JavaScript', () => {
     await expect(page.getByRole('paragraph').filter({ hasText: AS_OF })).toBeVisible();
 
     await page.goto('/');
-    await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(2);
+    await expect(page.getByRole('main').getByRole('rowheader')).toHaveText(['prod', 'lab']);
     await page.goto('/wall');
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+    const { title, names, cells, age } = siteWallOf(page);
+    await expect(title).toHaveText('All 5 servers are online');
+    await expect(names).toHaveText(['prod', 'lab']);
+    await expect(cells('prod')).toHaveCount(3);
+    await expect(age).toContainText(AS_OF);
   });
 
   test.describe('on a phone', () => {
@@ -104,7 +110,7 @@ test("hydrates the server-rendered page in the user's theme and time zone", asyn
   await page.goto('/help');
   await expect.poll(() => page.evaluate('document.cookie')).toContain('rollcall-appearance');
   const takeover = await watchHydration(page);
-  for (const path of ['/wall/prod', '/clusters/prod/members/node-1', '/clusters/prod']) {
+  for (const path of ['/wall', '/wall/prod', '/clusters/prod/members/node-1', '/clusters/prod']) {
     await page.goto(path);
     await expect(page.getByText(/^live · /).first()).toBeVisible();
     const { gone, movedPx } = await takeover();

@@ -5,23 +5,27 @@ import { fakeClustersTest } from '../fixtures/fake-clusters.ts';
 import { fakeFleet } from '../fixtures/fake-fleet.ts';
 
 fakeClustersTest(
-  'a hundred clusters: the worst in full, groups by a label, and any member by its name',
+  'a hundred clusters: those in trouble first, groups by a label, and any member by its name',
   { tag: '@slow' },
   async ({ page, serve }) => {
     const boards = await serve(fakeFleet(100, 7));
     const main = page.getByRole('main');
     await page.goto(boards.url);
     await expect(main.getByText('100 clusters, 1,000 members')).toBeVisible();
-    await expect(main.getByRole('article')).toHaveCount(7);
-    await expect(main.getByRole('listitem').first()).toContainText('vienna-01');
-    await expect(main.getByRole('link', { name: /OK$/ })).toHaveCount(93);
+    const rows = main.locator('tbody tr');
+    const healthy = rows.filter({ has: page.getByText('OK', { exact: true }) });
+    await expect(rows).toHaveCount(100);
+    await expect(rows.first()).toContainText('vienna-01');
+    await expect(healthy).toHaveCount(93);
+    await expect(rows.nth(7).and(healthy.first())).toContainText('salzburg-08');
     await awaitKeyboard(page);
     await expectAccessible(page, 'a hundred clusters');
 
     await main.getByRole('combobox', { name: 'Group by' }).selectOption('site');
     await expect(page).toHaveURL(/\?group=site$/);
-    await expect(main.getByRole('heading', { level: 2 })).toHaveText(['vienna', 'graz', 'salzburg', 'linz']);
+    await expect(main.getByRole('heading', { level: 2 })).toHaveText(['vienna', 'graz', 'linz', 'salzburg']);
     await expect(main.getByRole('region', { name: 'graz' })).toContainText('2 clusters degraded.');
+    await expect(main.getByRole('table', { name: 'graz' }).getByRole('rowheader')).toHaveCount(25);
     await page.reload();
     await expect(main.getByRole('region')).toHaveCount(4);
     await awaitKeyboard(page);

@@ -315,11 +315,11 @@ test.describe('several clusters', () => {
     const wellMs = await waitUntilHealthy(rollcall);
     await loseMember(board, () => sim.control.freeze('node-3'));
     await page.goto(`/?at=${rfc(wellMs)}`);
-    const card = page.getByRole('article').filter({ hasText: 'prod' });
-    await expect(card).toContainText(HEALTHY);
+    const row = page.getByRole('row').filter({ hasText: 'prod' });
+    await expect(row).toContainText(HEALTHY);
     await expect(timeBanner(board)).toContainText('Viewing');
     await expectAccessible(page, 'clusters of a moment');
-    await card.getByRole('link').click();
+    await row.getByRole('rowheader').getByRole('link').click();
     await expect(page).toHaveURL(/\/clusters\/prod\?at=/);
     await expect(board.title).toHaveText(HEALTHY);
   });

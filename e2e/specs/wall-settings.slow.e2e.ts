@@ -244,6 +244,7 @@ const helpOf = (page: Page) => {
     preview,
     // The preview is hidden from the accessibility tree, so role queries do not work.
     tiles: preview.locator('ul[aria-label=Members] > li'),
+    cells: preview.locator('.site-cell'),
     board: preview.locator('main'),
     link: page.getByRole('region', { name: 'Link' }).locator('output'),
     qr: page.getByRole('img', { name: /QR code/ }),
@@ -264,7 +265,7 @@ test.describe('the setup page', () => {
   test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 5, speed: 10 } } });
 
   test('builds the link with a preview and a QR code', async ({ page, rollcall }) => {
-    const { title, form, preview, tiles, board, link, qr } = helpOf(page);
+    const { title, form, preview, tiles, cells, board, link, qr } = helpOf(page);
     await page.goto('/');
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     await awaitKeyboard(page);
@@ -273,8 +274,8 @@ test.describe('the setup page', () => {
     await page.keyboard.press('Enter');
     await expect(title).toBeVisible();
     await expect(link).toHaveText(`${rollcall.url}/wall`);
-    // By default, the preview shows one cluster in the main area and the other beside it.
-    await expect(tiles).toHaveCount(5);
+    // By default, the preview shows the map of both clusters.
+    await expect(cells).toHaveCount(8);
     await expect(preview).toContainText('prod');
 
     await form.getByLabel('Cluster').selectOption('prod');
@@ -321,7 +322,7 @@ test.describe('the setup page', () => {
 
   test('the preview is inert and follows the link, and invalid settings are flagged', async ({ page }) => {
     await checkedStep(page, 'the preview has a legend, ignores keys and keeps the page title', async () => {
-      const { title, preview, tiles } = helpOf(page);
+      const { title, preview, cells } = helpOf(page);
       await page.addInitScript(`{
     window.locks = 0;
     const request = navigator.wakeLock.request.bind(navigator.wakeLock);
@@ -329,7 +330,7 @@ test.describe('the setup page', () => {
   }`);
       await page.goto('/help/wall');
       await expect(title).toBeVisible();
-      await expect(tiles).toHaveCount(5);
+      await expect(cells).toHaveCount(8);
       await expect(page).toHaveTitle('Set up a wall display · Rollcall');
       await expect(preview).toHaveAttribute('inert');
       await expect(
@@ -342,7 +343,7 @@ test.describe('the setup page', () => {
     await checkedStep(page, 'the form shows the rotation and marks invalid values', async () => {
       const { form, preview, link } = helpOf(page);
       await page.goto('/help/wall?link=%2Fwall%3Frotate%3D45s%26scale%3D9%26night%3Dx');
-      await expect(preview.locator('ul[aria-label=Clusters] > li')).toHaveText([/lab/, /prod/]);
+      await expect(preview.locator('ul[aria-label=Clusters] > li')).toHaveText([/prod/, /lab/]);
       await expect(form.getByLabel('Rotate')).toHaveValue('45000');
       await expect(form.getByLabel('Size')).toHaveAttribute('aria-invalid', 'true');
       await expect(form).toContainText('“9” is not valid: use a number from 0.5 to 3, such as 1.2.');

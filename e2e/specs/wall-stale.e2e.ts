@@ -96,7 +96,7 @@ test(
 );
 
 test(
-  'an unreachable cluster marks the wall stale, but quorum loss alone does not',
+  'an unreachable cluster and a loss of quorum are faults, and only a lost proxy marks the wall stale',
   { tag: '@slow' },
   async ({ page, rollcall, sim }) => {
     const { title, verdict, age, tiles, database } = wallOf(page);
@@ -104,7 +104,11 @@ test(
     await expect(title).toHaveText(HEALTHY);
     const members = await sim.control.members();
     await Promise.all(members.map(({ name }) => sim.control.freeze(name)));
-    await expectStale(page);
+    await expect(verdict).toContainText(/^prod·Unreachable.*since \d\d:\d\d/);
+    await expect(page.getByRole('main')).toHaveAttribute('data-wall-level', 'critical');
+    await expect(page.locator('main[data-stale], main > .wall-hatched, .tone-online')).toHaveCount(0);
+    await expect(age).toContainText('probes live · member list');
+    await expect(coverOf(page)).toHaveCSS('opacity', '0');
     for (const { name } of members) await sim.control.thaw(name);
     await expect(title).toHaveText(HEALTHY);
     // The remaining member responds to probes, so only the member list is stale.
@@ -322,8 +326,8 @@ test.describe('a proxy whose clock is wrong', { tag: '@slow' }, () => {
     // Set the clock back again just as the cluster hangs. The data must still become stale.
     for (const { name } of await sim.control.members()) await sim.control.freeze(name);
     await setClock(2 * WRONG.behind);
-    await expect(page.locator('main[data-stale]')).toBeVisible();
-    await expect(age).toHaveText(/^not live · \d+ s old$/);
+    await expect(age).toHaveText(/^probes live · member list \d+ s old$/);
+    await expect(page.locator('.tone-online')).toHaveCount(0);
     await expect(page).toHaveTitle(/Unknown/);
   });
 });
