@@ -51,9 +51,11 @@ const siteOf = (count: number): FakeCluster[] =>
 const withDown = (cluster: FakeCluster, count: number): FakeCluster => ({
   ...cluster,
   members: cluster.members.map((member, index) => {
-    const { server_name, roles, failure_domain, vitals } = member;
+    const { server_name, roles, failure_domain } = member;
     const isDown = index >= cluster.members.length - count;
-    return isDown ? offline(server_name, undefined, { roles, failure_domain, vitals }) : member;
+    return isDown
+      ? offline(server_name, undefined, { roles, failure_domain, vitals: member.vitals })
+      : member;
   }),
 });
 

@@ -1,7 +1,7 @@
 /** What the wall of several clusters shows, and which problem gets its panel. */
 
-import { IncidentsResponse } from '../../proxy/core/wire/incident.ts';
 import { awaitKeyboard, expect, expectAccessible, test } from '../fixtures.ts';
+import { acknowledge } from '../fixtures/alerts.ts';
 import { expectSiteFits, siteWallOf } from '../fixtures/site-wall.ts';
 import { SCREENS, THREE_CLUSTERS } from '../fixtures/wall.ts';
 
@@ -33,12 +33,7 @@ test('maps a healthy site, and gives the panel to a problem until it is acknowle
   await expect(page).toHaveTitle(/^▲ Degraded · All clusters/);
   await expectSiteFits(page, WIDE, 'one problem');
 
-  await expect(async () => {
-    const { items } = IncidentsResponse.parse(await (await request.get('/api/incidents')).json());
-    const id = items.find(({ cluster }) => cluster === 'gamma')?.id;
-    const options = { headers: { 'x-rollcall': '1' }, data: { comment: 'On my way' } };
-    await expect(await request.post(`/api/incidents/${id}/acknowledge`, options)).toBeOK();
-  }).toPass({ timeout: 30_000 });
+  await acknowledge(request, 'gamma', 'On my way');
   await expect(title).toHaveText('1 of 11 servers is down');
   await expect(panel).toHaveCount(0);
   await expect(lines).toHaveText([/^gamma: .*node-3.*Acknowledged: “On my way”$/]);
