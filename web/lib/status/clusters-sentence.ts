@@ -1,5 +1,5 @@
 import { CLUSTER_RANK } from '~domain/verdict/attention.ts';
-import { type ClusterSummary } from '~wire/api.ts';
+import type { ClusterSummary } from '~wire/api.ts';
 import { styleOfCluster } from './cluster-style.ts';
 
 /** Summarizes several clusters in one sentence, worst level first. */

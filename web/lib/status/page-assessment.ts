@@ -4,7 +4,7 @@ import { statementOf } from '~domain/briefing/statement.ts';
 import { isFresh } from '~domain/freshness.ts';
 import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import { dataGapMs, noDataFor } from '~domain/verdict/recording-gap.ts';
-import { type ClusterResponse, type ClusterSummary, type MemberGroup } from '~wire/api.ts';
+import type { ClusterResponse, ClusterSummary, MemberGroup } from '~wire/api.ts';
 import type { Assessment } from '~wire/briefing.ts';
 import type { OwnHost } from '~wire/own-host.ts';
 

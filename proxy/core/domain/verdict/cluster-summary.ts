@@ -1,5 +1,5 @@
 import type { ClusterSummary } from '../../wire/api.ts';
-import { type ProblemSummary } from '../../wire/briefing.ts';
+import type { ProblemSummary } from '../../wire/briefing.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
