@@ -235,7 +235,7 @@ it("names no other project in any field of a team's webhook", () => {
   const channels = [channel('webhook', { name: 'shop', projects: ['shop'] })];
   const cluster = showWorkload(new Scenario({ channels }), { pending: ['db-1', 'shop/web'] });
   const began = cluster.stop('node-4').run(70);
-  showWorkload(cluster, { restarted: ['db-1', 'shop/web'] }, { atMs: NOW_MS + 70_000, outcome: 'recovered' });
+  showWorkload(cluster, { restarted: ['db-1', 'shop/web'] }, { outcome: 'recovered' });
   const messages = [...began, ...cluster.start('node-4').run(20)];
   expect(messages.map(({ kind }) => kind)).toEqual(['began', 'ended']);
   expect(JSON.stringify(messages)).toContain('shop/web');
