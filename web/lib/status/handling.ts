@@ -1,7 +1,7 @@
 import type { ProblemSummary } from '~wire/briefing.ts';
 import type { LiveIncident } from '~wire/incident.ts';
 
-/** Says who has taken a problem on. The texts are alternatives, from longest to shortest, and none if nobody has. */
+/** Returns alternative labels for an acknowledged or silenced problem, longest first. Otherwise the list is empty. */
 export function describeHandling({ standing }: ProblemSummary, incident: LiveIncident | undefined): string[] {
   if (standing.handling === null) return [];
   if (standing.handling === 'silenced')

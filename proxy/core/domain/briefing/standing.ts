@@ -57,8 +57,8 @@ function isUnconfirmed(
   { snapshot }: Situation,
 ): boolean {
   const probes = new Set(snapshot.members.map(({ probe }) => probe.state));
-  const isOutOfSight = probes.has('silent') && !probes.has('answering') && problems.some(isOutage);
-  if (item.level !== 'unknown' && !isOutOfSight) return false;
+  const isUnresponsive = probes.has('silent') && !probes.has('answering') && problems.some(isOutage);
+  if (item.level !== 'unknown' && !isUnresponsive) return false;
   const isInIncident = ({ key }: ItemProblem): boolean =>
     snapshot.incident?.openProblems?.includes(key) ?? false;
   // An earlier outage of one member confirms nothing about the others.

@@ -6,7 +6,7 @@ type Handled = Pick<
   'openProblems' | 'acknowledgedProblems' | 'silencedProblems' | 'clearedAcknowledgment'
 >;
 
-/** Says which problems of an open incident somebody has taken on, so that a wall can put a new one first. */
+/** Lists the open, acknowledged and silenced problems of an incident, which the order of attention needs. */
 export function handledOf(incident: Incident, tracked: readonly TrackedProblem[]): Handled {
   // A failed rack has hundreds of consequences, which would be sent with every list of clusters.
   const causes = tracked.filter(
