@@ -10,7 +10,7 @@ import type { ActionRun } from '../wire/action.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { LiveIncident } from '../wire/incident.ts';
 import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
-import type { OutOfServiceMembers } from '../wire/maintenance.ts';
+import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { ActionCalls, ClusterCalls } from './calls.ts';
 import type { CephState } from './ceph/collections.ts';
 import type { EventFrames, RecentFrames } from './event-frames.ts';
@@ -28,8 +28,8 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   actor(): ActionCalls | null;
   /** Publishes these action runs in the cluster's snapshot. */
   showActions(runs: readonly ActionRun[]): void;
-  /** Publishes the open incident, or null for none, and the out-of-service members in the cluster's snapshot. */
-  showIncident(incident: LiveIncident | null, outOfService?: OutOfServiceMembers): void;
+  /** Publishes the open incident, or null for none, the silences and the out-of-service members in the cluster's snapshot. */
+  showIncident(incident: LiveIncident | null, silenced?: Pick<ClusterSnapshot, 'parked' | 'silences'>): void;
   /** Publishes the active rolling maintenance run in the cluster's snapshot. Null removes it. */
   showMaintenance(run: MaintenanceSummary | null): void;
   /**

@@ -33,7 +33,6 @@ import type { ClusterView } from '../wire/delta.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
 import type { LiveIncident } from '../wire/incident.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../wire/maintenance-summary.ts';
-import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { createActionClient, createClusterCalls } from './calls.ts';
 import type { CephState } from './ceph/collections.ts';
@@ -111,7 +110,7 @@ export async function openCluster(
   const metrics = createMetricsClient(configured, costly);
   let actions: ActionRun[] = [];
   let incident: LiveIncident | null = null;
-  let outOfService: OutOfServiceMembers | undefined;
+  let silenced: Pick<ClusterSnapshot, 'parked' | 'silences'> = {};
   let maintenanceRun: MaintenanceSummary | null = null;
   let endedRun: EndedMaintenanceRun | null = null;
   views.add(first, recalled && { ...recalled, judged: lastVerdict(holding) });
@@ -184,6 +183,7 @@ export async function openCluster(
     actions: _actions,
     incident: _incident,
     parked: _outOfService,
+    silences: _silences,
     maintenanceRun: _maintenanceRun,
     endedMaintenanceRun: _endedRun,
     lastRunning: _lastRunning,
@@ -193,7 +193,7 @@ export async function openCluster(
     ...savedRunning(),
     ...(actions.length > 0 && { actions }),
     ...(incident !== null && { incident }),
-    ...(outOfService !== undefined && { parked: outOfService }),
+    ...silenced,
     ...(maintenanceRun !== null && { maintenanceRun: withHost(maintenanceRun, rest) }),
     ...(endedRun !== null && now() - endedRun.endedAtMs < DAY_MS && { endedMaintenanceRun: endedRun }),
   });
@@ -306,10 +306,10 @@ export async function openCluster(
       if (isFollower) show(view());
       else publish(baseline());
     },
-    showIncident(next, nextOutOfService) {
-      if (isDeepStrictEqual([incident, outOfService], [next, nextOutOfService])) return;
+    showIncident(next, nextSilenced = {}) {
+      if (isDeepStrictEqual([incident, silenced], [next, nextSilenced])) return;
       incident = next;
-      outOfService = nextOutOfService;
+      silenced = nextSilenced;
       publishAnnotations();
     },
     showMaintenance(next) {

@@ -1,6 +1,7 @@
 /** Schemas for `/api/incidents`. Texts can contain untrusted names and messages from the cluster. */
 
 import * as z from 'zod/mini';
+import { InstanceRef } from './instance-problem.ts';
 
 export const Severity = z.enum(['degraded', 'critical', 'unknown']);
 export type Severity = z.infer<typeof Severity>;
@@ -86,6 +87,13 @@ export const IncidentSummary = z.object({
 });
 export type IncidentSummary = z.infer<typeof IncidentSummary>;
 
+/** What a silence covers. Without a member and an instance, it covers the whole cluster. */
+export const SilenceScope = z.object({
+  member: z.nullable(z.string()),
+  instance: z.exactOptional(InstanceRef),
+});
+export type SilenceScope = z.infer<typeof SilenceScope>;
+
 /** The incident in a live snapshot. */
 export const LiveIncident = z.extend(IncidentSummary, {
   /** What must happen before it is resolved. A clause with a `problem` applies only while that problem is open. */
@@ -94,7 +102,7 @@ export const LiveIncident = z.extend(IncidentSummary, {
   openProblems: z.exactOptional(z.array(z.string())),
   /** Those of them that are acknowledged. They outlast a cleared acknowledgment. */
   acknowledgedProblems: z.exactOptional(z.array(z.string())),
-  silencedProblems: z.exactOptional(z.array(z.string())),
+
   /** The last acknowledgment as a sentence, if a new problem has cleared it. */
   clearedAcknowledgment: z.exactOptional(z.string()),
 });

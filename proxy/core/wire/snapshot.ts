@@ -9,7 +9,7 @@ import type { ActionRun } from './action.ts';
 import { Disruption } from './disruption.ts';
 import { Recording } from './history-point.ts';
 import { HostIdentity, PendingReboot } from './host.ts';
-import { LiveIncident } from './incident.ts';
+import { LiveIncident, SilenceScope } from './incident.ts';
 import { InstanceProblem } from './instance-problem.ts';
 import { EndedMaintenanceRun, MaintenanceSummary } from './maintenance-summary.ts';
 import { Maintenance, OutOfServiceMembers } from './maintenance.ts';
@@ -293,6 +293,8 @@ export const SnapshotFrame = z.object({
   incident: z.exactOptional(LiveIncident),
   /** Set only in live snapshots, and only if a member is out of service. The name is part of the API. */
   parked: z.exactOptional(OutOfServiceMembers),
+  /** The silences that are in effect. Set only in live snapshots, and only if there are any. */
+  silences: z.exactOptional(z.array(SilenceScope)),
   /** How many instances ran when history last saw them. Set only in live snapshots, until a list has been read. */
   lastRunning: z.exactOptional(z.number()),
   /** The active rolling maintenance run. */

@@ -6,6 +6,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
 import { type NamedCluster, namesOf } from '../../core/cluster/cluster-names.ts';
+import type { Cluster } from '../../core/cluster/cluster.ts';
 import type { AlertChannel, AlertSettings } from '../../core/config/config.ts';
 import { situationOf } from '../../core/domain/problems/situation.ts';
 import { unmatchedFilters } from '../../core/domain/unmatched-names.ts';
@@ -15,7 +16,6 @@ import { ok } from '../../core/util/result.ts';
 import type { Account } from '../../core/wire/account.ts';
 import type { AlertsResponse, AlertTestResponse, ChannelState, Silence } from '../../core/wire/alerts.ts';
 import type { Acknowledgment, Incident, LiveIncident } from '../../core/wire/incident.ts';
-import type { OutOfServiceMembers } from '../../core/wire/maintenance.ts';
 import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
 import { createAcknowledgments } from './acknowledgments.ts';
 import { createAlivePing } from './alive-ping.ts';
@@ -30,7 +30,7 @@ import { summaryOf } from './model/engine.ts';
 import { handledOf } from './model/handled.ts';
 import { findOutOfService } from './model/out-of-service.ts';
 import { withSilence } from './model/routing.ts';
-import { type NewSilence, silenceId, silencesAt } from './model/silences.ts';
+import { type NewSilence, activeSilences, silenceId, silencesAt } from './model/silences.ts';
 import { accountOfState } from './model/tracked-account.ts';
 import { waitsFor } from './model/waits-for.ts';
 import { attemptsOf } from './recipients.ts';
@@ -60,9 +60,7 @@ export type Alerting = {
   stop(): Promise<void>;
 };
 
-type WatchedCluster = NamedCluster & {
-  showIncident(incident: LiveIncident | null, outOfService?: OutOfServiceMembers): void;
-};
+type WatchedCluster = NamedCluster & Pick<Cluster, 'showIncident'>;
 
 export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs' | 'timeZone' | 'logDecisions'> & {
   settings: AlertSettings;
@@ -151,7 +149,14 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     for (const cluster of clusters.all()) {
       const incident = byCluster.get(cluster.key);
       const outOfService = findOutOfService(cluster.view().snapshot, silences, incident, now());
-      cluster.showIncident(incident === undefined ? null : liveOf(incident), outOfService);
+      const scopes = activeSilences(silences, cluster.key, now()).map(({ member, instance }) => ({
+        member,
+        ...(instance && { instance }),
+      }));
+      cluster.showIncident(incident === undefined ? null : liveOf(incident), {
+        ...(outOfService && { parked: outOfService }),
+        ...(scopes.length > 0 && { silences: scopes }),
+      });
     }
   };
   const applyAcknowledgments = (): void => {

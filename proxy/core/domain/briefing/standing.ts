@@ -7,13 +7,14 @@ import type { Member } from '../../wire/snapshot.ts';
 import { tally } from '../account/instance-groups.ts';
 import type { Detected } from '../problems/finding.ts';
 import { DATABASE_KEY, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
+import { silenceFinder } from '../problems/silence.ts';
 import { type Situation, cannotSeeInstances } from '../problems/situation.ts';
 import { isFaultItem } from './statement.ts';
 
 export type Explained = { item: BriefingItem; problems: readonly Detected[] };
 
 /** `causedBy` is the key of a problem's cause, if that is still open. */
-type ItemProblem = Detected & { causedBy: string | undefined };
+type ItemProblem = Detected & { causedBy: string | undefined; isSilenced: boolean };
 
 const isTotalOutage = (problem: Detected): boolean =>
   problem.level === 'unknown' && (problem.key === UNREACHABLE_KEY || isMemberOutage(problem));
@@ -33,8 +34,7 @@ function handlingOf(
   problems: readonly ItemProblem[],
   incident: LiveIncident | undefined,
 ): Standing['handling'] {
-  if (incident === undefined) return null;
-  const { acknowledgment, acknowledgedProblems = [], silencedProblems = [] } = incident;
+  const { acknowledgment = null, acknowledgedProblems = [] } = incident ?? {};
   // The consequences of a handled problem are no news.
   const roots = [
     problems.filter(isOutage),
@@ -45,7 +45,7 @@ function handlingOf(
   const isAcknowledged = ({ key, since }: ItemProblem): boolean =>
     acknowledgedProblems.includes(key) ||
     (acknowledgment !== null && (since?.atMs ?? 0) <= acknowledgment.atMs);
-  const unsilenced = (roots ?? []).filter(({ key }) => !silencedProblems.includes(key));
+  const unsilenced = (roots ?? []).filter(({ isSilenced }) => !isSilenced);
   if (!unsilenced.every(isAcknowledged)) return null;
   return unsilenced.length === 0 ? 'silenced' : 'acknowledged';
 }
@@ -107,11 +107,16 @@ export function withStandings(
   const itemKeys = new Map(
     explained.flatMap(({ item, problems }) => problems.map(({ key }) => [key, item.key])),
   );
+  const silenceOf = silenceFinder(
+    explained.flatMap(({ problems }) => problems),
+    situation.snapshot.silences ?? [],
+  );
   return explained.map(({ item, problems }) => {
     if (!isFaultItem(item)) return item;
     const own = problems.map((problem) => {
       const causedBy = records.get(problem.key)?.causedBy;
-      return { ...problem, causedBy: itemKeys.has(causedBy ?? '') ? causedBy : undefined };
+      const isSilenced = silenceOf({ ...problem, causedBy }) !== undefined;
+      return { ...problem, isSilenced, causedBy: itemKeys.has(causedBy ?? '') ? causedBy : undefined };
     });
     const cause = own
       .map(({ causedBy = '' }) => itemKeys.get(causedBy))

@@ -5,7 +5,8 @@ import { isTotalOutage } from '../../../core/domain/account/seriousness.ts';
 import { instancesIn, namesIn } from '../../../core/domain/instances/instance-lists.ts';
 import { OUTCOMES } from '../../../core/domain/instances/workloads.ts';
 import { workloadKey } from '../../../core/domain/problems/kinds/workload.ts';
-import { memberDownKey, isMemberOutage } from '../../../core/domain/problems/record.ts';
+import { isMemberOutage } from '../../../core/domain/problems/record.ts';
+import { silenceFinder } from '../../../core/domain/problems/silence.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { POOL_USERS } from '../../../core/domain/resources/pool-users.ts';
 import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
@@ -88,28 +89,6 @@ export function wantsAnnouncement(channel: Recipient, cluster: string, member: s
   );
 }
 
-type Silenceable = Pick<TrackedProblem, 'key' | 'subject' | 'causedBy'>;
-
-/** A member's silence also covers what its problems have caused. A quorum loss has no single cause. */
-function silenceFinder(
-  problems: readonly Silenceable[],
-  active: readonly Silence[],
-): (problem: Silenceable) => Silence | undefined {
-  const members = new Map(problems.map(({ key, subject }) => [key, subject.member]));
-  const longestFirst = active.toSorted((a, b) => b.toMs - a.toMs);
-  return ({ subject, causedBy = '' }) =>
-    longestFirst.find(({ member, instance }) =>
-      instance === undefined
-        ? member === null ||
-          member === subject.member ||
-          member === members.get(causedBy) ||
-          causedBy === memberDownKey(member)
-        : subject.kind === 'instance' &&
-          subject.name === instance.name &&
-          subject.project === instance.project,
-    );
-}
-
 export function markSilenced<T extends TrackedProblem>(
   problems: readonly T[],
   silences: readonly Silence[],
@@ -122,7 +101,8 @@ export function markSilenced<T extends TrackedProblem>(
 
 export function withSilence(incident: Incident, silences: readonly Silence[], nowMs: number): Incident {
   const open = incident.problems.filter(({ endedAtMs }) => endedAtMs === null);
-  const silenceOf = silenceFinder(open, activeSilences(silences, incident.cluster, nowMs));
+  const longestFirst = activeSilences(silences, incident.cluster, nowMs).toSorted((a, b) => b.toMs - a.toMs);
+  const silenceOf = silenceFinder(open, longestFirst);
   const [first] = open.flatMap((each) => silenceOf(each) ?? []).toSorted((a, b) => a.toMs - b.toMs);
   if (first === undefined) return incident;
   const coversAll = open.every((each) => each.causedBy !== undefined || silenceOf(each) !== undefined);
