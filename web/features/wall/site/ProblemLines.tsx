@@ -8,6 +8,7 @@ import { describeHandling } from '../../../lib/status/handling.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import type { WallSummary } from '../wall-summary.ts';
+import { outageTitleOf } from './problem-title.ts';
 
 type SiteConcern = Concern<Pick<WallSummary, 'key' | 'name' | 'incident'>, ProblemSummary>;
 
@@ -44,9 +45,7 @@ function Line({ cluster, problem, isPast }: SiteConcern & { isPast: boolean }) {
   const { shape } = styleOfProblem(problem);
   const { title, sinceMs, witnessed, standing } = problem;
   const handling = describeHandling(problem, cluster.incident);
-  // The shorter text leaves room for the comment.
-  const text =
-    standing.outage === 'unreachable' ? `${cluster.name} is unreachable` : `${cluster.name}: ${title}`;
+  const text = outageTitleOf(cluster.name, problem) ?? `${cluster.name}: ${title}`;
   const lastHad = standing.outage === 'unreachable' && standing.handling === null ? standing.instances : null;
   const sized = lastHad ? [`${text}, last had ${formatCount(lastHad)} running`] : [];
   return (

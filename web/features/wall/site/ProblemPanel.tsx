@@ -17,6 +17,7 @@ import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
 import type { WallSummary } from '../wall-summary.ts';
 import type { Room } from './map-layout.ts';
+import { outageTitleOf } from './problem-title.ts';
 
 const PADDING_EM = 3.4;
 const TITLE_EM = { min: 1.5, max: 3.3 } as const;
@@ -62,7 +63,7 @@ export function ProblemPanel({ cluster, problem, room, emPx }: ProblemPanelProps
   const { ref, size } = useSize();
   const { label, shape } = styleOfProblem(problem);
   const level = seriousnessOf(problem);
-  const title = problem.title.replace(/^The cluster\b/, () => cluster.name);
+  const title = outageTitleOf(cluster.name, problem) ?? problem.title;
   const handling = describeHandling(problem, cluster.incident);
   const step = item && shortStepOf(item);
   const listEm = size === null ? room.heightEm / 3 : size.heightPx / emPx;
