@@ -24,8 +24,10 @@ export function FittingText({ texts, className = '', plain = false }: FittingTex
   use(RefitContext);
   const ref = useRef<HTMLElement>(null);
   const clipped = texts.map((text) => clip(text, MAX_LENGTH));
+  // Without script nothing is measured, so a text that must not be truncated starts in its shortest form.
+  const initial = clipped.at(-1) === '' ? clipped.at(-2) : clipped[0];
   // Runs on every render because the text or the available width may have changed. Editing the text node is
-  // safe because React rewrites it only when `clipped[0]` changes.
+  // safe because React rewrites it only when `initial` changes.
   useLayoutEffect(() => {
     const text = ref.current?.firstChild;
     if (ref.current !== null && text instanceof Text) text.data = fittingText(clipped, ref.current);
@@ -37,7 +39,7 @@ export function FittingText({ texts, className = '', plain = false }: FittingTex
       data-text={clipped[0]}
       className={`fitting-text block min-w-0 overflow-hidden text-left whitespace-nowrap ${className}`}
     >
-      {clipped[0]}
+      {initial}
     </Element>
   );
 }
