@@ -1,6 +1,10 @@
 /** Builds the chart of a review: one lane for each affected subject. */
 
-import { isInstanceOutage } from '../../core/domain/account/instance-groups.ts';
+import {
+  MAX_INSTANCE_NAMES,
+  isInstanceOutage,
+  watchedIn,
+} from '../../core/domain/account/instance-groups.ts';
 import { formatLongest } from '../../core/domain/account/topics.ts';
 import { downtimeOf } from '../../core/domain/instances/downtime.ts';
 import { instancesIn } from '../../core/domain/instances/instance-lists.ts';
@@ -265,7 +269,7 @@ export const byImpact =
       0,
     );
 
-/** Returns the cluster's lanes first, and then each member followed by what it hosts, both sorted by impact. */
+/** Returns the cluster's lanes first, and then each member followed by what it hosts, both sorted by impact. In a long list, watched instances come first. */
 export function lanesOf(sources: LaneSources): ReviewLane[] {
   const { problems, records, instances, interruptions, groups, gaps, nowMs } = sources;
   const recordsOf = indexByKey(records);
@@ -319,6 +323,9 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
     lanes.set(key, { ...course, subject });
     if (restart && !own) inferred.add(key);
   }
+  const watched = watchedIn(groups);
+  const isWatched = ({ subject: { kind, name, project = 'default' } }: ReviewLane): number =>
+    Number(kind === 'instance' && watched.has(qualifiedName({ project, name: name ?? '' })));
   const sorted = [...lanes]
     .map(([key, lane]) => ({
       ...lane,
@@ -332,7 +339,10 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
     );
   const isMember = ({ subject }: ReviewLane): number => Number(subject.kind === 'member');
   return [...Map.groupBy(sorted, ({ subject }) => subject.member).values()].flatMap((own) =>
-    own.toSorted((a, b) => isMember(b) - isMember(a)),
+    own.toSorted(
+      (a, b) =>
+        isMember(b) - isMember(a) || (own.length > MAX_INSTANCE_NAMES ? isWatched(b) - isWatched(a) : 0),
+    ),
   );
 }
 

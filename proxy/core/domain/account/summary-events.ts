@@ -125,7 +125,7 @@ function describeHosts(problems: Alike, account: Account, time: FormatTime): str
     // The record describes only the last outage, and the others can have had another cause.
     const outages = first.flapping
       ? describeState(problems, time)
-      : `${longList(membersOf(problems))} had more than one outage ${periodOf(problems, time)}.`;
+      : `${leading(hostsClause(problems, longList(membersOf(problems))))} had more than one outage ${periodOf(problems, time)}.`;
     return hasRebooted(first, account)
       ? `${outages} ${membersOf(problems).length === 1 ? 'It' : failedDomainOf(problems) ? 'The hosts' : 'They'} rebooted during that time.`
       : outages;

@@ -3,9 +3,7 @@
 import type { Account } from '../../wire/account.ts';
 import type { Incident, IncidentSummary } from '../../wire/incident.ts';
 import type { ReviewResponse } from '../../wire/review.ts';
-import { countsByProject } from '../account/by-project.ts';
 import { hasRebooted, hostEventOf, isHostOutage } from '../account/hosts.ts';
-import { lostInstances } from '../account/instance-counts.ts';
 import { lossesOf } from '../account/losses.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { FormatTime } from '../problems/situation.ts';
@@ -31,11 +29,7 @@ export function needsParagraph({ account, summary, instanceAccess }: ReviewRespo
   const hasReason = [...account.open, ...account.ended].some(
     ({ subject, params }) => subject.kind === 'instance' && REASONS.some((name) => name in params),
   );
-  // The lanes show only the first instances.
-  const hasProjects = countsByProject(lostInstances(account)) !== null;
-  return (
-    hasGap || hasReason || hasProjects || instanceAccess !== 'all' || lossesOf(account).groups.length > 0
-  );
+  return hasGap || hasReason || instanceAccess !== 'all' || lossesOf(account).groups.length > 0;
 }
 
 /** Says what became of the hosts of a resolved incident, unless its title does. */

@@ -16,6 +16,7 @@ import { LaneLegend, LaneRows } from './LaneRows.tsx';
 import { MomentLinks } from './MomentLinks.tsx';
 import { MissingPlot, PlotRow } from './PlotRow.tsx';
 import { nameOf, plotsOf } from './plots.ts';
+import { ProjectLinks } from './ProjectLinks.tsx';
 import { changesAt, figureAt, stateAt } from './readings.ts';
 import { SharedAxis } from './SharedAxis.tsx';
 import { useCourses } from './useCourses.ts';
@@ -84,6 +85,8 @@ export function ImpactPanel({
   return (
     <Panel title="Impact and lead-up" tools={tools}>
       <TrackTextures />
+      {/* The steps of an open incident have these counts. */}
+      {incident.endedAtMs !== null && <ProjectLinks lanes={lanes} />}
       <SharedAxis
         bounds={bounds}
         span={span}

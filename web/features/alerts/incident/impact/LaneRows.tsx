@@ -5,6 +5,7 @@ import type { ReviewResponse } from '~wire/review.ts';
 import { minWidthPx, statusBands } from '../../../../core/components/lanes/bands.ts';
 import { Track } from '../../../../core/components/lanes/Track.tsx';
 import { useDisplay } from '../../../../core/url/display.tsx';
+import { useParam } from '../../../../core/url/param.ts';
 import { type PagePaths, pagePaths } from '../../../../core/url/paths.ts';
 import { keepUnits } from '../../../../lib/text/keep-units.ts';
 import { type Bounds, toSegments, within } from '../../../../lib/time/intervals.ts';
@@ -13,6 +14,7 @@ import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Rows } from '../Rows.tsx';
 import { AxisRow, type AxisView, Reading } from './AxisRow.tsx';
 import { SHAPE_LABELS, momentOf, previewOf } from './lane-course.ts';
+import { PROJECT, lanesOfProject } from './ProjectLinks.tsx';
 import { stateAt } from './readings.ts';
 import type { Course } from './useCourses.ts';
 
@@ -46,11 +48,18 @@ type LaneRowsProps = {
 
 export function LaneRows({ incident, review, courses, view: { bounds, widthPx, cursorMs } }: LaneRowsProps) {
   const display = useDisplay();
+  const [project] = useParam(PROJECT);
+  const listed = project === '' ? courses : lanesOfProject(courses, project);
   const members = new Set(
     courses.flatMap(({ subject }) => (subject.kind === 'member' ? [subject.name] : [])),
   );
   return (
-    <Rows label="Impact" items={courses} preview={previewOf(courses)} footerClassName="leading-6">
+    <Rows
+      label="Impact"
+      items={listed}
+      preview={project === '' ? previewOf(listed) : listed}
+      footerClassName="leading-6"
+    >
       {(course) => {
         const { subject, label, states } = course;
         const isHosted = subject.kind !== 'member' && subject.kind !== 'cluster';
