@@ -4,13 +4,14 @@ import type { Param } from './param.ts';
 
 /**
  * `affected` is the state of an account's group, `problem` the key of a briefing item, `project` a list of projects,
- * and `member` where the instances ran.
+ * and `member` where the instances ran. `skip` is the number of instances that the band names itself.
  */
 export type AffectedScope = {
   affected: string;
   problem: string;
   project?: string | undefined;
   member?: string | undefined;
+  skip?: number | undefined;
 };
 
 export const AFFECTED: Param<AffectedScope | null> = {
@@ -22,6 +23,7 @@ export const AFFECTED: Param<AffectedScope | null> = {
       problem,
       project: params.get('project') ?? undefined,
       member: params.get('member') ?? undefined,
+      skip: Math.max(0, Number(params.get('skip'))) || undefined,
     };
   },
   write: (scope) => ({
@@ -29,5 +31,6 @@ export const AFFECTED: Param<AffectedScope | null> = {
     problem: scope?.problem ?? '',
     project: scope?.project ?? '',
     member: scope?.member ?? '',
+    skip: String(scope?.skip ?? ''),
   }),
 };

@@ -39,12 +39,13 @@ export function AffectedInstances({ cluster, problem, groups, member }: Affected
           <dt className="text-faint">{list.label}</dt>
           <Entries
             list={list}
-            pathOf={(projects) =>
+            pathOf={(projects, skip) =>
               paths.affectedInstances(cluster, {
                 affected: list.state,
                 problem,
                 project: formatList(projects),
                 member,
+                skip,
               })
             }
           />
@@ -54,7 +55,7 @@ export function AffectedInstances({ cluster, problem, groups, member }: Affected
   );
 }
 
-type EntriesProps = { list: AffectedList; pathOf: (projects: readonly string[]) => string };
+type EntriesProps = { list: AffectedList; pathOf: (projects: readonly string[], skip?: number) => string };
 
 function Entries({ list, pathOf }: EntriesProps) {
   const { shape, total } = list;
@@ -87,7 +88,10 @@ function Entries({ list, pathOf }: EntriesProps) {
       ))}
       {more > 0 && (
         <TextLink
-          to={pathOf(totalOf(smaller) === more ? smaller.map(({ project }) => project) : [])}
+          to={pathOf(
+            totalOf(smaller) === more ? smaller.map(({ project }) => project) : [],
+            instances.length || undefined,
+          )}
           aria-label={`+${formatCount(more)} more`}
           className="min-w-6"
         >

@@ -33,6 +33,7 @@ it.each<[string, Partial<AffectedScope>, string[]]>([
   ['all that the band counts', {}, ['named', 'unnamed', 'similar']],
   ['those of exactly one project', { project: 'shop' }, ['named', 'unnamed']],
   ['those of several projects', { project: 'lab,shop-test' }, ['similar']],
+  ['all but the first that the band names', { skip: 1 }, ['named', 'unnamed']],
   ['none of another member', { member: 'h1' }, []],
   ['none in another state', { affected: 'down' }, []],
   ['none of a problem that has ended', { problem: 'member/h2' }, []],

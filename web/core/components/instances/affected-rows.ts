@@ -25,7 +25,7 @@ function isAmongUnnamed(
 export function affectedRows(
   rows: readonly InstanceRow[],
   briefing: readonly Pick<BriefingItem, 'key' | 'instances'>[],
-  { affected, problem, project, member }: AffectedScope,
+  { affected, problem, project, member, skip = 0 }: AffectedScope,
 ): InstanceRow[] {
   const groups = (briefing.find(({ key }) => key === problem)?.instances ?? []).filter(
     (each) => member === undefined || each.member === member,
@@ -33,7 +33,7 @@ export function affectedRows(
   const own = groups.filter(({ state }) => state === affected);
   const stateById = new Map(
     affectedLists(groups).flatMap(({ state, instances }) =>
-      instances.map((each) => [instanceId(each), state]),
+      instances.map((each, index) => [instanceId(each), index < skip ? 'skipped' : state]),
     ),
   );
   const projects = parseList(project ?? '');
@@ -45,8 +45,8 @@ export function affectedRows(
 }
 
 /** Returns a sentence such as `Only the affected instances in shop are listed.` */
-export function describeScope({ project = '', member }: AffectedScope): string {
+export function describeScope({ project = '', member, skip }: AffectedScope): string {
   const origin = member === undefined ? '' : ` of ${member}`;
   const place = project === '' ? '' : ` in ${nameList(parseList(project))}`;
-  return `Only the affected instances${origin}${place} are listed.`;
+  return `Only the ${skip === undefined ? '' : 'remaining '}affected instances${origin}${place} are listed.`;
 }
