@@ -10,7 +10,7 @@ import {
 import * as changes from './handlers/changes.ts';
 import * as cluster from './handlers/cluster.ts';
 import { deleteGroup, patchGroup, postGroups, putGroup } from './handlers/groups.ts';
-import { getOwnIdentity, patchIdentity, postIdentities } from './handlers/identities.ts';
+import { getIdentity, getOwnIdentity, patchIdentity, postIdentities } from './handlers/identities.ts';
 import { patchInstance, postInstance, putInstance, putInstanceState } from './handlers/instance-changes.ts';
 import {
   getInstance,
@@ -82,7 +82,13 @@ const routes: readonly Route[] = [
     delete: deleteCertificate,
   },
   { path: '/1.0/auth/identities/tls', needs: identities, publicMethod: 'POST', post: postIdentities },
-  { path: '/1.0/auth/identities/tls/*', needs: identities, patch: patchIdentity, checksOwnership: true },
+  {
+    path: '/1.0/auth/identities/tls/*',
+    needs: identities,
+    get: getIdentity,
+    patch: patchIdentity,
+    checksOwnership: true,
+  },
   { path: '/1.0/auth/identities/current', needs: identities, get: getOwnIdentity },
   {
     path: '/1.0/cluster/members/*',

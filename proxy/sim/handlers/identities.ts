@@ -86,6 +86,24 @@ export function getOwnIdentity({ cluster, client }: SimRequest): SimResponse {
   });
 }
 
+/** `GET /1.0/auth/identities/tls/{fingerprint}`. A restricted certificate sees only itself. */
+export function getIdentity({ cluster, client, params: [fingerprint = ''] }: SimRequest): SimResponse {
+  const trusted = cluster.trust.trusted.get(fingerprint);
+  const own = cluster.trust.trusted.get(client.fingerprint ?? '')?.grant;
+  const mayView = own?.trust === 'admin' || (own?.trust === 'identity' && own.groups.includes(viewers));
+  if (trusted === undefined || !(mayView || fingerprint === client.fingerprint))
+    return failure(404, 'Not Found');
+  const { name, certPem, grant } = trusted;
+  return success({
+    authentication_method: 'tls',
+    type: typeOf(grant),
+    id: fingerprint,
+    name,
+    groups: grant.trust === 'identity' ? grant.groups : [],
+    tls_certificate: certPem,
+  });
+}
+
 function typeOf(grant: TrustedCertificate['grant']): string {
   if (grant.trust === 'identity') return 'Client certificate';
   return `Client certificate (${grant.trust === 'admin' ? 'unrestricted' : 'restricted'})`;
