@@ -1,5 +1,34 @@
 import * as z from 'zod/mini';
 
+/**
+ * One difference between two readings. `key` is a configuration key, a device such as `disk data`, or one of its
+ * options. `before` and `after` are set only for a key whose values are harmless, and only where it had a value.
+ */
+export const Difference = z.object({
+  key: z.string(),
+  kind: z.enum(['added', 'removed', 'changed']),
+  before: z.exactOptional(z.string()),
+  after: z.exactOptional(z.string()),
+});
+export type Difference = z.infer<typeof Difference>;
+
+/** What an edit of an instance or a profile changed in the instances. */
+export const Edit = z.object({
+  /** Empty if the readings before and after the edit were alike. */
+  differences: z.array(Difference),
+  /** How many more differences there were. */
+  omitted: z.exactOptional(z.number()),
+  /** Set if the differences of an instance come from a profile. */
+  inherited: z.exactOptional(z.literal(true)),
+  /** For a profile: how many instances it changed. Omitted unless all of its instances were read. */
+  instances: z.exactOptional(z.number()),
+  /** The authors, if the edits of several share one reading. It is unknown who changed which key. */
+  authors: z.exactOptional(z.array(z.string())),
+  /** Set if a later event has the differences, because both edits share one reading. */
+  merged: z.exactOptional(z.literal(true)),
+});
+export type Edit = z.infer<typeof Edit>;
+
 /** A lifecycle event from `GET /1.0/events?type=lifecycle`, without its free-form `context` field. */
 export const LifecycleEvent = z.object({
   atMs: z.number(),
@@ -17,6 +46,10 @@ export const LifecycleEvent = z.object({
   location: z.nullable(z.string()),
   /** Null if the event has no requestor or LXD does not report one. */
   requestor: z.nullable(z.object({ username: z.string(), protocol: z.string(), address: z.string() })),
+  /** The name of the requestor's certificate or identity, if Rollcall could look it up. */
+  requestorName: z.exactOptional(z.string()),
+  /** Set for an edit of an instance or a profile, if Rollcall has readings from before and after it. */
+  edit: z.exactOptional(Edit),
   /** The old instance name. Set only on `instance-renamed` events. */
   previousName: z.exactOptional(z.string()),
   /** The member that hosts the instance after the move. Set only on `instance-migrated` events. */

@@ -69,5 +69,7 @@ export const Instance = z.object({
   /** The storage pools and managed networks that the instance's devices use. */
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),
+  /** The custom volumes that it uses, as `POOL/VOLUME`. */
+  volumes: z.exactOptional(z.array(z.string())),
 });
 export type Instance = z.infer<typeof Instance>;

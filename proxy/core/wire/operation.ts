@@ -33,6 +33,8 @@ export const Operation = z.object({
   project: z.exactOptional(z.string()),
   /** Null if not reported. Requires API extension `operation_requestor`. */
   requestor: z.nullable(z.string()),
+  /** The name of the requestor's certificate or identity, if Rollcall could look it up. */
+  requestorName: z.exactOptional(z.string()),
 });
 export type Operation = z.infer<typeof Operation>;
 

@@ -1,15 +1,21 @@
 /** Connects the components that poll one cluster and publish its snapshots. */
 
 import type { MonitoringConfig } from '../../config/config.ts';
+import { requestorLabel } from '../../domain/activity/operator.ts';
+import { isEdit } from '../../domain/edits/attribution.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
+import { withRequestorOfOperation, indexOperations } from '../../domain/instances/instance-requests.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { CostlyRequests } from '../../lxd/costly-requests.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
+import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
+import { fetchUserName } from '../../lxd/read/user-name.ts';
 import type { UserKeys } from '../../lxd/user-keys.ts';
 import { requestCheck } from '../../outbound/check.ts';
 import type { Clock } from '../../util/clock.ts';
+import { err } from '../../util/result.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Recording } from '../../wire/history-point.ts';
@@ -52,6 +58,9 @@ import { PUBLISH_DELAY_MS, type SnapshotPublisher, createSnapshotPublisher } fro
 import { type Spacing, createSpacing } from './spacing.ts';
 import { watchTrust } from './trust-watch.ts';
 import { withUsagePoll } from './usage-poll.ts';
+import { createUserNames } from './user-names.ts';
+
+const LOOKUP_MS = 5000;
 
 export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
@@ -116,9 +125,25 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const snapshot = current.get;
   const failures = createPollFailures(now);
   const shared = { client, costly, failures, endpoints, details, current, snapshot, clock, random, signal };
-  const operations = createOperations((name) =>
-    snapshot().members.some(({ server_name }) => server_name === name),
+  const userNames = createUserNames({
+    async fetch(fingerprint) {
+      const [origin] = candidates();
+      if (origin === undefined) return err({ kind: 'refused', message: 'no member responds' });
+      const hasIdentities = extensions()?.has(IDENTITIES_EXTENSION) === true;
+      return fetchUserName(client, origin, { fingerprint, hasIdentities }, { deadlineMs: LOOKUP_MS, signal });
+    },
+    onNamed(fingerprint, name) {
+      operations.name(fingerprint, name);
+      instanceMonitor.states.nameActor(requestorLabel(fingerprint), name);
+    },
+    clock,
+  });
+  const operations = createOperations(
+    (name) => snapshot().members.some(({ server_name }) => server_name === name),
+    userNames.nameOf,
   );
+  const withUser = (event: LifecycleEvent): LifecycleEvent =>
+    userNames.withName(deps.withOperator?.(event) ?? event);
 
   const instanceMonitor = createInstanceMonitor({
     ...deps,
@@ -206,6 +231,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       ],
     }),
     attribute: maintenance.attribute,
+    withAuthor: (event) =>
+      isEdit(event)
+        ? withUser(withRequestorOfOperation(event, indexOperations(operations.all())))
+        : userNames.withName(event),
     onPublish(published, received) {
       deps.publish(published, received);
       availabilityPoll.onPublish(published, received);
@@ -291,7 +320,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     ...components,
     operations,
     onFrame: deps.onFrame,
-    onLifecycleEvent: (event) => instanceMonitor.onEvent(deps.withOperator?.(event) ?? event),
+    onLifecycleEvent(event) {
+      userNames.onEvent(event);
+      instanceMonitor.onEvent(withUser(event));
+    },
   });
   const monitor = createMemberMonitor({
     ...components,

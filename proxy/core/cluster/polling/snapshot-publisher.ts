@@ -2,6 +2,7 @@
 
 import { MAX_EVENTS } from '../../domain/activity/limits.ts';
 import { isFinal } from '../../domain/activity/operation.ts';
+import { isEdit } from '../../domain/edits/attribution.ts';
 import { staleAfterMs } from '../../domain/freshness.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { indexOperations, mayStop } from '../../domain/instances/instance-requests.ts';
@@ -9,6 +10,7 @@ import { type Clock, isWithin } from '../../util/clock.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
+import { createEditBuffer } from '../state/edit-buffer.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createMoveBuffer } from '../state/move-buffer.ts';
 import { createProbeDelay } from './probe-delay.ts';
@@ -48,6 +50,8 @@ export type SnapshotPublisherDeps = {
   conclude: Pass;
   /** Adds what the passes have learned to an event. */
   attribute(event: LifecycleEvent): LifecycleEvent;
+  /** Adds what is known of an event's user by now. */
+  withAuthor(event: LifecycleEvent): LifecycleEvent;
   onPublish(snapshot: ObservedSnapshot, events: readonly LifecycleEvent[]): void;
   clock: Clock;
   signal: AbortSignal;
@@ -75,6 +79,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
   const moves = createMoveBuffer(
     (instance) => !indexOperations(current.get().operations.filter(mayStop))(instance).every(isFinal),
   );
+  const edits = createEditBuffer(details.instances);
   let pendingEvents: LifecycleEvent[] = [];
   let cancelTimer = (): void => {};
   let dueAtMs = Number.POSITIVE_INFINITY;
@@ -87,12 +92,14 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     if (signal.aborted) return;
     hasPublished = true;
     const startedAtMs = now();
+    pendingEvents = pendingEvents.map(deps.withAuthor);
     current.set(
       deps.observe.reduce<ObservedSnapshot>((result, pass) => pass(result, pendingEvents), current.get()),
     );
     const snapshot = deps.conclude(probeDelay.apply(current.get()), pendingEvents);
+    const edited = edits.release(now(), deps.withAuthor);
     const events = moves.pass(
-      pendingEvents.map(deps.attribute),
+      [...edited, ...pendingEvents.filter((event) => !isEdit(event))].map(deps.attribute),
       details.instances.list(),
       now(),
       details.instances.readAtMs,
@@ -104,6 +111,8 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       fromMs: now(),
       ms: Math.min(COOLDOWN_FACTOR * (now() - startedAtMs), PUBLISH_DELAY_MS.routine),
     };
+
+    if (!edits.isEmpty()) publishWithin(PUBLISH_DELAY_MS.probe);
 
     // Browsers detect a stale member list on their own. Publish a snapshot at the time the list becomes
     // stale, so that history matches what they show.
@@ -134,6 +143,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       publishWithin(Math.ceil((now() + delayMs) / GRID_MS) * GRID_MS - now());
     },
     addEvent(event) {
+      if (isEdit(event)) edits.add(event, now());
       pendingEvents = [...pendingEvents, event].slice(-MAX_EVENTS);
     },
     delayProbeChange: (member, before) => probeDelay.add(member, before, current.get()),

@@ -5,6 +5,7 @@
 
 import { shortFingerprint } from '../../domain/access/trust.ts';
 import { type MaintenanceKind, isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
+import { isFingerprint } from '../../domain/activity/operator.ts';
 import { isInService } from '../../domain/members/member-status.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
@@ -26,7 +27,9 @@ export function reportOfOperation(operation: Operation, nowMs: number): Maintena
     id,
     state,
     operation: id,
-    by: requestor !== null && /^[0-9a-f]{64}$/.test(requestor) ? shortFingerprint(requestor) : requestor,
+    by:
+      operation.requestorName ??
+      (requestor && isFingerprint(requestor) ? shortFingerprint(requestor) : requestor),
     startedAtMs: createdAtMs ?? nowMs,
     endedAtMs: state === 'running' ? null : updatedAtMs,
     error: state === 'failed' ? err || status : null,

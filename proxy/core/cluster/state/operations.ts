@@ -33,13 +33,18 @@ export type Operations = {
    * changes.
    */
   list(nowMs: number): Operation[];
+  /** Adds the name of a user to the operations that they requested before it was known. */
+  name(requestor: string, requestorName: string): void;
   /** Unlike `list`, it has no limit and no order. */
   all(): Operation[];
   /** Returns the running operations that a list has just omitted, although no event announced their end. */
   vanished(nowMs: number): Operation[];
 };
 
-export function createOperations(isMember: (name: string) => boolean = () => false): Operations {
+export function createOperations(
+  isMember: (name: string) => boolean = () => false,
+  nameOf: (requestor: string) => string | undefined = () => undefined,
+): Operations {
   const tracked = new Map<string, TrackedOperation>();
   /**
    * IDs of finished operations that are no longer shown. LXD 6 lists bulk operations for a day after they
@@ -54,8 +59,10 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
     const was = tracked.get(reported.id)?.operation;
     // An operation that started before the server was clustered has no location. A member can also have this name.
     const hasNoLocation = reported.location === NO_LOCATION && !isMember(NO_LOCATION);
+    const requestorName = reported.requestor === null ? undefined : nameOf(reported.requestor);
     const operation = {
       ...reported,
+      ...(requestorName !== undefined && { requestorName }),
       // On LXD 5.0, only events include the project.
       ...(was?.project !== undefined && { project: was.project }),
       location: hasNoLocation ? '' : reported.location,
@@ -72,6 +79,10 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
 
   return {
     update: upsert,
+    name(requestor, requestorName) {
+      for (const entry of tracked.values())
+        if (entry.operation.requestor === requestor) entry.operation = { ...entry.operation, requestorName };
+    },
     all: () => Array.from(tracked.values(), ({ operation }) => operation),
     vanished(nowMs) {
       vanished = vanished.filter(

@@ -1,7 +1,7 @@
 /** Follows frozen instances. The server freezes one for a snapshot or copy, and only the same process thaws it. */
 
 import { isFinal } from '../../domain/activity/operation.ts';
-import { actorOf, requestorLabel } from '../../domain/activity/operator.ts';
+import { actorOf, actorOfOperation } from '../../domain/activity/operator.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import {
   type OperationsOf,
@@ -75,7 +75,7 @@ function requestedReason(own: readonly Operation[], atMs: number, by?: string | 
     (each) => isFreezeRequest(each) && (each.createdAtMs ?? 0) >= atMs - GRACE_MS.start,
   );
   if (request === undefined) return null;
-  return { kind: 'requested', by: by ?? (request.requestor && requestorLabel(request.requestor)), atMs };
+  return { kind: 'requested', by: by ?? actorOfOperation(request), atMs };
 }
 
 /** `saved` and `stored` are the instances and the problems from history. */

@@ -29,7 +29,7 @@ import {
   isFinished,
 } from '../../domain/instances/interruption.ts';
 import { nextRecord } from '../../domain/instances/reducer.ts';
-import { withOperations } from '../../domain/instances/stop-evidence.ts';
+import { withOperations, withActorName } from '../../domain/instances/stop-evidence.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import { hidesGuestReboots } from '../../domain/server-behavior.ts';
 import { withMovedTimes } from '../../util/moved-times.ts';
@@ -82,6 +82,8 @@ export type InstanceStates = MemberEvidence & {
   /** Passes the records and the reasons on to the instance list. Call it after the last change to them. */
   commit(): void;
   onEvent(event: LifecycleEvent, nowMs: number): void;
+  /** Replaces the label of a user whose name has become known. */
+  nameActor(label: string, name: string): void;
   /** Advances every record. Returns null if there is no instance list to compare them with. */
   advance(snapshot: ClusterSnapshot): Observe | null;
 };
@@ -242,6 +244,12 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       }
       freezes.onEvent(id, event, nowMs);
       if (isStart || STOP_EVENTS.has(action)) applyEvent(records, ref, event, readings, nowMs);
+    },
+    nameActor(label, name) {
+      for (const [id, record] of records) {
+        const evidence = withActorName(record.evidence, label, name);
+        if (evidence !== record.evidence) records.set(id, { ...record, evidence });
+      }
     },
     advance(snapshot) {
       hasAccess = snapshot.rings.instances.status !== 'refused';

@@ -1,5 +1,6 @@
 import type { Change } from '../../wire/change.ts';
 import { shortFingerprint } from '../access/trust.ts';
+import { describeMemberEdit } from '../edits/member-config.ts';
 import { WAITING_LABEL } from '../members/member-status.ts';
 import { plainMessage } from '../text/plain-message.ts';
 import { instancePhrase } from './problem-changes.ts';
@@ -48,6 +49,8 @@ export function describeChange(
       return `pinned certificate changed: ${shortStep(before, after)}`;
     case 'part':
       return `${or(before, '?')}: ${after === PART_RECOVERED ? 'readable again' : or(after, '?')}`;
+    case 'config':
+      return `config ${describeMemberEdit(change)}`;
     case 'reboot':
       return 'rebooted';
     case 'daemon-restart':

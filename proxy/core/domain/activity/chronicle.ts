@@ -7,6 +7,7 @@ import type { Note } from '../../wire/history.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type { StatusSpan } from '../../wire/series.ts';
+import { describeEdit } from '../edits/differences.ts';
 import {
   MIGRATED,
   describeMove,
@@ -116,18 +117,18 @@ function rawWording(
   event: LifecycleEvent,
   instances: readonly Pick<Instance, 'project' | 'name'>[],
 ): Wording {
-  const { action, subject, project, requestor } = event;
+  const { action, subject, project, requestor, requestorName, edit } = event;
   const where = project === null ? '' : ` in project ${project}`;
   // Show only real clients. Requests from other members use the protocol `cluster`, and evacuations have an
   // empty protocol.
   const requestedBy =
     requestor === null || ['', 'cluster'].includes(requestor.protocol)
       ? null
-      : `requested by ${requestor.username} (${requestor.protocol})`;
+      : `requested by ${requestor.username} (${requestor.protocol}${requestorName === undefined ? '' : `, ${requestorName}`})`;
   const instance = instanceOf(event);
   const name = instance === null ? `${subject}${where}` : instanceLabel(instance, instances);
   const text = action === MIGRATED ? `${name} ${describeMove(event)}` : `${action} ${name}`;
-  return { text, evidence: requestedBy };
+  return { text, evidence: [requestedBy, describeEdit(edit)].filter(Boolean).join(': ') || null };
 }
 
 function eventEntry(item: Occurrence, describe: (event: LifecycleEvent) => Wording): ChronicleEntry {

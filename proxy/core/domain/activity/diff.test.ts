@@ -59,7 +59,12 @@ describe('member changes', () => {
     ['groups', { groups: ['gpu', 'default'] }, 'default', 'default, gpu'],
     ['failure-domain', { failure_domain: 'rack-2' }, 'default', 'rack-2'],
     ['description', { description: 'loud' }, '', 'loud'],
-    ['config', { config: { b: '2', a: '1' } }, '', 'a=1, b=2'],
+    [
+      'config',
+      { config: { 'user.b': '2', 'scheduler.instance': 'manual' } },
+      '',
+      'scheduler.instance=manual, user.b=(new value)',
+    ],
     ['architecture', { architecture: 'aarch64' }, 'x86_64', 'aarch64'],
     ['url', { url: 'https://10.0.0.3:8443' }, three.url, 'https://10.0.0.3:8443'],
   ])('reports a change of %s', (kind, differs, before, after) => {

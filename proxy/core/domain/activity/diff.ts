@@ -5,6 +5,7 @@ import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts'
 import type { Level, Verdict } from '../../wire/verdict.ts';
 import { changedCertificate } from '../access/trust.ts';
 import { rolesWithoutLeader } from '../database/roles.ts';
+import { listsOfEdit } from '../edits/member-config.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from '../freshness.ts';
 import { MAINTENANCE_PHASES } from '../maintenance/maintenance.ts';
 import { predecessorsOf } from '../members/predecessors.ts';
@@ -20,14 +21,12 @@ import { instanceProblemChanges, resourceChanges } from './problem-changes.ts';
 type ComparedField = readonly [kind: ChangeKind, of: (member: Member) => string | readonly string[]];
 
 const sorted = (items: readonly string[]): readonly string[] => items.toSorted();
-const entries = (config: Readonly<Record<string, string>>): readonly string[] =>
-  sorted(Object.entries(config).map(([key, value]) => `${key}=${value}`));
 
 const formatField = (fact: string | readonly string[]): string =>
   typeof fact === 'string' ? fact : fact.join(', ');
 
 /**
- * The member fields to compare. `diffMember` handles `message` and the probe. The leader role is excluded
+ * The member fields to compare. `diffMember` handles `config`, `message` and the probe. The leader role is excluded
  * because leader changes are reported separately.
  */
 const COMPARED_FIELDS: readonly ComparedField[] = [
@@ -36,7 +35,7 @@ const COMPARED_FIELDS: readonly ComparedField[] = [
   ['groups', (member) => sorted(member.groups)],
   ['failure-domain', (member) => member.failure_domain],
   ['description', (member) => member.description],
-  ['config', (member) => entries(member.config)],
+
   ['architecture', (member) => member.architecture],
   ['url', (member) => member.url],
 ];
@@ -160,6 +159,10 @@ function diffMember(
       note: kind === 'status' ? member.message : null,
       sinceMs,
     });
+  }
+  if (!jsonEqual(old.config, member.config)) {
+    const [previous, current] = listsOfEdit(old.config, member.config);
+    if (previous !== current) emit('config', name, previous, current, { sinceMs });
   }
   for (const change of healingChanges([before, old], [after, member]))
     emit('healing', name, change.before, change.after, { sinceMs });

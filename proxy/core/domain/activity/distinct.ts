@@ -2,6 +2,7 @@
 
 import type { Change, ChangeKind } from '../../wire/change.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
+import { withoutEchoes } from '../edits/echoes.ts';
 import { STOP_EVENTS, instanceOf } from '../instances/instance-events.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { hasRequestor } from '../instances/instance-requests.ts';
@@ -115,6 +116,6 @@ export function distinctActivity<C extends Change, E extends LifecycleEvent>(
       distinctChanges(changes).filter((change) => change.kind !== 'message' && !repeated.has(change)),
       waiting,
     ),
-    events: events.filter((event) => !repeated.has(event)),
+    events: withoutEchoes(events).filter((event) => !repeated.has(event)),
   };
 }

@@ -77,11 +77,13 @@ const IN_INSTANCE_PHRASES = new Map<string, readonly [before: string, after: str
 /** Shortens certificate and image fingerprints as the LXD CLI does. Other names are unchanged. */
 const shortName = (name: string): string => (isFingerprint(name) ? shortFingerprint(name) : name);
 
-function parseAction(action: string): { verb: string; noun: string } | null {
-  const [, type, verb] = /^([a-z-]{1,40})-([a-z]{1,20}ed|reset|shutdown|run)$/.exec(action) ?? [];
+export function parseAction(action: string): { verb: string; noun: string } | null {
+  const [, type, verb] = /^([a-z-]{1,40})-([a-z]{1,20}ed|rebuilt|reset|shutdown|run)$/.exec(action) ?? [];
   if (type === undefined || verb === undefined) return null;
   return { verb: VERBS.get(verb) ?? verb, noun: NOUNS.get(type) ?? type.replaceAll('-', ' ') };
 }
+
+export const hasNoEffect = ({ edit }: LifecycleEvent): boolean => edit?.differences.length === 0;
 
 /** The event's subject as the LXD CLI names it: `web-1`, `shop/db`, or `web-1/daily` for a snapshot. */
 export function nameOf(
@@ -121,7 +123,9 @@ export function describeEvents(
     const subject = count === 1 ? ` ${name}` : '';
     return { before: '', name: action.replaceAll('-', ' ') + subject, after: times(count) };
   }
-  const { verb, noun } = known;
+  const { noun } = known;
+  // The server also sends its event for an edit that it rejects, or that sets a value again.
+  const verb = action.endsWith('-updated') && hasNoEffect(first) ? 'edited' : known.verb;
   // Count distinct subjects, because an action can be repeated on the same one.
   const { size } = new Set(
     events.map((event) => (inside === undefined ? `${event.project} ${event.source}` : nameOf(event))),

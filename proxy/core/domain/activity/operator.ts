@@ -2,7 +2,9 @@
 
 import type { Action, ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
+import type { Operation } from '../../wire/operation.ts';
 import { shortFingerprint } from '../access/trust.ts';
+import { nameList } from '../problems/phrases.ts';
 import type { Clause } from '../text/clause.ts';
 import { SECOND_MS } from '../time.ts';
 
@@ -33,8 +35,12 @@ export function withOperator(
 export const isFingerprint = (name: string): boolean => /^[0-9a-f]{64}$/.test(name);
 
 /** The server identifies a TLS client only by the fingerprint of its certificate. */
-export const requestorLabel = (username: string): string =>
-  isFingerprint(username) ? `certificate ${shortFingerprint(username)}` : username;
+export const requestorLabel = (username: string, name?: string): string =>
+  name ?? (isFingerprint(username) ? `certificate ${shortFingerprint(username)}` : username);
+
+/** Who requested the operation. Null if the server does not say. */
+export const actorOfOperation = ({ requestor, requestorName }: Operation): string | null =>
+  requestor && requestorLabel(requestor, requestorName);
 
 const ANONYMOUS = { operator: 'a Rollcall operator', local: 'a local user' };
 
@@ -49,8 +55,12 @@ export const actorClause = (actor: string, predicate: string): Clause => ({
 });
 
 /** Who requested the event, such as `ana` or `certificate 5aefa2e81b15`. Null unless it was a client. */
-export function actorOf({ requestor, operator }: LifecycleEvent): string | null {
+export function actorOf({ requestor, requestorName, operator, edit }: LifecycleEvent): string | null {
+  if (edit?.authors !== undefined) return nameList(edit.authors);
   if (operator !== undefined) return operator ?? ANONYMOUS.operator;
   if (requestor === null || requestor.protocol === 'cluster') return null;
-  return requestorLabel(requestor.username) || (requestor.protocol === 'unix' ? ANONYMOUS.local : null);
+  return (
+    requestorLabel(requestor.username, requestorName) ||
+    (requestor.protocol === 'unix' ? ANONYMOUS.local : null)
+  );
 }

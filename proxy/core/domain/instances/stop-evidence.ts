@@ -4,7 +4,7 @@ import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import { isFinal } from '../activity/operation.ts';
-import { actorOf, requestorLabel } from '../activity/operator.ts';
+import { actorOf, requestorLabel, actorOfOperation } from '../activity/operator.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import {
   hasRequestor,
@@ -42,6 +42,17 @@ export function withEvent(evidence: StopEvidence, event: LifecycleEvent, nowMs: 
   };
 }
 
+/** The first event of a user arrives before Rollcall has looked up their name. */
+export function withActorName(evidence: StopEvidence, label: string, name: string): StopEvidence {
+  const { requestedBy, start } = evidence;
+  if (requestedBy !== label && start?.by !== label) return evidence;
+  return {
+    ...evidence,
+    ...(requestedBy === label && { requestedBy: name }),
+    ...(start?.by === label && { start: { ...start, by: name } }),
+  };
+}
+
 /** Whether the operation was under way when the instance stopped. It can end before the stop event is sent. */
 function coversStop(
   { evidence, lastUsedAtMs, lastRunningAtMs }: InstanceRecord,
@@ -59,9 +70,9 @@ function coversStop(
 }
 
 function toEvidence(operation: Operation): OperationEvidence {
-  const { id, description, requestor, createdAtMs, err, status } = operation;
+  const { id, description, createdAtMs, err, status } = operation;
   const result = !isFinal(operation) ? 'running' : hasSucceeded(operation) ? 'done' : 'failed';
-  const by = requestor && requestorLabel(requestor);
+  const by = actorOfOperation(operation);
   return {
     id,
     description,
@@ -94,7 +105,7 @@ export function withOperations(record: InstanceRecord, listed: readonly Operatio
     evidence.requestedAtMs = Math.max(evidence.requestedAtMs ?? 0, atMs);
     if (!isStopRequest(each)) continue;
     evidence.stopOperationAtMs = Math.max(evidence.stopOperationAtMs ?? 0, atMs);
-    if (each.requestor !== null) evidence.requestedBy ??= requestorLabel(each.requestor);
+    if (each.requestor !== null) evidence.requestedBy ??= requestorLabel(each.requestor, each.requestorName);
   }
   return operation === undefined ? evidence : { ...evidence, operation };
 }

@@ -296,7 +296,7 @@ describe('changes', () => {
     ).toEqual([
       'roles changed 2x: node-1 and b',
       'cluster groups default → default, gpu',
-      'node-1: config none → a=1',
+      'node-1: config a added',
     ]);
   });
 

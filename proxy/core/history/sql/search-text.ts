@@ -1,5 +1,6 @@
 import { describeAction } from '../../domain/activity/action.ts';
 import { describeChange } from '../../domain/activity/change.ts';
+import { describeEdit } from '../../domain/edits/differences.ts';
 import { plainMessage } from '../../domain/text/plain-message.ts';
 import type { Change } from '../../wire/change.ts';
 import type { NewOccurrence } from '../store.ts';
@@ -31,11 +32,22 @@ export function occurrenceSearchText(occurrence: NewOccurrence): string {
         project,
         location,
         requestor?.username,
+        occurrence.event.requestorName,
+        describeEdit(occurrence.event.edit) || null,
       ]);
     }
     case 'operation': {
-      const { description, status, location, err, subjects, requestor } = occurrence.operation;
-      return join([occurrence.member, description, status, location, err, ...subjects, requestor]);
+      const { description, status, location, err, subjects, requestor, requestorName } = occurrence.operation;
+      return join([
+        occurrence.member,
+        description,
+        status,
+        location,
+        err,
+        ...subjects,
+        requestor,
+        requestorName,
+      ]);
     }
     case 'warning': {
       const { location, project, type, severity, last_message, entity_url } = occurrence.warning;

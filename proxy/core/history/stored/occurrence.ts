@@ -23,6 +23,7 @@ const StoredOperation = z.object({
   subjects: z.array(text),
   project: z.exactOptional(text),
   requestor: textOrNull,
+  requestorName: z.exactOptional(text),
 });
 
 const common = { id: z.number(), atMs: z.number(), member: textOrNull };

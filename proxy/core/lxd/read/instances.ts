@@ -1,11 +1,12 @@
 /**
  * Reads instances (API extension `instances`). Configuration and devices are dropped while parsing, except
- * for the few values that Rollcall shows or monitors.
+ * for the few values that Rollcall shows or monitors, and what it needs to notice an edit.
  */
 
 import { posix } from 'node:path';
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
+import type { Settings } from '../../domain/edits/differences.ts';
 import { frozenInTests } from '../../util/freeze.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type {
@@ -17,6 +18,7 @@ import type {
 } from '../../wire/placement.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import type { UserKeys } from '../user-keys.ts';
+import { withSettings, reduceSettings } from './instance-settings.ts';
 import { type LongListReader, createLongListReader } from './long-list.ts';
 import { inProject, readAllProjects } from './projects.ts';
 import { type ReadResult, responseListOf, instant, read, strings, text } from './read.ts';
@@ -57,6 +59,8 @@ const poolOf = ({ type, pool }: Device): string => (type === 'disk' ? pool : '')
 /** Older profiles attach to a managed bridge with `parent` instead of `network`. */
 const networkOf = ({ type, nictype, network, parent }: Device): string =>
   type === 'nic' ? network || (nictype === 'bridged' ? parent : '') : '';
+const volumeOf = ({ type, pool, source }: Device): string =>
+  type === 'disk' && pool !== '' && source !== '' ? `${pool}/${source.split('/')[0]}` : '';
 const distinctNames = (names: string[]): string[] => [...new Set(names)].filter(Boolean).toSorted();
 
 const MAX_INTERNED = 1000;
@@ -74,6 +78,7 @@ function createInterner<T>(): (value: T) => T {
 }
 const internNames = createInterner<string[]>();
 const internLimits = createInterner<NonNullable<Instance['limits']>>();
+const internSettings = createInterner<Settings>();
 const internPolicy = createInterner<SnapshotPolicy>();
 const internPlacement = createInterner<InstancePlacement>();
 
@@ -240,6 +245,7 @@ const InstanceSchema = z
     expanded_config: Options.nullable().catch(null),
     config: volatileConfig,
     userKeys: ReducedUserKeys.catch({}),
+    settings: z.custom<Settings>().optional(),
   })
   .transform(
     ({
@@ -249,12 +255,14 @@ const InstanceSchema = z
       expanded_config,
       config,
       userKeys,
+      settings,
       ...instance
     }): MonitoredInstance => {
       const leases = instance.status === 'Running' ? config.leases : [];
       const all = new Set([...expanded_devices.flatMap(addressesOf), ...leases]);
       const pools = distinctNames(expanded_devices.map(poolOf));
       const networks = distinctNames(expanded_devices.map(networkOf));
+      const volumes = distinctNames(expanded_devices.map(volumeOf));
       const disks = expanded_devices.flatMap(diskDeviceOf);
       const macs = macsOf(config.all, expanded_devices);
       const placement = placementOf(expanded_devices, expanded_config, config.group);
@@ -269,12 +277,14 @@ const InstanceSchema = z
         ...optionsOf(expanded_config, expanded_devices.find(isRootDisk)?.size ?? ''),
         ...(pools.length > 0 && { pools: internNames(pools) }),
         ...(networks.length > 0 && { networks: internNames(networks) }),
+        ...(volumes.length > 0 && { volumes }),
         ...(disks.length > 0 && { disks }),
         ...(macs.length > 0 && { macs }),
         ...(placement && { placement }),
         ...(config.uuid === '' ? {} : { uuid: config.uuid }),
         // An instance without a creation time is listed without its configuration.
         ...(created_at !== null && userKeys),
+        ...(created_at !== null && placement && settings && withSettings(internSettings(settings))),
       });
     },
   );
@@ -291,6 +301,8 @@ const withoutConfiguration = (instance: unknown, userKeys: UserKeys | undefined)
     config: Object.fromEntries(entries),
     expanded_config: Object.fromEntries(options),
     userKeys: userKeys?.reduce(Object(expanded)),
+    // Only the polls pass `userKeys`, and only their readings are compared.
+    settings: userKeys && reduceSettings(instance),
   };
 };
 

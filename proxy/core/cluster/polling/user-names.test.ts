@@ -1,0 +1,47 @@
+import { expect, it, vi } from 'vitest';
+import { lifecycle } from '../../domain/testing/snapshots.ts';
+import { systemClock } from '../../util/clock.ts';
+import { err, ok } from '../../util/result.ts';
+import { type UserNamesDeps, createUserNames } from './user-names.ts';
+
+const FINGERPRINT = '3e'.repeat(32);
+
+function start(result: Awaited<ReturnType<UserNamesDeps['fetch']>>) {
+  const time = { nowMs: 0 };
+  const fetch = vi.fn<UserNamesDeps['fetch']>(async () => result);
+  const names = createUserNames({
+    fetch,
+    onNamed: () => {},
+    clock: { ...systemClock, nowMs: () => time.nowMs },
+  });
+  const nameOf = async (protocol = 'tls', username = FINGERPRINT) =>
+    names.withName(lifecycle(1, { requestor: { username, protocol, address: '' } })).requestorName;
+  return { time, fetch, names, nameOf };
+}
+
+it('looks a fingerprint up once, without waiting, and again after its certificate has changed', async () => {
+  const { fetch, names, nameOf } = start(ok('ben'));
+  expect([await nameOf(), await nameOf(), await nameOf()]).toEqual([undefined, 'ben', 'ben']);
+  expect(fetch).toHaveBeenCalledTimes(1);
+  names.onEvent(lifecycle(1, { action: 'certificate-updated', subject: FINGERPRINT }));
+  await nameOf();
+  expect(fetch).toHaveBeenCalledTimes(2);
+});
+
+it.each([
+  ['repeats a lookup that failed', err({ kind: 'timeout', message: '' } as const), 2],
+  ['remembers that a fingerprint has no name', ok(null), 1],
+])('%s', async (_name, result, lookups) => {
+  const { time, fetch, nameOf } = start(result);
+  expect([await nameOf(), await nameOf()]).toEqual([undefined, undefined]);
+  expect(fetch).toHaveBeenCalledTimes(1);
+  time.nowMs = 61_000;
+  await nameOf();
+  expect(fetch).toHaveBeenCalledTimes(lookups);
+});
+
+it('looks up neither a member nor a user who has a name', async () => {
+  const { fetch, nameOf } = start(ok('ben'));
+  await Promise.all([nameOf('cluster'), nameOf('oidc', 'ana@example.org')]);
+  expect(fetch).not.toHaveBeenCalled();
+});

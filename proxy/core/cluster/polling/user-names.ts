@@ -1,0 +1,67 @@
+/** Remembers the names of the users behind events and operations. Nothing waits for a lookup. */
+
+import { isFingerprint } from '../../domain/activity/operator.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
+import type { Result } from '../../util/result.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { Failure } from '../../wire/snapshot.ts';
+
+const RETRY_MS = MINUTE_MS;
+const MAX_USERS = 1000;
+const CHANGES_USER = /^(?:certificate|identity)-(?:created|updated|deleted)$/;
+
+type Lookup =
+  | { state: 'pending' }
+  | { state: 'failed'; atMs: number }
+  | { state: 'done'; name: string | null };
+
+export type UserNamesDeps = {
+  fetch(fingerprint: string): Promise<Result<string | null, Failure>>;
+  onNamed(fingerprint: string, name: string): void;
+  clock: Clock;
+};
+
+export type UserNames = {
+  /** Starts a lookup if the user is new. */
+  nameOf(username: string): string | undefined;
+  withName(event: LifecycleEvent): LifecycleEvent;
+  onEvent(event: LifecycleEvent): void;
+};
+
+export function createUserNames({ fetch, onNamed, clock }: UserNamesDeps): UserNames {
+  const lookups = new Map<string, Lookup>();
+
+  const lookUp = async (fingerprint: string): Promise<void> => {
+    if (lookups.size >= MAX_USERS) lookups.clear();
+    lookups.set(fingerprint, { state: 'pending' });
+    const result = await fetch(fingerprint);
+    lookups.set(
+      fingerprint,
+      result.ok ? { state: 'done', name: result.value } : { state: 'failed', atMs: clock.nowMs() },
+    );
+    if (result.ok && result.value !== null) onNamed(fingerprint, result.value);
+  };
+
+  const nameOf = (username: string): string | undefined => {
+    const lookup = lookups.get(username);
+    if (lookup?.state === 'done') return lookup.name ?? undefined;
+    const isDue =
+      lookup === undefined || (lookup.state === 'failed' && !isWithin(clock, lookup.atMs, RETRY_MS));
+    if (isDue && isFingerprint(username)) void lookUp(username);
+    return undefined;
+  };
+
+  return {
+    nameOf,
+    withName(event) {
+      const { requestor } = event;
+      const name =
+        requestor === null || requestor.protocol === 'cluster' ? undefined : nameOf(requestor.username);
+      return name === undefined ? event : { ...event, requestorName: name };
+    },
+    onEvent({ action, subject }) {
+      if (CHANGES_USER.test(action)) lookups.delete(subject);
+    },
+  };
+}

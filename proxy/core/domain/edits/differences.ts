@@ -1,0 +1,82 @@
+/** Compares two readings of a configuration, and words the result for every page and report. */
+
+import type { Difference, Edit } from '../../wire/event.ts';
+import type { Instance } from '../../wire/instance.ts';
+
+/**
+ * One key of a reading. Unless `isShown`, `value` serves only for the comparison. `partOf` is the key of the device
+ * to which an option belongs.
+ */
+export type Setting = { value: string; isShown: boolean; isInherited?: boolean | undefined; partOf?: string };
+export type Settings = Readonly<Record<string, Setting>>;
+
+/** A key from a cluster can be `constructor`. */
+export const settingIn = (settings: Settings, key: string): Setting | undefined =>
+  Object.hasOwn(settings, key) ? settings[key] : undefined;
+
+/** Keys with values come first. A device that was added or removed stands for its options. */
+export function differencesOf(earlier: Settings, later: Settings): Difference[] {
+  const isInBoth = (key: string): boolean => Object.hasOwn(earlier, key) && Object.hasOwn(later, key);
+  const differences = Object.entries({ ...earlier, ...later }).flatMap(([key, setting]): Difference[] => {
+    const [before, after] = [settingIn(earlier, key)?.value, settingIn(later, key)?.value];
+    if (before === after || (setting.partOf !== undefined && !isInBoth(setting.partOf))) return [];
+    const kind = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
+    const values = { ...(before !== undefined && { before }), ...(after !== undefined && { after }) };
+    return [{ key, kind, ...(setting.isShown && values) }];
+  });
+  return differences.toSorted(
+    (a, b) => Number(hasValues(b)) - Number(hasValues(a)) || Number(a.key > b.key) - Number(a.key < b.key),
+  );
+}
+
+const hasValues = ({ before, after }: Difference): boolean => (before ?? after) !== undefined;
+
+/** Returns the settings that every release has stored, so that older history can be compared too. */
+export function storedSettingsOf({ limits = {}, profiles }: Instance, isInherited = false): Settings {
+  const values = {
+    'limits.cpu': limits.cpu,
+    'limits.memory': limits.memory,
+    'disk root size': limits.disk,
+    profiles: profiles.join(' '),
+  };
+  return Object.fromEntries(
+    Object.entries(values).flatMap(([key, value]) =>
+      value ? [[key, { value, isShown: true, isInherited }]] : [],
+    ),
+  );
+}
+
+/** Returns the net effect of successive edits. A hidden value that was changed twice may be the old one again. */
+export function netDifferences(oldestFirst: readonly Difference[]): Difference[] {
+  return [...Map.groupBy(oldestFirst, ({ key }) => key)].flatMap(([key, steps]): Difference[] => {
+    const [first, last] = [steps[0], steps.at(-1)];
+    const [before, after] = [first?.before, last?.after];
+    const [isNew, isGone] = [first?.kind === 'added', last?.kind === 'removed'];
+    if ((isNew && isGone) || (before !== undefined && before === after)) return [];
+    const kind = isNew ? 'added' : isGone ? 'removed' : 'changed';
+    return [{ key, kind, ...(before !== undefined && { before }), ...(after !== undefined && { after }) }];
+  });
+}
+
+function describeDifference(difference: Difference): string {
+  const { key, kind, before = 'unset', after = 'unset' } = difference;
+  return hasValues(difference) ? `${key} ${before} → ${after}` : `${key} ${kind}`;
+}
+
+const MAX_DESCRIBED = 5;
+
+/** Returns a phrase such as `limits.memory 1GiB → 64MiB, disk data removed`. */
+export function describeDifferences({ differences, omitted = 0 }: Edit): string {
+  const more = Math.max(0, differences.length - MAX_DESCRIBED) + omitted;
+  const described = differences.slice(0, MAX_DESCRIBED).map(describeDifference).join(', ');
+  return more === 0 ? described : `${described} and ${more} more`;
+}
+
+/** Like `describeDifferences`, but also for a profile and for an edit without effect. It is empty if that is unknown. */
+export function describeEdit(edit: Edit | undefined): string {
+  if (edit === undefined || edit.merged) return '';
+  const { differences, instances, inherited } = edit;
+  if (differences.length === 0) return instances === 0 ? 'no effect on any instance' : 'no difference found';
+  const place = instances === undefined ? '' : `, in ${instances} instance${instances === 1 ? '' : 's'}`;
+  return `${describeDifferences(edit)}${inherited ? ', through a profile' : place}`;
+}

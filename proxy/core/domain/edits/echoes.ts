@@ -1,0 +1,38 @@
+/** One edit can send many events. Lists for people show it once, while the API and exports keep them all. */
+
+import type { LifecycleEvent } from '../../wire/event.ts';
+import { actorOf } from '../activity/operator.ts';
+import { MINUTE_MS } from '../time.ts';
+import { EVENT_LAG_MS, PROFILE_UPDATED } from './attribution.ts';
+
+/** The members apply a profile to one instance after another. */
+const PROFILE_EDIT_MS = 2 * MINUTE_MS;
+/** Before LXD 6 and Incus 7, each member sends these. */
+const FROM_EACH_MEMBER: ReadonlySet<string> = new Set(['network-updated', 'storage-pool-updated']);
+
+export function withoutEchoes<E extends LifecycleEvent>(events: readonly E[]): E[] {
+  const profiles = events.filter(({ action }) => action === PROFILE_UPDATED);
+  const repeatable = events.filter(({ action }) => FROM_EACH_MEMBER.has(action));
+  const isToldByProfile = ({ edit, atMs }: E): boolean =>
+    edit?.inherited === true &&
+    profiles.some(
+      (profile) =>
+        Math.abs(profile.atMs - atMs) <= PROFILE_EDIT_MS &&
+        edit.differences.every(({ key }) => profile.edit?.differences.some((each) => each.key === key)),
+    );
+  const isRepeated = (event: E): boolean => {
+    const { action, source, project, location, atMs } = event;
+    if (!FROM_EACH_MEMBER.has(action)) return false;
+    const same = repeatable.filter(
+      (each) =>
+        each.source === source &&
+        each.project === project &&
+        (each === event || each.location !== location) &&
+        Math.abs(each.atMs - atMs) <= EVENT_LAG_MS,
+    );
+    const actor = actorOf(event);
+    const first = same.find((each) => actorOf(each) !== null && (actor ?? actorOf(each)) === actorOf(each));
+    return event !== (first ?? same[0]);
+  };
+  return events.filter((event) => !event.edit?.merged && !isToldByProfile(event) && !isRepeated(event));
+}

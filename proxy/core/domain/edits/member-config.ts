@@ -1,0 +1,37 @@
+/** A member's edit is stored as two lists of `KEY=VALUE`. Releases before 1.7 stored every key with its value. */
+
+import type { Change } from '../../wire/change.ts';
+import { type Settings, describeEdit, differencesOf } from './differences.ts';
+import { isHarmlessKey } from './harmless-keys.ts';
+
+type Config = Readonly<Record<string, string>>;
+
+const settingsOf = (entries: readonly (readonly [string, string])[]): Settings =>
+  Object.fromEntries(entries.map(([key, value]) => [key, { value, isShown: isHarmlessKey(key) }]));
+
+/** Returns the two lists, with only the keys that differ and only harmless values. */
+export function listsOfEdit(earlier: Config, later: Config): [before: string, after: string] {
+  const differences = differencesOf(settingsOf(Object.entries(earlier)), settingsOf(Object.entries(later)));
+  return [
+    differences
+      .flatMap(({ key, kind, before = '(old value)' }) => (kind === 'added' ? [] : `${key}=${before}`))
+      .join(', '),
+    differences
+      .flatMap(({ key, kind, after = '(new value)' }) => (kind === 'removed' ? [] : `${key}=${after}`))
+      .join(', '),
+  ];
+}
+
+/** A value can contain commas, and servers accept no other prefixes for a member's keys. */
+const NEXT_KEY = /, (?=(?:user|scheduler)\.[^\s=]+=)/;
+
+const parseList = (list: string | null): Settings =>
+  settingsOf(
+    (list ? list.split(NEXT_KEY) : []).map((entry) => {
+      const [key = '', ...value] = entry.split('=');
+      return [key, value.join('=')];
+    }),
+  );
+
+export const describeMemberEdit = ({ before, after }: Pick<Change, 'before' | 'after'>): string =>
+  describeEdit({ differences: differencesOf(parseList(before), parseList(after)) });

@@ -1,0 +1,56 @@
+/** Reduces the configuration and the devices of an instance to what shows the difference that an edit made. */
+
+import { createHmac, randomBytes } from 'node:crypto';
+import type { Setting, Settings } from '../../domain/edits/differences.ts';
+import { isHarmlessDeviceOption, isHarmlessKey } from '../../domain/edits/harmless-keys.ts';
+import type { Instance } from '../../wire/instance.ts';
+
+/** A symbol survives copies of an instance, but JSON omits it, so the digests cannot leave the process. */
+const SETTINGS = Symbol('settings');
+
+export const withSettings = (settings: Settings): object => ({ [SETTINGS]: settings });
+
+/** Returns undefined for an instance that was not read by this process, or was listed without its configuration. */
+export const settingsOf = (instance: Instance & { [SETTINGS]?: Settings }): Settings | undefined =>
+  instance[SETTINGS];
+
+const DIGEST_KEY = randomBytes(32);
+/** 66 bits. */
+const DIGEST_LENGTH = 11;
+const MAX_TEXT = 100;
+/** The server writes these itself, on every start and for every new image. */
+const IGNORED_KEY = /^(?:volatile|image)\./;
+
+const shorten = (text: string): string => text.slice(0, MAX_TEXT).toWellFormed();
+
+function settingOf(value: unknown, isShown: boolean, isInherited: boolean): Setting {
+  const text = String(value);
+  const digest = (): string =>
+    createHmac('sha256', DIGEST_KEY).update(text).digest('base64url').slice(0, DIGEST_LENGTH);
+  return { value: isShown ? shorten(text) : digest(), isShown, isInherited };
+}
+
+/** Takes an instance as the server sends it. */
+export function reduceSettings(instance: unknown): Settings {
+  const { config, devices, expanded_config, expanded_devices, profiles, description } = Object(instance);
+  const entries: [string, Setting][] = [];
+  if (Array.isArray(profiles) && profiles.length > 0)
+    entries.push(['profiles', settingOf(profiles.join(' '), true, false)]);
+  if (description) entries.push(['description', settingOf(description, false, false)]);
+  for (const [key, value] of Object.entries(Object(expanded_config)))
+    if (!IGNORED_KEY.test(key))
+      entries.push([shorten(key), settingOf(value, isHarmlessKey(key), !Object.hasOwn(Object(config), key))]);
+  for (const [name, device] of Object.entries(Object(expanded_devices))) {
+    const { type, ...options } = Object(device);
+    // Such a device only hides an inherited one.
+    if (type === 'none') continue;
+    const [partOf, isInherited] = [shorten(`${type} ${name}`), !Object.hasOwn(Object(devices), name)];
+    entries.push([partOf, { value: '', isShown: false, isInherited }]);
+    for (const [option, value] of Object.entries(options))
+      entries.push([
+        `${partOf} ${shorten(option)}`,
+        { ...settingOf(value, isHarmlessDeviceOption(option), isInherited), partOf },
+      ]);
+  }
+  return Object.fromEntries(entries);
+}
