@@ -101,9 +101,9 @@ export type HistoryReader = InstanceReader & {
   changes(
     query: RangeQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): ReadResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;
-  /** Lifecycle events, finished operations, and the start and end of warnings. */
+  /** Lifecycle events, finished operations, and the start and end of warnings. `withEdits` completes older edits. */
   occurrences(
-    query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined },
+    query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined; withEdits?: boolean },
   ): ReadResult<Page<Occurrence> & ParsedRows<Occurrence>>;
   /** Returns the finest steps, from `wanted` up, in which `samples` still has the range. */
   sampleSteps(wanted: Steps): ReadResult<Steps>;

@@ -26,6 +26,7 @@ import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
 import { stopIfAborted, unwrap } from './store-reads.ts';
+import { readStoredEdits } from './stored-edits.ts';
 import { type Interruption, interruptionsOf, transitionsOf } from './transitions.ts';
 import { weeklyFacts } from './weekly-facts.ts';
 
@@ -73,7 +74,7 @@ const missedStarts = (
 function eventOf(item: Occurrence): RecordedEvent | null {
   if (item.kind === 'lifecycle') return { ...item.event, id: item.id };
   if (item.kind !== 'operation' || !isBackup(item.operation) || !hasFailed(item.operation)) return null;
-  const { project = 'default', requestor: username, err: error } = item.operation;
+  const { project = 'default', requestor: username, requestorName, err: error } = item.operation;
   const [name = ''] = instanceNamesOf(item.operation);
   return {
     id: item.id,
@@ -84,6 +85,7 @@ function eventOf(item: Occurrence): RecordedEvent | null {
     project,
     location: item.member,
     requestor: username === null ? null : { username, protocol: '', address: '' },
+    ...(requestorName !== undefined && { requestorName }),
     error,
   };
 }
@@ -138,7 +140,8 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       if (cursor === undefined || found.length > 2 * MAX_INSTANCE_EVENTS) break;
     }
     // Fold oldest first, so that events with the same timestamp keep the order in which they arrived.
-    const events = foldMoves(found.toReversed()).toReversed();
+    const folded = foldMoves(found.toReversed()).toReversed();
+    const events = folded.map(await readStoredEdits(store, cluster, folded));
     return {
       events: events.slice(0, MAX_INSTANCE_EVENTS),
       hasMoreEvents: cursor !== undefined || events.length > MAX_INSTANCE_EVENTS,

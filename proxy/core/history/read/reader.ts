@@ -38,6 +38,7 @@ import { seriesOf, stepsOf } from './series.ts';
 import { shownProblemsOf } from './shown-problems.ts';
 import { dataGapsOf, buildStatusHistory } from './status-history.ts';
 import { catchStoreErrors, unwrap } from './store-reads.ts';
+import { readStoredEdits } from './stored-edits.ts';
 import { transitionsOf } from './transitions.ts';
 import { capacitiesOf, trendRange, trendsOf } from './trends.ts';
 import { weeklyFacts } from './weekly-facts.ts';
@@ -139,7 +140,8 @@ export function createHistoryReader({
       itemsOf(store.changes({ ...query, limit: MAX_CHANGES }), unreadable),
       itemsOf(store.occurrences({ ...query, kinds: ['lifecycle'], limit: MAX_EVENTS }), unreadable),
     ]);
-    return { changes, events: events.flatMap(eventOf) };
+    const listed = events.flatMap(eventOf);
+    return { changes, events: listed.map(await readStoredEdits(store, cluster, listed)) };
   };
   const operationsAt = async (atMs: number, unreadable: UnreadableRow[]): Promise<Operation[]> => {
     const ended = { cluster, kinds: ['operation'] as const, fromMs: atMs - ENDED_WITHIN_MS, toMs: atMs + 1 };
@@ -255,7 +257,18 @@ export function createHistoryReader({
   return {
     ...createInstanceReader({ store, cluster, read, trailingGap, now }),
     changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
-    occurrences: (query) => reportUnreadable(store.occurrences({ cluster, ...query })),
+    async occurrences({ withEdits = false, ...query }) {
+      const page = await reportUnreadable(store.occurrences({ cluster, ...query }));
+      if (!page.ok || !withEdits) return page;
+      return catchStoreErrors(async () => {
+        const events = page.value.items.flatMap((each) => (each.kind === 'lifecycle' ? each.event : []));
+        const withEdit = await readStoredEdits(store, cluster, events);
+        const items = page.value.items.map((each) =>
+          each.kind === 'lifecycle' ? { ...each, event: withEdit(each.event) } : each,
+        );
+        return { ...page.value, items };
+      });
+    },
     sampleSteps: (wanted) => store.sampleSteps(wanted),
     samples: ({ namedAtMs, ...query }) =>
       namedAtMs === undefined

@@ -1,0 +1,52 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { actorOf } from '../../domain/activity/operator.ts';
+import { describeEdit } from '../../domain/edits/differences.ts';
+import { withoutEchoes } from '../../domain/edits/echoes.ts';
+import { NOW_MS, SECOND, instance, lifecycle } from '../../domain/testing/snapshots.ts';
+import { batch, fact } from '../testing/batches.ts';
+import { openMemory } from '../testing/memory-store.ts';
+import { readStoredEdits } from './stored-edits.ts';
+
+const at = (seconds: number): number => NOW_MS + seconds * SECOND;
+const edit = (seconds: number, username: string | null, profile?: string) =>
+  lifecycle(1, {
+    atMs: at(seconds),
+    action: 'instance-updated',
+    requestor: username === null ? null : { username, protocol: 'unix', address: '' },
+    ...(profile && { action: 'profile-updated', source: `/1.0/profiles/${profile}`, subject: profile }),
+  });
+
+it.each([
+  [
+    'an edit and its repair',
+    [edit(-90, 'ben'), edit(-60, 'ana')],
+    ['ben: limits.memory 1GiB → 64MiB', 'ana: limits.memory 64MiB → 1GiB'],
+  ],
+  [
+    'two edits before one reading',
+    [edit(-90, 'ben'), edit(-89.5, 'ana')],
+    ['ben and ana: limits.memory 1GiB → 64MiB'],
+  ],
+  ["a profile's edit", [edit(-90, null), edit(-89.9, 'ben', 'default')], ['ben: limits.memory 1GiB → 64MiB']],
+  ['an edit of another key', [edit(-300, 'ben')], ['ben: ']],
+])('completes %s from the stored limits', async (_name, events, lines) => {
+  const store = openMemory();
+  onTestFinished(() => store.close());
+  const facts = (
+    [
+      [-900, '1GiB'],
+      [-89, '64MiB'],
+      [-59, '1GiB'],
+    ] as const
+  ).map(([seconds, memory]) =>
+    fact(
+      'default/web-1',
+      at(seconds),
+      instance('web-1', 'node-1', { limits: { memory } }),
+      'instance@node-1',
+    ),
+  );
+  await store.write(batch(1, NOW_MS, { facts }));
+  const completed = withoutEchoes(events.map(await readStoredEdits(store, 'prod', events)));
+  expect(completed.map((each) => `${actorOf(each)}: ${describeEdit(each.edit)}`)).toEqual(lines);
+});

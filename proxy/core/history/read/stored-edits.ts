@@ -1,0 +1,98 @@
+/**
+ * Adds the changed limits to edits that were stored without their differences. Releases before 1.7 stored none, and
+ * an instance can be read too late for its event.
+ */
+
+import {
+  PROFILE_UPDATED,
+  type ReadingPair,
+  attributeEdits,
+  isEdit,
+  usesProfile,
+} from '../../domain/edits/attribution.ts';
+import { storedSettingsOf } from '../../domain/edits/differences.ts';
+import { instanceOf } from '../../domain/instances/instance-events.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
+import { SECOND_MS } from '../../domain/time.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import { instanceKind, instanceName } from '../facts.ts';
+import type { HistoryStore } from '../store.ts';
+import { InstanceFact } from '../stored/instance.ts';
+import { unwrap } from './store-reads.ts';
+
+/** An instance is read within this time after its event. */
+const READ_WITHIN_MS = 10 * SECOND_MS;
+/** Each instance costs a query, so only the newest edits of a list get one. */
+const MAX_QUERIES = 40;
+
+/** Splits events, oldest first, where no reading can belong to both sides. */
+function burstsOf(events: readonly LifecycleEvent[]): LifecycleEvent[][] {
+  const bursts: LifecycleEvent[][] = [];
+  for (const event of events) {
+    const burst = bursts.at(-1);
+    if (burst && event.atMs - (burst.at(-1)?.atMs ?? 0) <= READ_WITHIN_MS) burst.push(event);
+    else bursts.push([event]);
+  }
+  return bursts;
+}
+
+async function readPairs(
+  store: HistoryStore,
+  cluster: string,
+  own: readonly LifecycleEvent[],
+  profiles: readonly LifecycleEvent[],
+): Promise<ReadingPair[]> {
+  const [first, last] = [own[0], own.at(-1)];
+  const ref = first && instanceOf(first);
+  if (!ref || !last || first.location === null) return [];
+  const [kinds, toMs] = [[instanceKind(first.location)], last.atMs + READ_WITHIN_MS];
+  const facts = await unwrap(store.over(cluster, kinds, first.atMs - 1, toMs, instanceName(ref)));
+  // The lists of instances report unreadable rows.
+  const versions = facts.map(({ fromMs, value }) => ({
+    fromMs,
+    instance: InstanceFact.safeParse(value).data,
+  }));
+  return versions.flatMap(({ fromMs, instance }, index): ReadingPair[] => {
+    const previous = versions[index - 1]?.instance;
+    if (!instance || previous?.createdAtMs !== instance.createdAtMs) return [];
+    // The history does not say which keys are inherited.
+    const isInherited = profiles.some((event) => usesProfile(instance, event));
+    const [earlier, later] = [
+      storedSettingsOf(previous, isInherited),
+      storedSettingsOf(instance, isInherited),
+    ];
+    return [{ instance, earlier, later, readAtMs: fromMs, seenAtMs: fromMs }];
+  });
+}
+
+/** Returns a function that completes each of `events`. */
+export async function readStoredEdits(
+  store: HistoryStore,
+  cluster: string,
+  events: readonly LifecycleEvent[],
+): Promise<<E extends LifecycleEvent>(event: E) => E> {
+  const edits = new Map<LifecycleEvent, LifecycleEvent['edit']>();
+  const bursts = burstsOf(events.filter(isEdit).toSorted((a, b) => a.atMs - b.atMs));
+  let queries = 0;
+  for (const burst of bursts.toReversed()) {
+    // The differences of a recorded edit must not be given to its neighbor as well.
+    if (burst.some(({ edit }) => edit !== undefined)) continue;
+    const profiles = burst.filter(({ action }) => action === PROFILE_UPDATED);
+    const byInstance = Map.groupBy(
+      burst.filter((event) => !profiles.includes(event)),
+      ({ project, source }) => `${project} ${source}`,
+    );
+    const wanted = [...byInstance.values()].slice(0, MAX_QUERIES - queries);
+    queries += wanted.length;
+    const pairs = (await Promise.all(wanted.map((own) => readPairs(store, cluster, own, profiles)))).flat();
+    const instanceNamed = (id: string) => pairs.find(({ instance }) => instanceId(instance) === id)?.instance;
+    // Only some keys are stored, so equal readings do not show that nothing changed.
+    const received = burst.map((event) => ({ event, receivedAtMs: event.atMs, isRead: false }));
+    const attributed = attributeEdits(received, pairs, instanceNamed, false);
+    for (const [index, event] of burst.entries()) edits.set(event, attributed[index]?.edit);
+  }
+  return (event) => {
+    const edit = edits.get(event);
+    return edit === undefined ? event : { ...event, edit };
+  };
+}
