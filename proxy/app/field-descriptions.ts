@@ -7,6 +7,7 @@ import * as z from 'zod/mini';
 import { Account, AccountProblem, InstanceGroup, NextStep } from '../core/wire/account.ts';
 import { Silence } from '../core/wire/alerts.ts';
 import { Assessment, BriefingItem } from '../core/wire/briefing.ts';
+import { LifecycleEvent } from '../core/wire/event.ts';
 import { HistoryPoint } from '../core/wire/history-point.ts';
 import { Delivery } from '../core/wire/incident.ts';
 import { SnapshotSummary } from '../core/wire/inspection.ts';
@@ -178,9 +179,15 @@ export function registerFieldDescriptions(): void {
   });
   describeFields(ReviewResponse, {
     account: 'The account of the incident, or of the worst one in the range.',
-    earlierChanges: "Up to five changes to an incident's subjects from the hour before it, oldest first.",
+    earlierChanges:
+      "Up to five changes to an incident's subjects and to what they use, from the hour before it, oldest first. Edits are chosen before routine work.",
+    otherChanges: 'Counts the changes that `earlierChanges` omits. Set only if there are any.',
     facts: 'The trigger, longest outage and resolution. Set only for an incident.',
     log: 'The changes, oldest first. Set only for an incident.',
+  });
+  describeFields(LifecycleEvent, {
+    edit: 'What an edit of an instance or a profile changed. Only harmless keys have `before` and `after`.',
+    requestorName: "The name of the requestor's certificate or identity, if Rollcall could look it up.",
   });
   describeFields(Instance, {
     lastKnown: 'The last observed status and its time. Set only if `status` is `Unknown` and there is one.',

@@ -3,6 +3,7 @@
 import * as z from 'zod/mini';
 import { Account } from './account.ts';
 import { ProblemSubject, Severity } from './incident.ts';
+import { InstanceRef } from './instance-problem.ts';
 import { ProblemPeriod } from './problem-period.ts';
 
 export const SummaryLineKind = z.enum([
@@ -122,6 +123,27 @@ export type ProblemTransition = z.infer<typeof ProblemTransition>;
 export const ReviewLogEntry = z.extend(ProblemTransition, { error: z.exactOptional(z.string()) });
 export type ReviewLogEntry = z.infer<typeof ReviewLogEntry>;
 
+/** A part of a change's text. It names an `instance`, or is the `difference` that an edit made. */
+export const ChangePart = z.object({
+  text: z.string(),
+  instance: z.exactOptional(InstanceRef),
+  difference: z.exactOptional(z.literal(true)),
+});
+export type ChangePart = z.infer<typeof ChangePart>;
+
+/** If there are `parts`, their texts make up `text`. */
+export const EarlierChange = z.extend(ReviewLogEntry, { parts: z.exactOptional(z.array(ChangePart)) });
+export type EarlierChange = z.infer<typeof EarlierChange>;
+
+/** The changes of a range that are not listed. `label` counts them, and `detail` says what most of them were. */
+export const OtherChanges = z.object({
+  fromMs: z.number(),
+  toMs: z.number(),
+  label: z.string(),
+  detail: z.nullable(z.string()),
+});
+export type OtherChanges = z.infer<typeof OtherChanges>;
+
 /** `detail` can be empty. */
 const IncidentFact = z.object({ value: z.string(), detail: z.string() });
 export type IncidentFact = z.infer<typeof IncidentFact>;
@@ -162,7 +184,8 @@ export const ReviewResponse = z.object({
   facts: z.exactOptional(IncidentFacts),
   moments: z.exactOptional(IncidentMoments),
   /** Up to five changes to an incident's subjects from the hour before it, oldest first. */
-  earlierChanges: z.exactOptional(z.array(ReviewLogEntry)),
+  earlierChanges: z.exactOptional(z.array(EarlierChange)),
+  otherChanges: z.exactOptional(OtherChanges),
   log: z.exactOptional(z.array(ReviewLogEntry)),
   /** Oldest first. */
   transitions: z.array(ProblemTransition),

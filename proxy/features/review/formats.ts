@@ -126,6 +126,7 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
     instanceAccess: findings.instanceAccess,
     lanes,
     ...(report.earlierChanges && { earlierChanges: report.earlierChanges }),
+    ...(report.otherChanges && { otherChanges: report.otherChanges }),
     ...(moments && { moments }),
     ...(incident &&
       account && {

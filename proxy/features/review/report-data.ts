@@ -3,7 +3,7 @@ import type { Interruption } from '../../core/history/read/transitions.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
 import type { LeadUpResponse } from '../../core/wire/lead-up.ts';
 import type { IncidentMoments } from '../../core/wire/review.ts';
-import type { ReviewLogEntry } from '../../core/wire/review.ts';
+import type { EarlierChange, OtherChanges } from '../../core/wire/review.ts';
 import type { ClusterIdentity } from '../../core/wire/snapshot.ts';
 import type { Verdict } from '../../core/wire/verdict.ts';
 import type { Findings } from './findings.ts';
@@ -30,7 +30,8 @@ export type Report = {
   moments?: IncidentMoments;
   /** Read only for an incident and for a review. */
   visibility?: Visibility;
-  earlierChanges?: ReviewLogEntry[];
+  earlierChanges?: EarlierChange[];
+  otherChanges?: OtherChanges;
   /** Read only for the Markdown report of an incident. */
   leadUp?: LeadUpResponse;
   rollCallIntervalMs: number;

@@ -143,13 +143,15 @@ async function loadReport(
   if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
   const earlier =
     incident && hasChart
-      ? await catchStoreErrors(() => readEarlierChanges(cluster.value.history, incident))
+      ? await catchStoreErrors(() =>
+          readEarlierChanges(cluster.value.history, incident, cluster.value.monitoring()?.watch),
+        )
       : null;
   if (earlier?.ok === false) return err({ status: 503, body: historyUnavailable(earlier.error) });
   return ok({
     ...scope.value,
     ...collected.value,
-    ...(earlier && { earlierChanges: earlier.value }),
+    ...earlier?.value,
     ...(incident &&
       hasFigures && { leadUp: await readLeadUp(cluster.value, deps.store, incident, 'fit', nowMs) }),
     zone,

@@ -1,6 +1,8 @@
 /** Decides which events and changes concern the subjects of an incident. */
 
+import { usesProfile } from '../../../core/domain/edits/attribution.ts';
 import { instanceKey } from '../../../core/domain/instances/instance-events.ts';
+import { isWatched, type WatchRules } from '../../../core/domain/instances/instance-watch.ts';
 import { instanceLabel } from '../../../core/domain/instances/instance.ts';
 import { decodePathSegment } from '../../../core/domain/text/path-segment.ts';
 import type { HistoryReader } from '../../../core/history/history.ts';
@@ -15,13 +17,16 @@ export type Concerns = {
   member(name: string | null): boolean;
   event(event: LifecycleEvent): boolean;
   action(action: ActionEvent): boolean;
+  /** Whether the instance is a subject of the incident, or is watched. */
+  isImportant(instance: InstanceRef): boolean;
 };
 
 /** Reads, commands, consoles and file transfers are no changes. */
 const CHANGE_EVENT =
-  /^(?:instance|cluster-member|cluster-certificate|config|profile|network|storage-pool|storage-volume)-(?:added|created|deleted|evacuated|healed|migrated|paused|removed|renamed|restarted|restored|resumed|shutdown|started|stopped|updated)$/;
+  /^(?:instance|cluster-member|cluster-certificate|config|profile|project|network|network-(?:forward|load-balancer|peer)|storage-pool|storage-volume)-(?:added|created|deleted|evacuated|healed|migrated|paused|rebuilt|removed|renamed|restarted|restored|resumed|shutdown|started|stopped|updated)$/;
 /** These are routine for an instance, but take space in its pool. */
 export const COPY_EVENT = /^(?:instance|storage-volume)-(?:snapshot|backup)-created$/;
+const MEMBERSHIP_EVENT = /^cluster-member-(?:added|removed|renamed)$/;
 /** For more members, one read of all instances is cheaper. */
 const MAX_LISTS = 4;
 
@@ -45,11 +50,25 @@ async function readInstances(
   return lists.flatMap((list) => list?.value ?? []);
 }
 
-/** A member includes its instances and their profiles. The cluster includes only its members. */
+/** Before Incus 7, the event of a custom volume has its project before its name. */
+function usesVolume(instance: Instance, pool: string, type: string, volume: string): boolean {
+  const isNamed = (name: string): boolean =>
+    [name, `${instance.project}_${name}`, `default_${name}`].includes(volume);
+  if (type !== 'custom') return isNamed(instance.name);
+  return (instance.volumes ?? []).some(
+    (each) => each.startsWith(`${pool}/`) && isNamed(each.slice(pool.length + 1)),
+  );
+}
+
+/**
+ * A member includes its instances, and an instance whatever it uses. The cluster includes only its members. The
+ * cluster's settings and its membership concern every subject.
+ */
 export async function readConcerns(
   history: HistoryReader,
   subjects: readonly ProblemSubject[],
   atMs: number,
+  watch: WatchRules | undefined,
 ): Promise<Concerns> {
   const listed = await readInstances(history, subjects, atMs);
   const has = (kind: ProblemSubject['kind'], name: string | null | undefined): boolean =>
@@ -60,13 +79,13 @@ export async function readConcerns(
     );
   const isCluster = subjects.some(({ kind }) => kind === 'cluster');
   const member = (name: string | null): boolean => isCluster || has('member', name);
-  const instances = [
-    ...subjects.flatMap(({ kind, name, project = 'default' }) =>
-      kind === 'instance' && name !== null ? { project, name } : [],
-    ),
-    ...listed.filter(({ location }) => has('member', location)),
-  ];
+  const named = subjects.flatMap(({ kind, name, project = 'default' }) =>
+    kind === 'instance' && name !== null ? { project, name } : [],
+  );
+  const instances = [...named, ...listed.filter(({ location }) => has('member', location))];
   const keys = new Set(instances.map(instanceKey));
+  const own = listed.filter((each) => keys.has(instanceKey(each)));
+  const important = new Set([...named, ...listed.filter((each) => isWatched(each, watch))].map(instanceKey));
   const poolUsers = new Set(
     listed.filter(({ pools, location }) => pools?.some((pool) => hasPool(pool, location))).map(instanceKey),
   );
@@ -74,10 +93,14 @@ export async function readConcerns(
     member,
     action: (event) =>
       event.member === null ? instances.some((each) => namesInstance(event, each)) : member(event.member),
-    event({ action, source, subject, location, movedTo, project: named }) {
+    isImportant: (instance) => important.has(instanceKey(instance)),
+    event(event) {
+      const { action, source, subject, location, movedTo } = event;
       if (!CHANGE_EVENT.test(action) && !COPY_EVENT.test(action)) return false;
-      const [, , collection, name = '', part] = source.split('/').map(decodePathSegment);
-      const project = named ?? 'default';
+      const [, , collection, name = '', part, type = '', volume = ''] = source
+        .split('/')
+        .map(decodePathSegment);
+      const project = event.project ?? 'default';
       switch (collection) {
         case 'instances': {
           const key = instanceKey({ project, name });
@@ -85,17 +108,27 @@ export async function readConcerns(
           return part === undefined && (keys.has(key) || has('member', location) || has('member', movedTo));
         }
         case 'profiles':
-          return listed.some(
-            (each) => each.project === project && each.profiles.includes(name) && keys.has(instanceKey(each)),
-          );
-        case 'storage-pools':
-          return part === undefined ? has('pool', name) : hasPool(name, location);
+          return own.some((each) => usesProfile(each, event));
+        case 'projects':
+          return own.some((each) => each.project === name);
+        case 'storage-pools': {
+          const users = own.filter(({ pools }) => pools?.includes(name));
+          if (part === undefined) return has('pool', name) || users.length > 0;
+          const isUsed =
+            !COPY_EVENT.test(action) && users.some((each) => usesVolume(each, name, type, volume));
+          return hasPool(name, location) || isUsed;
+        }
         case 'networks':
-          return has('network', name);
+          // A project without its own networks uses those of `default`.
+          return (
+            has('network', name) ||
+            own.some((each) => each.networks?.includes(name) && [each.project, 'default'].includes(project))
+          );
         case 'cluster':
-          return name === 'members' ? member(subject) : isCluster;
+          return name !== 'members' || MEMBERSHIP_EVENT.test(action) || member(subject);
         default:
-          return member(location);
+          // The location is only the member that received the command.
+          return action === 'config-updated' || member(location);
       }
     },
   };

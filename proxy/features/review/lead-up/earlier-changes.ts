@@ -2,10 +2,21 @@
 
 import { describeAction } from '../../../core/domain/activity/action.ts';
 import { describeChange } from '../../../core/domain/activity/change.ts';
-import { actorOf } from '../../../core/domain/activity/operator.ts';
+import { hasNoEffect } from '../../../core/domain/activity/format-event.ts';
+import { actorOf, actorClause } from '../../../core/domain/activity/operator.ts';
+import { shortLives, creatorsOf } from '../../../core/domain/activity/short-lived.ts';
+import { describeMemberEdit } from '../../../core/domain/edits/member-config.ts';
 import { foldMoves, instanceOf } from '../../../core/domain/instances/instance-events.ts';
+import {
+  indexOperations,
+  withRequestorOfOperation,
+} from '../../../core/domain/instances/instance-requests.ts';
+import { type WatchRules } from '../../../core/domain/instances/instance-watch.ts';
 import { isMaintenanceFailure, isMaintenanceStart } from '../../../core/domain/maintenance/maintenance.ts';
+import { nameList } from '../../../core/domain/problems/phrases.ts';
 import { subjectsOf } from '../../../core/domain/summary/lead-up.ts';
+import { counted } from '../../../core/domain/summary/phrases.ts';
+import { leading } from '../../../core/domain/text/clause.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../core/domain/time.ts';
 import type { HistoryReader } from '../../../core/history/history.ts';
 import { unwrap } from '../../../core/history/read/store-reads.ts';
@@ -13,16 +24,20 @@ import type { Range } from '../../../core/http/request/range.ts';
 import type { Change, ChangeKind } from '../../../core/wire/change.ts';
 import type { LifecycleEvent } from '../../../core/wire/event.ts';
 import type { Incident } from '../../../core/wire/incident.ts';
-import type { ReviewLogEntry } from '../../../core/wire/review.ts';
+import type { Operation } from '../../../core/wire/operation.ts';
+import type { EarlierChange, OtherChanges } from '../../../core/wire/review.ts';
 import type { ActionEvent } from '../actions.ts';
 import { namesInstance, readConcerns } from './concerns.ts';
 import {
-  describeGroup,
+  type EventGroup,
+  entityOf,
   groupEvents,
-  withMoveRequestors,
+  rebuildsOf,
   withoutCopyFreezes,
+  withoutRejectedEdits,
   withoutSideEffects,
 } from './event-groups.ts';
+import { partsOfGroup } from './event-text.ts';
 
 const MAX_CHANGES = 5;
 /** Scripts can run thousands of commands an hour, and each is an event. */
@@ -31,10 +46,9 @@ const PAGES = { size: 1000, max: 10 };
 const CONFIRMATION_MS = 15 * SECOND_MS;
 const REFRESH_MS = 3 * SECOND_MS;
 
+const MEMBERSHIP: readonly ChangeKind[] = ['member-added', 'member-removed', 'member-renamed'];
 const EDITS: readonly ChangeKind[] = [
-  'member-added',
-  'member-removed',
-  'member-renamed',
+  ...MEMBERSHIP,
   'roles',
   'groups',
   'failure-domain',
@@ -52,82 +66,164 @@ const KINDS: readonly ChangeKind[] = [
   'reboot',
   'daemon-restart',
 ];
+/** Any other event is routine work, such as a start or a move. */
+const EDIT_EVENT =
+  /-(?:updated|rebuilt)$|^(?:instance|storage-volume)-restored$|^cluster-member-(?:added|removed|renamed)$|^(?:network|profile)-|^storage-(?:pool|volume)-(?:deleted|renamed)$/;
 const MAINTENANCE_EVENTS: ReadonlySet<string> = new Set([
   'cluster-member-evacuated',
   'cluster-member-restored',
 ]);
 
-/** What the servers did by themselves gives way if there are too many changes. */
-type Candidate = Pick<ReviewLogEntry, 'atMs' | 'text'> & Partial<ReviewLogEntry> & { isAutomatic: boolean };
+/** If there are too many changes, the later ranks give way. What the servers did by themselves is `automatic`. */
+const RANKS = ['edit', 'other-edit', 'work', 'other-work', 'automatic'] as const;
+type Rank = (typeof RANKS)[number];
+
+/** `count` is the number of changes that the line stands for. */
+type Candidate = Pick<EarlierChange, 'atMs' | 'text'> &
+  Partial<EarlierChange> & { rank: Rank; count: number };
 
 export async function readEarlierChanges(
   history: HistoryReader,
   incident: Incident,
-): Promise<ReviewLogEntry[]> {
+  watch?: WatchRules,
+): Promise<{ earlierChanges: EarlierChange[]; otherChanges?: OtherChanges }> {
   const onsetMs = incident.startedAfterMs ?? incident.startedAtMs;
   const hour = { fromMs: onsetMs - HOUR_MS, toMs: onsetMs };
   const query = { ...hour, limit: PAGES.size };
   // An action is stored when it ends. If that is during the incident, its log lists it.
   const actionsToMs = Math.min(incident.endedAtMs ?? Infinity, incident.startedAtMs + HOUR_MS);
-  const [concerns, allEvents, allChanges, allActions, moves] = await Promise.all([
-    readConcerns(history, subjectsOf(incident), onsetMs - 1),
+  const [concerns, lifecycle, allChanges, allActions, operations] = await Promise.all([
+    readConcerns(history, subjectsOf(incident), onsetMs - 1, watch),
     readEvents(history, hour),
     unwrap(history.changes({ ...query, kinds: KINDS })),
     unwrap(history.occurrences({ ...query, toMs: actionsToMs, kinds: ['action'] })),
-    unwrap(history.occurrences({ ...query, kinds: ['operation'], text: 'migrating instance' })),
+    readOperations(history, hour),
   ]);
+  const operationsOf = indexOperations(operations);
+  const allEvents = [
+    ...foldMoves(withoutCopyFreezes(withoutRejectedEdits(lifecycle.events))),
+    ...rebuildsOf(operations),
+  ]
+    .map((event) => withRequestorOfOperation(event, operationsOf))
+    .toSorted((a, b) => a.atMs - b.atMs);
   const actions = allActions.items
     .filter((each) => each.kind === 'action')
     .filter((each) => each.action.startedAtMs < onsetMs && concerns.action(each));
   const isPartOfWork = (event: LifecycleEvent): boolean =>
     instanceOf(event) !== null && event.maintenanceOf !== undefined && concerns.member(event.maintenanceOf);
-  const events = withoutSideEffects(
-    withMoveRequestors(foldMoves(withoutCopyFreezes(allEvents)), moves.items).filter(concerns.event),
-  ).filter((event) => !isPartOfWork(event) && !actions.some((action) => causedEvent(action, event)));
+  const own = allEvents.filter(concerns.event);
+  const isImportant = (event: LifecycleEvent): boolean => {
+    const instance = instanceOf(event);
+    return instance === null || concerns.isImportant(instance);
+  };
+  const shortLived = shortLives(own.filter((event) => !isImportant(event)));
+  const ofShortLived = new Set(shortLived.flat());
+  const kept = withoutSideEffects(own).filter(
+    (event) => !isPartOfWork(event) && !actions.some((action) => causedEvent(action, event)),
+  );
+  const events = kept.filter((event) => !ofShortLived.has(event));
   const changes = allChanges.items
     .toReversed()
-    .filter(
-      (change) => concerns.member(change.member) && !actions.some((action) => causedChange(action, change)),
-    );
+    .filter(({ kind, member }) => MEMBERSHIP.includes(kind) || concerns.member(member))
+    .filter((change) => !actions.some((action) => causedChange(action, change)));
   const unconfirmed = events.filter((event) => !changes.some((change) => isEditBehind(event, change)));
-  const candidates: Candidate[] = [
+  const created = new Set(
+    own.flatMap((event) => (event.action === 'instance-created' ? entityOf(event) : [])),
+  );
+  const rankOf = (group: EventGroup): Rank => {
+    const [event] = group;
+    const hasImportant = group.some(isImportant);
+    // A job that is still running has been configured as well.
+    const isSetup = !hasImportant && created.has(entityOf(event));
+    if (EDIT_EVENT.test(event.action) && !hasNoEffect(event) && !isSetup)
+      return hasImportant ? 'edit' : 'other-edit';
+    return actorOf(event) === null ? 'automatic' : hasImportant ? 'work' : 'other-work';
+  };
+  const ranked = [
     ...actions.filter(({ atMs }) => atMs < incident.startedAtMs).map(fromAction),
     ...changes
       .filter((change) => !isRepeated(change, changes, events))
       .flatMap((change) => fromChange(change, events, onsetMs)),
-    ...groupEvents(unconfirmed).map((group) => ({
-      atMs: group[0].atMs,
-      visibleAtMs: visibleAt(group[0], events, onsetMs),
-      text: describeGroup(group),
-      isAutomatic: actorOf(group[0]) === null,
-    })),
-  ];
-  return candidates
-    .toSorted((a, b) => Number(a.isAutomatic) - Number(b.isAutomatic) || b.atMs - a.atMs)
+    ...groupEvents(unconfirmed).map((group): Candidate => {
+      const parts = partsOfGroup(group);
+      return {
+        atMs: group[0].atMs,
+        visibleAtMs: visibleAt(group[0], events, onsetMs),
+        text: parts.map(({ text }) => text).join(''),
+        parts,
+        rank: rankOf(group),
+        count: group.length,
+      };
+    }),
+  ].toSorted((a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank) || b.atMs - a.atMs);
+  const earlierChanges = ranked
     .slice(0, MAX_CHANGES)
     .toSorted((a, b) => a.atMs - b.atMs)
-    .map(({ isAutomatic: _isAutomatic, ...entry }) => ({
+    .map(({ rank: _rank, count: _count, ...entry }) => ({
       witnessed: true,
       visibleAtMs: entry.atMs,
       level: null,
       problems: [],
       ...entry,
     }));
+  const rest = describeRest(ranked.slice(MAX_CHANGES), kept.length - events.length, creatorsOf(shortLived));
+  if (rest === null && !lifecycle.isCut) return { earlierChanges };
+  const { label = '', detail = null } = rest ?? {};
+  return {
+    earlierChanges,
+    otherChanges: {
+      ...hour,
+      label: lifecycle.isCut ? 'more changes than Rollcall reads at once' : label,
+      detail,
+    },
+  };
 }
 
-/** Oldest first. */
-async function readEvents(history: HistoryReader, range: Range): Promise<LifecycleEvent[]> {
+/** `shortLived` counts the changes to short-lived instances. Returns null if every change is listed. */
+function describeRest(
+  omitted: readonly Candidate[],
+  shortLived: number,
+  creators: string | null,
+): Pick<OtherChanges, 'label' | 'detail'> | null {
+  const count = omitted.reduce((sum, each) => sum + each.count, shortLived);
+  if (count === 0) return null;
+  const edits = omitted.filter(({ rank }) => rank === 'edit' || rank === 'other-edit').length;
+  const deeds = creators === null ? 'were created and deleted' : `${creators} created and deleted`;
+  const jobs = `${shortLived === count ? 'all' : 'mostly'} to instances that ${deeds}`;
+  return {
+    label: counted(count, 'other change'),
+    detail: edits > 0 ? `including ${counted(edits, 'edit')}` : shortLived > count / 2 ? jobs : null,
+  };
+}
+
+/** Oldest first. `isCut` is set if the range has older ones. */
+async function readEvents(
+  history: HistoryReader,
+  range: Range,
+): Promise<{ events: LifecycleEvent[]; isCut: boolean }> {
   const events: LifecycleEvent[] = [];
   let cursor: string | undefined;
   for (let pages = 0; pages < PAGES.max; pages += 1) {
     const page = await unwrap(
-      history.occurrences({ ...range, kinds: ['lifecycle'], limit: PAGES.size, cursor }),
+      history.occurrences({ ...range, kinds: ['lifecycle'], limit: PAGES.size, cursor, withEdits: true }),
     );
     events.push(...page.items.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
-    if (page.next === null) break;
-    cursor = page.next;
+    cursor = page.next ?? undefined;
+    if (cursor === undefined) break;
   }
-  return events.toReversed();
+  return { events: events.toReversed(), isCut: cursor !== undefined };
+}
+
+/** Reads the operations that say more than their events. */
+async function readOperations(history: HistoryReader, range: Range): Promise<Operation[]> {
+  const pages = await Promise.all(
+    ['migrating instance', 'rebuilding instance', 'updating instance', 'restoring'].map((text) =>
+      unwrap(history.occurrences({ ...range, kinds: ['operation'], limit: PAGES.size, text })),
+    ),
+  );
+  return pages.flatMap(({ items }) =>
+    items.flatMap((each) => (each.kind === 'operation' ? each.operation : [])),
+  );
 }
 
 /** The instance list is read again after an event. The link must not reach the next event or the incident. */
@@ -178,17 +274,23 @@ const fromAction = ({ atMs, action }: ActionEvent): Candidate => ({
   atMs: action.startedAtMs,
   visibleAtMs: atMs,
   text: describeAction(action),
-  isAutomatic: false,
+  rank: 'work',
+  count: 1,
   ...(action.message !== null && { error: action.message }),
 });
 
 function fromChange(change: Change, events: readonly LifecycleEvent[], onsetMs: number): Candidate[] {
   const { atMs, kind, member, sinceMs } = change;
-  const edit = events.findLast((event) => isEditBehind(event, change));
-  const actor = edit === undefined ? null : actorOf(edit);
+  // If the edits of several users share a poll, it is unknown who changed what.
+  const actors = new Set(events.flatMap((event) => (isEditBehind(event, change) && actorOf(event)) || []));
+  const actor = actors.size === 0 ? null : nameList([...actors]);
   const isAutomatic = actor === null && (kind === 'roles' || kind === 'leader');
   // A daemon that shuts down hands over its role first, which is part of the outage.
   if (isAutomatic && onsetMs - atMs < MINUTE_MS) return [];
-  const text = `${member ?? 'The cluster'} ${describeChange(change)}${actor === null ? '' : `, by ${actor}`}`;
-  return [{ atMs, witnessed: sinceMs === null, text, isAutomatic }];
+  const text =
+    kind === 'config' && actor !== null
+      ? leading(actorClause(actor, `changed ${member}: ${describeMemberEdit(change)}`))
+      : `${member ?? 'The cluster'} ${describeChange(change)}${actor === null ? '' : `, by ${actor}`}`;
+  const rank = isAutomatic ? 'automatic' : kind === 'maintenance' || kind === 'leader' ? 'work' : 'edit';
+  return [{ atMs, witnessed: sinceMs === null, text, rank, count: 1 }];
 }

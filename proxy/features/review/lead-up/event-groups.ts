@@ -1,19 +1,23 @@
 /** Reduces lifecycle events, oldest first, to one line for each thing that was done. */
 
 import { distinctActivity } from '../../../core/domain/activity/distinct.ts';
-import { describeEvents, nameOf } from '../../../core/domain/activity/format-event.ts';
+import { hasNoEffect } from '../../../core/domain/activity/format-event.ts';
 import { actorOf } from '../../../core/domain/activity/operator.ts';
-import { MIGRATED, STOP_EVENTS, instanceOf } from '../../../core/domain/instances/instance-events.ts';
-import { hasRequestor, indexOperations } from '../../../core/domain/instances/instance-requests.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { leading } from '../../../core/domain/text/clause.ts';
+import { PROFILE_UPDATED } from '../../../core/domain/edits/attribution.ts';
+import { MIGRATED, STOP_EVENTS } from '../../../core/domain/instances/instance-events.ts';
+import {
+  hasRequestor,
+  instanceNamesOf,
+  hasSucceeded,
+} from '../../../core/domain/instances/instance-requests.ts';
+import { decodePathSegment } from '../../../core/domain/text/path-segment.ts';
 import { MINUTE_MS, SECOND_MS } from '../../../core/domain/time.ts';
 import type { LifecycleEvent } from '../../../core/wire/event.ts';
-import type { Occurrence } from '../../../core/wire/occurrence.ts';
+import type { Operation } from '../../../core/wire/operation.ts';
 import { COPY_EVENT } from './concerns.ts';
 
 /** Newest first. */
-type EventGroup = [LifecycleEvent, ...LifecycleEvent[]];
+export type EventGroup = [LifecycleEvent, ...LifecycleEvent[]];
 
 const SAME_COMMAND_MS = 10 * SECOND_MS;
 /** These include a stop before them or a start after them. */
@@ -25,34 +29,43 @@ const COMPOUND_EVENTS: ReadonlySet<string> = new Set([
   'instance-restored',
 ]);
 
-const entityOf = ({ project, source }: LifecycleEvent): string => `${project ?? 'default'} ${source}`;
+export const entityOf = ({ project, source }: LifecycleEvent): string => `${project ?? 'default'} ${source}`;
 
-/** LXD 6.9 names the requestor of a move only in its operation. */
-export function withMoveRequestors(
-  events: readonly LifecycleEvent[],
-  moves: readonly Occurrence[],
-): LifecycleEvent[] {
-  const operationsOf = indexOperations(
-    moves.flatMap((each) => (each.kind === 'operation' ? each.operation : [])),
-  );
-  return events.map((event) => {
-    const instance = instanceOf(event);
-    if (
-      event.action !== MIGRATED ||
-      instance === null ||
-      hasRequestor(event) ||
-      event.maintenanceOf !== undefined
-    )
-      return event;
-    // The user's operation is the oldest. The members start others for each other.
-    const [operation] = operationsOf(instance)
-      .filter(
-        ({ updatedAtMs }) => updatedAtMs !== null && Math.abs(updatedAtMs - event.atMs) <= SAME_COMMAND_MS,
-      )
-      .toSorted((a, b) => (a.createdAtMs ?? 0) - (b.createdAtMs ?? 0));
-    const username = operation?.requestor;
-    return username ? { ...event, requestor: { username, protocol: '', address: '' } } : event;
+/** A rebuild sends no event, so its operation stands in for one. */
+export function rebuildsOf(operations: readonly Operation[]): LifecycleEvent[] {
+  return operations.flatMap((operation) => {
+    const {
+      description,
+      createdAtMs,
+      project = 'default',
+      location,
+      requestor: username,
+      requestorName,
+    } = operation;
+    const [name] = instanceNamesOf(operation);
+    if (description !== 'Rebuilding instance' || !hasSucceeded(operation) || !name || createdAtMs === null)
+      return [];
+    return {
+      atMs: createdAtMs,
+      action: 'instance-rebuilt',
+      source: `/1.0/instances/${name}`,
+      subject: decodePathSegment(name),
+      project,
+      location: location || null,
+      requestor: username === null ? null : { username, protocol: '', address: '' },
+      ...(requestorName !== undefined && { requestorName }),
+    };
   });
+}
+
+/** The server also sends the event for an edit of a profile that it rejects. No instance is then updated. */
+export function withoutRejectedEdits(events: readonly LifecycleEvent[]): LifecycleEvent[] {
+  const updates = events.filter(({ action }) => action === 'instance-updated');
+  const hasEffect = (event: LifecycleEvent): boolean =>
+    event.edit === undefined
+      ? updates.some(({ atMs }) => Math.abs(atMs - event.atMs) <= SAME_COMMAND_MS)
+      : !hasNoEffect(event);
+  return events.filter((event) => event.action !== PROFILE_UPDATED || hasEffect(event));
 }
 
 /** Some storage drivers freeze an instance for a snapshot or backup. A freeze that did not end is kept. */
@@ -93,30 +106,27 @@ export function withoutSideEffects(all: readonly LifecycleEvent[]): LifecycleEve
   return events.filter((event) => !omitted.has(event));
 }
 
-/** Joins what one user did to several instances at once, or to the same ones repeatedly. */
+/** Joins what one user did to several instances at once, or to the same ones repeatedly. Edits are not repetitions. */
 export function groupEvents(events: readonly LifecycleEvent[]): EventGroup[] {
   const alike = Map.groupBy(events.toReversed(), (event) =>
-    JSON.stringify([event.action, actorOf(event), event.movedTo]),
+    JSON.stringify([event.action, actorOf(event), event.movedTo, event.edit]),
   );
   return [...alike.values()].flatMap((own) => {
     const groups = new Map<string, EventGroup>();
+    const all = new Set<EventGroup>();
     for (const [index, event] of own.entries()) {
       const later = own[index - 1];
       const command =
         later && later.atMs - event.atMs <= SAME_COMMAND_MS ? groups.get(entityOf(later)) : undefined;
-      const group = groups.get(entityOf(event)) ?? command;
-      group?.push(event);
-      groups.set(entityOf(event), group ?? [event]);
+      const repeated =
+        event.action.endsWith('-updated') && !hasNoEffect(event) ? undefined : groups.get(entityOf(event));
+      const joined =
+        repeated ?? (command?.some((each) => entityOf(each) === entityOf(event)) ? undefined : command);
+      joined?.push(event);
+      const group = joined ?? [event];
+      groups.set(entityOf(event), group);
+      all.add(group);
     }
-    return [...new Set(groups.values())];
+    return [...all];
   });
-}
-
-/** Returns a line such as `render changed by ana` or `3 instances started (db, mail and web)`. */
-export function describeGroup(group: EventGroup): string {
-  const { before, name, after } = describeEvents(group);
-  const actor = actorOf(group[0]);
-  const names = [...new Set(group.map((event) => nameOf(event)))].toSorted();
-  const words = [before, name, after, actor && `by ${actor}`, names.length > 1 && `(${nameList(names)})`];
-  return leading({ text: words.filter(Boolean).join(' '), startsWithName: before === '' });
 }

@@ -30,6 +30,13 @@ import { readEarlierChanges } from './earlier-changes.ts';
 const at = (seconds: number): number => NOW_MS - (NOW_MS % MINUTE) - 5 * MINUTE + seconds * SECOND;
 const host = (name: string): ProblemSubject => ({ kind: 'member', name, member: name });
 const WEB: ProblemSubject = { kind: 'instance', name: 'web-1', project: 'default', member: 'node-1' };
+const WEB_READING = instance('web-1', 'node-1', {
+  profiles: ['web'],
+  autostart: true,
+  networks: ['front'],
+  pools: ['local'],
+  volumes: ['local/data'],
+});
 const PART = { status: 'ok', failure: null, failingSinceMs: null, observed: 'fresh' };
 
 function incidentOf(...subjects: ProblemSubject[]): Incident {
@@ -60,8 +67,7 @@ async function start(records: Partial<Batch>, reader: Partial<HistoryReader> = {
   const history = await makeHistory({
     view: async (atMs) =>
       ok({ view, moment: { atMs, state: 'recorded', blind: null, firstMs: 0, unreadable: 0 } }),
-    instances: async () =>
-      ok({ part: snapshot.parts.members, value: [instance('web-1', 'node-1', { profiles: ['web'] })] }),
+    instances: async () => ok({ part: snapshot.parts.members, value: [WEB_READING] }),
     ...reader,
   });
   onTestFinished(() => history.store.close());
@@ -78,7 +84,7 @@ async function start(records: Partial<Batch>, reader: Partial<HistoryReader> = {
     charts: async (incident = INCIDENT, nowMs = NOW_MS) =>
       (await readLeadUp(cluster, history.store, incident, 'fit', nowMs)).charts,
     changes: async (incident = INCIDENT) =>
-      (await readEarlierChanges(cluster.history, incident)).map(({ text }) => text),
+      (await readEarlierChanges(cluster.history, incident)).earlierChanges.map(({ text }) => text),
   };
 }
 
@@ -229,6 +235,9 @@ describe('the earlier changes', () => {
     message: null,
     instances: null,
   } as const;
+  const LOWERED = {
+    differences: [{ key: 'limits.memory', kind: 'changed' as const, before: '1GiB', after: '64MiB' }],
+  };
   const ownPath = 'cluster/members/node-1';
   it.each<[string, Partial<Batch>, string[]]>([
     [
@@ -250,23 +259,30 @@ describe('the earlier changes', () => {
       'are found behind many commands',
       {
         occurrences: [
-          event(-2000, 'profile-updated', 'profiles/web'),
+          event(-2000, 'profile-updated', 'profiles/web', { edit: { ...LOWERED, instances: 2 } }),
           ...Array.from({ length: 1001 }, (_, index) => event(-index, 'instance-exec')),
         ],
       },
-      ['Profile web changed by ops'],
+      ['ops changed profile web: limits.memory 1GiB → 64MiB, in 2 instances'],
     ],
     [
-      'join repetitions and bulk commands',
+      'join repetitions and bulk commands, but not edits',
       {
         occurrences: [
+          event(-1200, 'instance-restarted'),
+          event(-1000, 'instance-restarted'),
           event(-900, 'instance-updated'),
           event(-600, 'instance-updated'),
           event(-61, 'instance-stopped'),
           event(-60, 'instance-stopped', 'instances/db'),
         ],
       },
-      ['web-1 changed 2 times by ops', '2 instances stopped by ops (db and web-1)'],
+      [
+        'ops restarted web-1 2 times',
+        'ops changed web-1',
+        'ops changed web-1',
+        'ops stopped 2 instances (db and web-1)',
+      ],
     ],
     [
       'list a move once',
@@ -301,7 +317,7 @@ describe('the earlier changes', () => {
           change(2, at(-89), { kind: 'maintenance', after: 'evacuation finished' }),
         ],
       },
-      ['Member node-1 evacuated by ops'],
+      ['ops evacuated member node-1'],
     ],
     [
       'say who edited a member, and what',
@@ -318,10 +334,72 @@ describe('the earlier changes', () => {
           event(-900 + 60 * index, 'instance-started', `instances/${name}`, index === 0 ? {} : UNREQUESTED),
         ),
       },
-      ['a started by ops', 'c started', 'd started', 'e started', 'f started'],
+      ['ops started a', 'c started', 'd started', 'e started', 'f started'],
+    ],
+    [
+      'omit a rejected edit of a profile',
+      {
+        occurrences: [
+          event(-90, 'profile-updated', 'profiles/web'),
+          event(-60, 'profile-updated', 'profiles/web', { edit: { differences: [], instances: 0 } }),
+        ],
+      },
+      [],
+    ],
+    [
+      'include what the instances use, and the settings and members of the cluster',
+      {
+        occurrences: [
+          ...['node-3', 'node-2', 'node-1'].map((location) =>
+            event(-90, 'network-updated', 'networks/front', {
+              location,
+              ...(location !== 'node-2' && UNREQUESTED),
+            }),
+          ),
+          event(-85, 'network-updated', 'networks/unused'),
+          event(-80, 'storage-volume-updated', 'storage-pools/local/volumes/custom/default_data'),
+          event(-75, 'storage-volume-updated', 'storage-pools/local/volumes/custom/default_unused'),
+          event(-70, 'storage-pool-updated', 'storage-pools/local'),
+          event(-60, 'config-updated', '', { location: 'node-3' }),
+          event(-50, 'cluster-member-removed', 'cluster/members/node-4', { location: 'node-3' }),
+        ],
+      },
+      [
+        'ops changed network front',
+        'ops changed volume default_data',
+        'ops changed storage pool local',
+        'ops changed the server configuration',
+        'ops removed member node-4',
+      ],
     ],
   ])('%s', async (_name, records, texts) => {
     expect(await (await start(records)).changes()).toEqual(texts);
+  });
+
+  it('put an edit before routine work, and count short-lived instances', async () => {
+    const jobs = Array.from({ length: 8 }, (_, index) => [
+      event(-2000 + 100 * index, 'instance-created', `instances/job-${index}`),
+      event(-1950 + 100 * index, 'instance-deleted', `instances/job-${index}`),
+    ]);
+    const starts = ['a', 'b', 'c', 'd', 'e'].map((name, index) =>
+      event(-900 + 60 * index, 'instance-started', `instances/${name}`),
+    );
+    const { cluster } = await start({
+      occurrences: [
+        event(-3000, 'instance-updated', undefined, { edit: LOWERED }),
+        ...jobs.flat(),
+        ...starts,
+      ],
+    });
+    const { earlierChanges, otherChanges } = await readEarlierChanges(cluster.history, INCIDENT);
+    expect(earlierChanges.map(({ text }) => text)).toEqual([
+      'ops changed web-1: limits.memory 1GiB → 64MiB',
+      ...['b', 'c', 'd', 'e'].map((name) => `ops started ${name}`),
+    ]);
+    expect(otherChanges).toMatchObject({
+      label: '17 other changes',
+      detail: 'mostly to instances that ops created and deleted',
+    });
   });
 
   it('of an instance omit its neighbors and namesakes', async () => {
@@ -330,7 +408,7 @@ describe('the earlier changes', () => {
       event(-200, 'instance-updated', 'instances/db'),
       event(-100, 'instance-updated', undefined, { project: 'shop' }),
     ];
-    expect(await (await start({ occurrences })).changes(incidentOf(WEB))).toEqual(['web-1 changed by ops']);
+    expect(await (await start({ occurrences })).changes(incidentOf(WEB))).toEqual(['ops changed web-1']);
   });
 });
 
@@ -346,7 +424,7 @@ it('serves the lead-up in its route, the review and the report', async () => {
   expect(LeadUpResponse.parse((await get('lead-up?incident=abc&range=day')).json()).fromMs).toBe(at(5) - DAY);
   expect(ReviewResponse.parse((await get('review?incident=abc')).json()).earlierChanges).toHaveLength(1);
   expect((await get('export?incident=abc')).body).toMatch(
-    /a&#124;b changed by ops.*Load of node-1: 25% to 75%/s,
+    /ops changed a&#124;b.*Load of node-1: 25% to 75%/s,
   );
   const rejected = await Promise.all(
     ['', '?incident=abc&range=year', '?incident=x'].map((query) => get(`lead-up${query}`)),

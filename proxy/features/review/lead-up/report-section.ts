@@ -2,20 +2,27 @@
 
 import { formatFigure } from '../../../core/domain/summary/lead-up-figures.ts';
 import type { LeadUpChart, LeadUpResponse } from '../../../core/wire/lead-up.ts';
-import type { ReviewLogEntry } from '../../../core/wire/review.ts';
+import type { OtherChanges, ReviewLogEntry } from '../../../core/wire/review.ts';
 import { type Clock, section, table } from '../layout.ts';
 import { markdownText } from '../markdown-text.ts';
 import type { Report } from '../report-data.ts';
 import { lineLabel } from './charts.ts';
 
 export const leadUpSection = (
-  { earlierChanges = [], leadUp }: Pick<Report, 'earlierChanges' | 'leadUp'>,
+  { earlierChanges = [], otherChanges, leadUp }: Pick<Report, 'earlierChanges' | 'otherChanges' | 'leadUp'>,
   clock: Clock,
 ): string =>
   section(
     'Lead-up',
-    [...changes(earlierChanges, clock), ...(leadUp ? figures(leadUp, clock) : [])].join('\n\n'),
+    [
+      ...changes(earlierChanges, clock),
+      ...(otherChanges ? [countOf(otherChanges)] : []),
+      ...(leadUp ? figures(leadUp, clock) : []),
+    ].join('\n\n'),
   );
+
+const countOf = ({ label, detail }: OtherChanges): string =>
+  markdownText(`Not listed: ${label}${detail === null ? '' : `, ${detail}`}.`);
 
 function changes(entries: readonly ReviewLogEntry[], clock: Clock): string[] {
   const rows = entries.map(({ atMs, witnessed, text, error }) => [

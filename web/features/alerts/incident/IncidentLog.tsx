@@ -6,7 +6,7 @@ import { notesQuery } from '../../../core/api/notes.ts';
 import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { useDisplay } from '../../../core/url/display.tsx';
-import { pagePaths } from '../../../core/url/paths.ts';
+import { pagePaths, usePaths } from '../../../core/url/paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { formatClockOn } from '../../../lib/time/instant.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -19,7 +19,14 @@ import { notesRangeOf, notesWithin } from '../../notes/notes-range.ts';
 import { incidentPins } from '../../notes/pins.ts';
 import { useReturnFocus } from '../../notes/useReturnFocus.ts';
 import { rangeOf, withMargin } from './incident-range.ts';
-import { changeEntry, earlierEntry, historyEntry, noteEntry, withDeliveries } from './log-entries.tsx';
+import {
+  changeEntry,
+  earlierEntry,
+  historyEntry,
+  noteEntry,
+  withDeliveries,
+  otherChangesEntry,
+} from './log-entries.tsx';
 import { Rows } from './Rows.tsx';
 import type { LoadedReview } from './useReview.ts';
 
@@ -29,7 +36,7 @@ type IncidentLogProps = { incident: IncidentResponse; review: LoadedReview; nowM
 
 export function IncidentLog({ incident, review: { data, error }, nowMs }: IncidentLogProps) {
   const { id, cluster, history, deliveries, startedAtMs, endedAtMs } = incident;
-  const [display, isOperator] = [useDisplay(), useIsOperator()];
+  const [display, paths, isOperator] = [useDisplay(), usePaths(), useIsOperator()];
   const range = rangeOf(incident, nowMs);
   const bounds = withMargin(range, nowMs);
   const notes = useQuery(notesQuery(cluster, notesRangeOf(bounds), false));
@@ -51,7 +58,14 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
     ],
     isLoading ? [] : deliveries,
   );
-  const earlier = (data?.earlierChanges ?? []).map((each) => earlierEntry(each, startedAtMs));
+  const earlier = (data?.earlierChanges ?? []).map((each) =>
+    earlierEntry(each, startedAtMs, ({ project, name }, atMs) =>
+      pagePaths(display, atMs).instance(cluster, project, name),
+    ),
+  );
+  const others = data?.otherChanges;
+  if (others !== undefined)
+    earlier.push(otherChangesEntry(others, paths.timeline(cluster, { period: others, as: 'table' })));
   const entries = [...earlier, ...own].toSorted((a, b) => a.atMs - b.atMs);
   const marked = entries.filter(({ level }) => level !== null);
   const emphasized = [marked[0], endedAtMs === null ? undefined : marked.at(-1)];
@@ -104,17 +118,19 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
         footerClassName="border-t border-line px-5 py-2"
       >
         {(entry, index) => {
-          const { atMs, visibleAtMs = atMs, level, body } = entry;
+          const { atMs, visibleAtMs = atMs, level, body, isUntimed = false } = entry;
           return (
             <li key={index} className="col-span-full grid grid-cols-subgrid items-baseline py-1 leading-6">
-              <TextLink
-                to={pagePaths(display, Math.ceil(visibleAtMs)).cluster(cluster)}
-                className="max-md:max-w-24"
-              >
-                <span className="sr-only">Dashboard at </span>
-                {formatClockOn(atMs, display.zone, startedAtMs)}
-              </TextLink>
-              <div className="wrap-anywhere">
+              {!isUntimed && (
+                <TextLink
+                  to={pagePaths(display, Math.ceil(visibleAtMs)).cluster(cluster)}
+                  className="max-md:max-w-24"
+                >
+                  <span className="sr-only">Dashboard at </span>
+                  {formatClockOn(atMs, display.zone, startedAtMs)}
+                </TextLink>
+              )}
+              <div className="col-start-2 wrap-anywhere">
                 {level !== null && (
                   <StatusShape
                     shape={LEVEL_STYLES[level].shape}

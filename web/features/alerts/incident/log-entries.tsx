@@ -2,42 +2,80 @@
 
 import type { ReactNode } from 'react';
 import { type Reportable, deliveriesByEntry } from '~domain/account/deliveries.ts';
+import { capitalize } from '~domain/text/clause.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Note } from '~wire/history.ts';
 import type { Delivery, IncidentEntry } from '~wire/incident.ts';
-import type { ReviewLogEntry } from '~wire/review.ts';
+import type { InstanceRef } from '~wire/instance-problem.ts';
+import type { EarlierChange, OtherChanges, ReviewLogEntry } from '~wire/review.ts';
 import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Markdown } from '../../notes/Markdown.tsx';
 
 /** The entry links to the dashboard at `visibleAtMs`, which defaults to `atMs`. */
-export type LogEntry = Reportable & { visibleAtMs?: number; body: ReactNode; deliveries?: Delivery[] };
+export type LogEntry = Reportable & {
+  visibleAtMs?: number;
+  isUntimed?: boolean;
+  body: ReactNode;
+  deliveries?: Delivery[];
+};
 
 const entryOf = (atMs: number, body: ReactNode): LogEntry => ({ atMs, level: null, problems: [], body });
 
-export const changeEntry = ({ text, witnessed, error, ...change }: ReviewLogEntry): LogEntry => ({
+const qualifiersOf = ({ witnessed, error }: ReviewLogEntry): ReactNode => (
+  <span className="font-normal text-soft">
+    {!witnessed && ' (at this time or earlier)'}
+    <UntrustedText prefix=" · " text={error ?? null} full />
+  </span>
+);
+
+export const changeEntry = (change: ReviewLogEntry): LogEntry => ({
   ...change,
   body: (
     <>
-      <UntrustedText text={text} full />
-      <span className="font-normal text-soft">
-        {!witnessed && ' (at this time or earlier)'}
-        <UntrustedText prefix=" · " text={error ?? null} full />
-      </span>
+      <UntrustedText text={change.text} full />
+      {qualifiersOf(change)}
     </>
   ),
 });
 
 /** A change from before the incident. It has no mark, because it is not known to be a cause. */
-export const earlierEntry = (change: ReviewLogEntry, startedAtMs: number): LogEntry => ({
+export const earlierEntry = (
+  change: EarlierChange,
+  startedAtMs: number,
+  pathOf: (instance: InstanceRef, atMs: number) => string,
+): LogEntry => ({
   ...change,
   level: null,
   body: (
-    <span className="text-soft">
-      {changeEntry(change).body}
+    <>
+      {(change.parts ?? [{ text: change.text }]).map(({ text, instance, difference }, index) =>
+        instance === undefined ? (
+          <UntrustedText key={index} text={text} className={difference ? 'font-semibold' : ''} full />
+        ) : (
+          <TextLink key={index} to={pathOf(instance, Math.ceil(change.visibleAtMs))} look="inline">
+            <UntrustedText text={text} />
+          </TextLink>
+        ),
+      )}
+      {qualifiersOf(change)}
       <span className="text-faint"> · {formatDuration(startedAtMs - change.atMs)} before</span>
-    </span>
+    </>
   ),
+});
+
+/** It follows the last of the earlier changes. */
+export const otherChangesEntry = ({ toMs, label, detail }: OtherChanges, path: string): LogEntry => ({
+  ...entryOf(
+    toMs - 1,
+    <>
+      <TextLink to={path}>{capitalize(label)}</TextLink>
+      <span className="text-faint">
+        <UntrustedText prefix=" · " text={detail} />
+      </span>
+    </>,
+  ),
+  isUntimed: true,
 });
 
 export const historyEntry = ({ atMs, kind, text }: IncidentEntry): LogEntry => ({

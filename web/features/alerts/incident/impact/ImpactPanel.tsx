@@ -126,7 +126,12 @@ export function ImpactPanel({
             {review && <LaneRows incident={incident} review={review} courses={courses} view={view} />}
             <ul aria-label="Lead-up" aria-busy={isPending || isPlaceholderData}>
               {review?.earlierChanges && (
-                <ChangesRow changes={changes} hasHistory={review.moments?.beforeAtMs !== null} view={view} />
+                <ChangesRow
+                  changes={changes}
+                  hasHistory={review.moments?.beforeAtMs !== null}
+                  hasOthers={review.otherChanges !== undefined}
+                  view={view}
+                />
               )}
               {plots.map((plot) => (
                 <PlotRow
