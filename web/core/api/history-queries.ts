@@ -3,8 +3,9 @@
  * extends to now has its own key and is refetched when the stream reports new data.
  */
 
-import { queryOptions } from '@tanstack/react-query';
+import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { RecordedChange } from '~wire/change.ts';
+import type { LifecycleEvent } from '~wire/event.ts';
 import type { ChangesResponse, EventsResponse } from '~wire/history.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { StatusHistory } from '~wire/series.ts';
@@ -68,6 +69,31 @@ export const rangeEventsQuery = (cluster: string, range: QueryRange) =>
         return { items: events, next, unreadable };
       }),
     ...(range.tail === null ? CACHED : UNCACHED),
+  });
+
+/** The edits of instances in a range. `lastEditId` identifies the newest one, so that the next is fetched. */
+export const instanceEditsQuery = (
+  cluster: string,
+  fromMs: number,
+  toMs: number | null,
+  lastEditId: number | null,
+) =>
+  queryOptions({
+    queryKey: ['cluster', cluster, 'instance-edits', fromMs, toMs, lastEditId],
+    queryFn: ({ signal }): Promise<PagedList<LifecycleEvent>> =>
+      fetchAllPages(async (cursor) => {
+        const filter = { kind: 'lifecycle', text: 'instance-updated' };
+        const path = historyApiPaths.events(cluster, { fromMs, toMs }, PAGE_SIZE, cursor, filter);
+        const { events, next, unreadable } = await get<EventsResponse>(path, signal);
+        return {
+          items: events.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])),
+          next,
+          unreadable,
+        };
+      }),
+    enabled: fromMs < (toMs ?? Infinity),
+    placeholderData: keepPreviousData,
+    ...UNCACHED,
   });
 
 type Page<T> = { items: readonly T[]; next: string | null; unreadable: number };

@@ -17,6 +17,11 @@ export const historyApiPaths = {
   /** Changes in all clusters. */
   allChanges: (range: TimeRange, limit: number, filter: Query): string =>
     urlOf(withBasePath('/api/changes'), { ...rangeParams(range), limit, ...filter }),
-  events: (cluster: string, range: TimeRange, limit: number, cursor: string | null): string =>
-    apiPaths.inCluster(cluster, '/events', { ...rangeParams(range), limit, cursor }),
+  events: (
+    cluster: string,
+    range: TimeRange,
+    limit: number,
+    cursor: string | null,
+    filter: Query = {},
+  ): string => apiPaths.inCluster(cluster, '/events', { ...rangeParams(range), limit, cursor, ...filter }),
 };

@@ -23,7 +23,7 @@ const idsOf = (lines: readonly Activity[]) =>
   lines.map((line) =>
     line.kind === 'changes'
       ? `change ${line.change.id}`
-      : line.kind === 'failover' || line.kind === 'healing'
+      : line.kind === 'failover' || line.kind === 'healing' || line.kind === 'short-lived'
         ? line.key
         : line.events.map(({ id }) => id),
   );
@@ -175,4 +175,16 @@ describe('healing', () => {
     const lines = mergeActivity([logged(3, { kind: 'healing' }), restore, evacuation], []);
     expect(lines.map(({ kind }) => kind)).toEqual(['healing', 'maintenance', 'healing']);
   });
+});
+
+it.each([
+  [['a'], MINUTE, ['events', 'events']],
+  [['a', 'b'], MINUTE, ['short-lived']],
+  [['a', 'b'], 120 * MINUTE, ['events', 'events']],
+])('shows the instances %j that lived for %d ms as %j', (names, lifeMs, kinds) => {
+  const events = names.flatMap((subject, index) => [
+    event(2 * index, lifeMs, { action: 'instance-created', subject, source: `/1.0/instances/${subject}` }),
+    event(2 * index + 1, 0, { action: 'instance-deleted', subject, source: `/1.0/instances/${subject}` }),
+  ]);
+  expect(mergeActivity([], events).map(({ kind }) => kind)).toEqual(kinds);
 });

@@ -1,5 +1,6 @@
 /** Merges the changes that Rollcall detected and the cluster's lifecycle events into one feed. */
 
+import { shortLives } from '~domain/activity/short-lived.ts';
 import { MIGRATED } from '~domain/instances/instance-events.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
@@ -13,13 +14,23 @@ export type Activity =
   | ({ kind: 'failover' } & Failover)
   | ({ kind: 'maintenance'; key: string; atMs: number } & MaintenanceGroup)
   | ({ kind: 'healing'; key: string; atMs: number } & Healing)
+  | { kind: 'short-lived'; key: string; atMs: number; lives: readonly (readonly RecordedEvent[])[] }
   | { kind: 'events'; key: string; atMs: number; events: readonly [RecordedEvent, ...RecordedEvent[]] };
 
 /** Events with the same action, actor and member within this window share a line. */
 export const FOLD_WINDOW_MS = 60_000;
 
-/** Events share a line only if they have the same actor, member, project and error. Moves are never grouped. */
-const foldKey = ({ id, action, requestor, operator, location, project, error }: RecordedEvent): string =>
+/** Events share a line only if they have the same actor, member, project, error and edit. Moves are never grouped. */
+const foldKey = ({
+  id,
+  action,
+  requestor,
+  operator,
+  location,
+  project,
+  error,
+  edit,
+}: RecordedEvent): string =>
   JSON.stringify([
     action,
     requestor?.username,
@@ -27,6 +38,7 @@ const foldKey = ({ id, action, requestor, operator, location, project, error }: 
     location,
     project,
     error,
+    edit,
     action === MIGRATED && id,
   ]);
 
@@ -48,6 +60,16 @@ function fold(newestFirst: readonly RecordedEvent[]): Fold[] {
     folds.push(newFold);
   }
   return folds;
+}
+
+/** A single instance keeps its own lines, and so does one with an error. */
+function shortLivedLine(events: readonly RecordedEvent[]): Extract<Activity, { kind: 'short-lived' }>[] {
+  const lives = shortLives(events).filter((life) => life.every(({ error }) => error === undefined));
+  const last = lives.at(-1)?.at(-1);
+  const isOfOne = new Set(lives.map(([first]) => `${first?.project} ${first?.source}`)).size === 1;
+  return last === undefined || isOfOne
+    ? []
+    : [{ kind: 'short-lived', key: 'short-lived', atMs: last.atMs, lives }];
 }
 
 /** Merges changes and events, newest first. At equal times, changes come before events. */
@@ -85,13 +107,18 @@ export function mergeActivity(
       atMs: change.atMs,
       change,
     }));
-  const previous = fold([...ungrouped, ...unplanned.flatMap((group) => group.events)])
+  const shortLived = shortLivedLine(ungrouped);
+  const collapsed = new Set(shortLived.flatMap(({ lives }) => lives.flat()));
+  const previous = fold([
+    ...ungrouped.filter((event) => !collapsed.has(event)),
+    ...unplanned.flatMap((group) => group.events),
+  ])
     .toReversed()
     .map(({ events: grouped }): Activity => {
       const oldest = grouped.at(-1) ?? grouped[0];
       return { kind: 'events', key: `event-${oldest.id}`, atMs: grouped[0].atMs, events: grouped };
     });
-  return [...maintenance, ...healed, ...roleLines, ...changed, ...previous].toSorted(
+  return [...maintenance, ...healed, ...roleLines, ...changed, ...previous, ...shortLived].toSorted(
     (a, b) => b.atMs - a.atMs,
   );
 }
@@ -105,6 +132,7 @@ export function rendersSame(before: Activity, after: Activity): boolean {
 function sourcesOf(line: Activity): readonly object[] {
   if (line.kind === 'changes') return [line.change];
   if (line.kind === 'failover') return line.moves.map(({ change }) => change);
+  if (line.kind === 'short-lived') return line.lives.flat();
   if (line.kind === 'healing') return [line.first, line.last];
   return line.kind === 'events' ? line.events : [line.first, line.last, ...line.events];
 }

@@ -2,6 +2,7 @@ import { Fragment, memo, useDeferredValue, useMemo } from 'react';
 import { distinctActivity } from '~domain/activity/distinct.ts';
 import { type NearbyInstances, describeEvents, nameOf } from '~domain/activity/format-event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
+import { describeEdit } from '~domain/edits/differences.ts';
 import { foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
 import { nameList } from '~domain/problems/phrases.ts';
@@ -19,6 +20,7 @@ import { InstanceLink } from '../instances/InstanceLink.tsx';
 import { MemberLink } from '../MemberLink.tsx';
 import { ActivityLine, ActivityLines, ChangeDescription } from './ActivityList.tsx';
 import { MaintenanceEntry } from './MaintenanceEntry.tsx';
+import { ShortLivedEntry } from './ShortLivedEntry.tsx';
 
 type ActivityFeedProps = {
   changes: readonly RecordedChange[];
@@ -85,6 +87,8 @@ const Line = memo(
           <RoleMoves moves={line.moves} />
         ) : line.kind === 'healing' ? (
           <HealingSentence healing={line} product={product} />
+        ) : line.kind === 'short-lived' ? (
+          <ShortLivedEntry lives={line.lives} nearby={nearby} />
         ) : line.kind === 'maintenance' ? (
           <MaintenanceEntry group={line} member={member} nearby={nearby} />
         ) : (
@@ -157,7 +161,7 @@ function Events({ events, member, nearby }: EventsProps) {
   const [newest] = events;
   const { action, source, location, project, requestor, error } = newest;
   const names = [...new Set(events.toReversed().map((event) => nameOf(event, nearby)))];
-  const actor = actorOf(newest);
+  const [actor, edit] = [actorOf(newest), describeEdit(newest.edit)];
   // The label of an instance already includes its project.
   const showsProject = project !== 'default' && !source.startsWith('/1.0/instances/');
   return (
@@ -184,6 +188,11 @@ function Events({ events, member, nearby }: EventsProps) {
           <UntrustedText prefix=" by " text={actor} />
         </span>
       </p>
+      {edit !== '' && (
+        <p className="wrap-anywhere text-soft">
+          <UntrustedText text={edit} full />
+        </p>
+      )}
       {error !== undefined && (
         <p className="wrap-anywhere text-soft">
           <UntrustedText text={error} full />

@@ -1,5 +1,5 @@
 import { isFinal, moveTarget } from '~domain/activity/operation.ts';
-import { requestorLabel } from '~domain/activity/operator.ts';
+import { actorOfOperation } from '~domain/activity/operator.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';
@@ -69,7 +69,7 @@ export function OperationList({ operations, runs, cluster, nowMs, member }: Oper
               )}
               {operation.requestor !== null && (
                 <span title={operation.requestor}>
-                  by <UntrustedText text={operator ?? requestorLabel(operation.requestor)} />
+                  by <UntrustedText text={operator ?? actorOfOperation(operation)} />
                 </span>
               )}
               {!isFinal(operation) &&

@@ -29,11 +29,19 @@ export const ComparisonGroup = ({ title, children }: { title: ReactNode; childre
   </tbody>
 );
 
-export const ComparisonRow = ({ label, before, after }: Record<'label' | 'before' | 'after', ReactNode>) => (
+type RowProps = Record<'label' | 'children', ReactNode>;
+
+const Row = ({ label, children }: RowProps) => (
   <tr className="grid grid-cols-2 gap-x-5 gap-y-0.5 px-5 py-1.5 md:grid-cols-[minmax(12rem,0.7fr)_minmax(0,1fr)_minmax(0,1fr)]">
     <th scope="row" className="min-w-0 font-normal text-soft max-md:col-span-2">
       {label}
     </th>
+    {children}
+  </tr>
+);
+
+export const ComparisonRow = ({ label, before, after }: Record<'label' | 'before' | 'after', ReactNode>) => (
+  <Row label={label}>
     <td className="min-w-0">{before}</td>
     <td className="flex min-w-0 gap-2">
       <span aria-hidden="true" className="shrink-0 text-faint">
@@ -41,7 +49,16 @@ export const ComparisonRow = ({ label, before, after }: Record<'label' | 'before
       </span>
       <div className="min-w-0">{after}</div>
     </td>
-  </tr>
+  </Row>
+);
+
+/** A row whose text already has both values. */
+export const ComparisonNote = ({ label, children }: RowProps) => (
+  <Row label={label}>
+    <td colSpan={2} className="col-span-2 min-w-0">
+      {children}
+    </td>
+  </Row>
 );
 
 export const NameLink = ({ name, to }: { name: string; to: string }) => (

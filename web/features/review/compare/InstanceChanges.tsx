@@ -1,15 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
+import { isEdit } from '~domain/edits/attribution.ts';
+import { describeEdit } from '~domain/edits/differences.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import type { Instance } from '~wire/instance.ts';
+import { instanceEditsQuery } from '../../../core/api/history-queries.ts';
 import { clusterInstancesQuery } from '../../../core/api/member-queries.ts';
 import { InstanceShape } from '../../../core/components/instances/InstanceStatus.tsx';
 import { useZone } from '../../../core/url/display.tsx';
 import type { PagePaths } from '../../../core/url/paths.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { formatFull } from '../../../lib/time/instant.ts';
-import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import {
@@ -17,9 +19,12 @@ import {
   type InstanceChange,
   type InstanceChangeKind,
   type InstanceComparison,
+  type InstanceEdit,
   compareInstanceLists,
+  timeOf,
 } from './compare-instances.ts';
-import { ComparisonGroup, ComparisonRow, ComparisonTable, NameLink } from './ComparisonTable.tsx';
+import { ComparisonRow, ComparisonTable, NameLink, ComparisonNote } from './ComparisonTable.tsx';
+import { ExpandableGroup } from './ExpandableGroup.tsx';
 import type { ComparedSides } from './useSide.ts';
 
 const TITLES: Readonly<Record<InstanceChangeKind, string>> = {
@@ -31,32 +36,53 @@ const TITLES: Readonly<Record<InstanceChangeKind, string>> = {
   started: 'Started',
   appeared: 'Appeared',
   renamed: 'Renamed',
+  'short-lived': 'Appeared or disappeared, and less than an hour old',
 };
 
 /** Names the instances that differ, grouped by what happened to them. */
 export function InstanceChanges(sides: ComparedSides) {
   const { cluster, before, after } = sides;
+  const lastEditId = after.view.events?.find(isEdit)?.id ?? null;
   const earlier = useQuery(clusterInstancesQuery(cluster, before.at));
   const later = useQuery(clusterInstancesQuery(cluster, after.at));
+  const events = useQuery(
+    instanceEditsQuery(
+      cluster,
+      timeOf(before.view),
+      after.at === 'live' ? null : timeOf(after.view),
+      lastEditId,
+    ),
+  );
   const comparison = useMemo(
     () =>
       earlier.data &&
       later.data &&
-      compareInstanceLists({ ...before.view, list: earlier.data }, { ...after.view, list: later.data }),
-    [before.view, after.view, earlier.data, later.data],
+      compareInstanceLists(
+        { ...before.view, list: earlier.data },
+        { ...after.view, list: later.data },
+        events.data?.items.toReversed(),
+      ),
+    [before.view, after.view, earlier.data, later.data, events.data],
   );
-  const error = earlier.error ?? later.error;
-  const changes = comparison === undefined || comparison.state === 'unreadable' ? [] : comparison.changes;
+  const error = earlier.error ?? later.error ?? events.error;
+  const { changes = [], edits = [] } = comparison?.state === 'unreadable' ? {} : (comparison ?? {});
+  const count = changes.length + edits.length;
   const note = error === null ? noteOf(comparison) : `Could not load the instances: ${error.message}`;
   const groups = Map.groupBy(changes, ({ kind }) => kind);
   return (
-    <Panel title="Instance changes" {...(changes.length > 0 && { count: formatCount(changes.length) })}>
+    <Panel title="Instance changes" {...(count > 0 && { count: formatCount(count) })}>
       {note !== null && <p className="px-5 py-4 text-soft">{note}</p>}
-      {changes.length > 0 && (
+      {typeof events.data?.cutAtMs === 'number' && (
+        <p className="px-5 py-4 text-soft">
+          The range has too many edits, so the older ones show only their limits.
+        </p>
+      )}
+      {count > 0 && (
         <ComparisonTable subject="Instance">
+          {edits.length > 0 && <EditGroup {...sides} edits={edits} />}
           {CHANGE_KINDS.map((kind) => {
             const group = groups.get(kind);
-            return group && <ChangeGroup key={kind} {...sides} title={TITLES[kind]} changes={group} />;
+            return group && <ChangeGroup key={kind} {...sides} kind={kind} changes={group} />;
           })}
         </ComparisonTable>
       )}
@@ -72,32 +98,42 @@ function noteOf(comparison: InstanceComparison | undefined): string | null {
     return `Instances cannot be compared, because Rollcall could not read their list at ${TIMES[comparison.side]}.`;
   if (comparison.state === 'partial')
     return 'Some changes may be missing, because a list was incomplete or Rollcall’s permissions changed.';
-  return comparison.changes.length === 0 ? 'No changes in status or location.' : null;
+  return comparison.changes.length + comparison.edits.length === 0
+    ? 'No changes in status, location or configuration.'
+    : null;
 }
 
-/** Each group is cut short, so that the moves of an evacuation do not hide one stop. */
-const INITIAL_ROWS = 8;
-const MORE_ROWS = 200;
-
-type ChangeGroupProps = ComparedSides & { title: string; changes: readonly InstanceChange[] };
-
-function ChangeGroup({ cluster, before, after, title, changes }: ChangeGroupProps) {
-  const [limit, setLimit] = useState(INITIAL_ROWS);
-  const more = Math.min(MORE_ROWS, changes.length - limit);
+function EditGroup({ cluster, after, edits }: ComparedSides & { edits: readonly InstanceEdit[] }) {
   return (
-    <ComparisonGroup
-      title={
-        <>
-          {title} <span className="ml-1 font-normal text-faint">{formatCount(changes.length)}</span>
-        </>
-      }
-    >
-      {changes.slice(0, limit).map((change) => {
+    <ExpandableGroup title="Edited" items={edits}>
+      {({ instance, differences }) => (
+        <ComparisonNote
+          key={instanceId(instance)}
+          label={
+            <NameLink
+              name={qualifiedName(instance)}
+              to={after.paths.instance(cluster, instance.project, instance.name)}
+            />
+          }
+        >
+          <UntrustedText text={describeEdit({ differences })} full />
+        </ComparisonNote>
+      )}
+    </ExpandableGroup>
+  );
+}
+
+type ChangeGroupProps = ComparedSides & { kind: InstanceChangeKind; changes: readonly InstanceChange[] };
+
+function ChangeGroup({ cluster, before, after, kind, changes }: ChangeGroupProps) {
+  return (
+    <ExpandableGroup title={TITLES[kind]} items={changes} isCollapsed={kind === 'short-lived'}>
+      {(change) => {
         const { latest } = change;
         const { paths } = change.after === null ? before : after;
         return (
           <ComparisonRow
-            key={instanceId(latest)}
+            key={`${instanceId(latest)} ${change.after === null}`}
             label={
               <NameLink
                 name={qualifiedName(latest)}
@@ -110,17 +146,8 @@ function ChangeGroup({ cluster, before, after, title, changes }: ChangeGroupProp
             after={<Reading cluster={cluster} change={change} instance={change.after} paths={after.paths} />}
           />
         );
-      })}
-      {changes.length > INITIAL_ROWS && (
-        <tr className="block px-5 py-1.5">
-          <td colSpan={3} className="block">
-            <Button look="small" onClick={() => setLimit(more > 0 ? limit + MORE_ROWS : INITIAL_ROWS)}>
-              {more > 0 ? `Show ${more} more` : 'Show fewer'}
-            </Button>
-          </td>
-        </tr>
-      )}
-    </ComparisonGroup>
+      }}
+    </ExpandableGroup>
   );
 }
 

@@ -5,6 +5,7 @@ import {
   PIN,
   failed,
   instance,
+  lifecycle,
   ok,
   online,
   pollState,
@@ -103,5 +104,44 @@ it('does not take lost access to a project for a deletion', () => {
       ok(0),
       snapshotOf({ trust: { pin: PIN, others: [], grant: { kind: 'restricted', projects, groups: [] } } }),
     );
-  expect(compareInstanceLists(granted('a', 'b'), granted('a'))).toEqual({ state: 'partial', changes: [] });
+  expect(compareInstanceLists(granted('a', 'b'), granted('a'))).toEqual({
+    state: 'partial',
+    changes: [],
+    edits: [],
+  });
+});
+
+it('takes the limits from the lists, and the net effect on other keys from the events', () => {
+  const edits = [
+    [
+      { key: 'disk data', kind: 'removed' },
+      { key: 'limits.processes', kind: 'added', after: '9' },
+    ],
+    [
+      { key: 'limits.processes', kind: 'removed', before: '9' },
+      { key: 'limits.memory', kind: 'changed', before: '2GiB', after: '64MiB' },
+    ],
+  ] as const;
+  const result = compareInstanceLists(
+    side([web({ limits: { memory: '1GiB' } })]),
+    side([web({ limits: { memory: '64MiB' } })]),
+    edits.map((each, id) => lifecycle(id, { subject: 'web', edit: { differences: [...each] } })),
+  );
+  const differences = [
+    { key: 'limits.memory', kind: 'changed', before: '1GiB', after: '64MiB' },
+    { key: 'disk data', kind: 'removed' },
+  ];
+  expect(result).toMatchObject({ edits: [{ differences }] });
+});
+
+it.each([
+  [3, 'appeared'],
+  [4, 'short-lived'],
+])('lists %d new instances as %s, and never collapses a watched one', (count, kind) => {
+  const added = (name: string, watched: boolean) => web({ name, watched, createdAtMs: NOW_MS - 1 });
+  const jobs = Array.from({ length: count }, (_, index) => added(`job-${index}`, false));
+  expect(changes(side([]), side([added('db', true), ...jobs]))).toEqual([
+    'db appeared',
+    ...jobs.map(({ name }) => `${name} ${kind}`),
+  ]);
 });

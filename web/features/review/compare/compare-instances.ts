@@ -1,9 +1,13 @@
 /** Compares the instance lists of two times. */
 
 import { describeGrant } from '~domain/access/grant.ts';
+import { SHORT_LIFE_MS } from '~domain/activity/short-lived.ts';
+import { storedSettingsOf, netDifferences, differencesOf } from '~domain/edits/differences.ts';
 import { areInstancesLive, isFresh } from '~domain/freshness.ts';
+import { isWatched } from '~domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '~domain/instances/instance.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
+import type { Difference, LifecycleEvent } from '~wire/event.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { findingsOf } from '../../../core/components/instances/findings.ts';
@@ -23,6 +27,7 @@ export const CHANGE_KINDS = [
   'started',
   'appeared',
   'renamed',
+  'short-lived',
 ] as const;
 export type InstanceChangeKind = (typeof CHANGE_KINDS)[number];
 
@@ -34,12 +39,19 @@ export type InstanceChange = {
   latest: Instance;
 };
 
+export type InstanceEdit = { instance: Instance; differences: Difference[] };
+
 export type InstanceComparison =
   | { state: 'unreadable'; side: 'before' | 'after' | 'both' }
   /** `partial`: one list may lack instances that existed, so their absence is not reported. */
-  | { state: 'complete' | 'partial'; changes: InstanceChange[] };
+  | { state: 'complete' | 'partial'; changes: InstanceChange[]; edits: InstanceEdit[] };
 
-export function compareInstanceLists(before: InstancesAtTime, after: InstancesAtTime): InstanceComparison {
+/** `events` are the edits between the two times, oldest first. */
+export function compareInstanceLists(
+  before: InstancesAtTime,
+  after: InstancesAtTime,
+  events: readonly LifecycleEvent[] = [],
+): InstanceComparison {
   // A data gap starts at the last successful poll, which can precede the fault. Accept that data as the baseline
   // while it is fresh. Reject it for the later time, because it would hide changes during the gap.
   const hasBaseline =
@@ -64,11 +76,54 @@ export function compareInstanceLists(before: InstancesAtTime, after: InstancesAt
     for (const latest of gone) changes.push({ kind: 'disappeared', before: latest, after: null, latest });
   return {
     state: [before, after].every(isComplete) ? 'complete' : 'partial',
-    changes: changes.toSorted((a, b) => compareNatural(instanceId(a.latest), instanceId(b.latest))),
+    changes: withShortLived(changes, timeOf(before), timeOf(after)).toSorted((a, b) =>
+      compareNatural(instanceId(a.latest), instanceId(b.latest)),
+    ),
+    edits: editsOf(pairs, events),
   };
 }
 
-const timeOf = ({ moment, snapshot }: SnapshotAtTime): number => moment?.atMs ?? snapshot.observedAtMs;
+/** Only a live list says which instances are watched. */
+const isImportant = (instance: Instance): boolean => instance.watched ?? isWatched(instance);
+
+/** A few new instances are worth their names. */
+const MIN_SHORT_LIVED = 4;
+
+/** A list shows only an instance's age, so one that is in a single list counts as short-lived while it is new. */
+function withShortLived(changes: InstanceChange[], beforeMs: number, afterMs: number): InstanceChange[] {
+  const isShortLived = ({ before, after, latest }: InstanceChange): boolean =>
+    (before === null || after === null) &&
+    !isImportant(latest) &&
+    latest.createdAtMs !== null &&
+    (after === null ? beforeMs : afterMs) - latest.createdAtMs <= SHORT_LIFE_MS;
+  if (changes.filter(isShortLived).length < MIN_SHORT_LIVED) return changes;
+  return changes.map((change) => (isShortLived(change) ? { ...change, kind: 'short-lived' } : change));
+}
+
+/** The lists have the limits, even if an event was missed. The events have the other keys. */
+function editsOf(pairs: ReadonlyMap<Instance, Instance>, events: readonly LifecycleEvent[]): InstanceEdit[] {
+  const byInstance = Map.groupBy(events, ({ project, subject }) =>
+    instanceId({ project: project ?? 'default', name: subject }),
+  );
+  const edits = [...pairs].flatMap(([instance, old]) => {
+    // Another instance has taken the name.
+    if (old.createdAtMs !== instance.createdAtMs) return [];
+    const [earlier, later] = [storedSettingsOf(old), storedSettingsOf(instance)];
+    const own = [...new Set([old, instance].map(instanceId))].flatMap((id) => byInstance.get(id) ?? []);
+    const others = netDifferences(own.flatMap(({ edit }) => edit?.differences ?? [])).filter(
+      ({ key }) => !Object.hasOwn({ ...earlier, ...later }, key),
+    );
+    const differences = [...differencesOf(earlier, later), ...others];
+    return differences.length === 0 ? [] : { instance, differences };
+  });
+  return edits.toSorted(
+    (a, b) =>
+      Number(isImportant(b.instance)) - Number(isImportant(a.instance)) ||
+      compareNatural(instanceId(a.instance), instanceId(b.instance)),
+  );
+}
+
+export const timeOf = ({ moment, snapshot }: SnapshotAtTime): number => moment?.atMs ?? snapshot.observedAtMs;
 
 const isInGap = ({ moment }: SnapshotAtTime): boolean => moment?.state === 'blind';
 

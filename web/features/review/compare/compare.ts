@@ -17,7 +17,7 @@ import { type Difference, type Fact, differences, measuredShare, yesNo } from '.
 import { memberFacts } from './member-facts.ts';
 
 export type SnapshotAtTime = Pick<ClusterResponse, 'snapshot'> &
-  Partial<Pick<ClusterResponse, 'moment' | 'briefing'>>;
+  Partial<Pick<ClusterResponse, 'moment' | 'briefing' | 'events'>>;
 
 /** Members are listed in the order of the later snapshot, followed by those that left. */
 export function compare(before: SnapshotAtTime, after: SnapshotAtTime, zone: Zone): Difference[] {

@@ -4,6 +4,8 @@ import { describeChange } from '~domain/activity/change.ts';
 import { type NearbyInstances, describeEvents } from '~domain/activity/format-event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
+import { describeEdit } from '~domain/edits/differences.ts';
+import { withoutEchoes } from '~domain/edits/echoes.ts';
 import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { isReported } from '~domain/problems/interval.ts';
@@ -89,7 +91,9 @@ function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEven
     kind: 'events',
     atMs: event.atMs,
     member: event.source.startsWith(MEMBERS_PATH) ? event.subject : (event.location ?? event.movedTo ?? null),
-    text: [before, name, after].filter(Boolean).join(' '),
+    text: [[before, name, after].filter(Boolean).join(' '), describeEdit(event.edit)]
+      .filter(Boolean)
+      .join(': '),
     by: actorOf(event),
   });
 }
@@ -140,7 +144,9 @@ export function collectEvents(sources: EventSources, expandsRuns = false): Timel
     ...(live?.events ?? []),
     ...occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
   ];
-  const events = foldMoves([...new Map(received.map((event) => [eventKey(event), event])).values()]);
+  const events = withoutEchoes(
+    foldMoves([...new Map(received.map((event) => [eventKey(event), event])).values()]),
+  );
   const nearby = instancesIn(events);
   const all = [
     ...[...(live?.changes ?? []), ...changes].filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),

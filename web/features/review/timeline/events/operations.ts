@@ -7,6 +7,7 @@ import {
   partsOfAction,
 } from '~domain/activity/action.ts';
 import { isFinal } from '~domain/activity/operation.ts';
+import { actorOfOperation } from '~domain/activity/operator.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Operation } from '~wire/operation.ts';
@@ -41,7 +42,7 @@ export function operationSpans(
 function toSpan(operation: Operation, endMs: number | null, member: string | null): TimelineEvent | null {
   const atMs = operation.createdAtMs ?? endMs;
   if (atMs === null) return null;
-  const { id, requestor, status_code: code } = operation;
+  const { id, status_code: code } = operation;
   return createTimelineEvent({
     key: `operation-${id}`,
     kind: 'operations',
@@ -49,7 +50,7 @@ function toSpan(operation: Operation, endMs: number | null, member: string | nul
     endMs: endMs === null ? null : Math.max(endMs, atMs),
     member,
     text: describeOperation(operation),
-    by: requestor,
+    by: actorOfOperation(operation),
     shape: code === FAILURE ? 'offline' : code > SUCCESS ? 'attention' : null,
   });
 }
