@@ -59,8 +59,10 @@ function isUnconfirmed(
   const probes = new Set(snapshot.members.map(({ probe }) => probe.state));
   const isUnresponsive = probes.has('silent') && !probes.has('answering') && problems.some(isOutage);
   if (item.level !== 'unknown' && !isUnresponsive) return false;
-  const isInIncident = ({ key }: ItemProblem): boolean =>
-    snapshot.incident?.openProblems?.includes(key) ?? false;
+  const confirmed = snapshot.incident?.openProblems ?? [];
+  // A cluster without quorum is out of service already, and does not get better by falling silent.
+  if (confirmed.includes(DATABASE_KEY)) return false;
+  const isInIncident = ({ key }: ItemProblem): boolean => confirmed.includes(key);
   // An earlier outage of one member confirms nothing about the others.
   const outages = problems.filter(problems.some(isTotalOutage) ? isTotalOutage : isOutage);
   return !(outages.length > 0 ? outages.every(isInIncident) : problems.some(isInIncident));

@@ -150,6 +150,15 @@ describe('the summary for a map of the site', () => {
     expect(problems).toBeUndefined();
   });
 
+  it('keeps its problem if a cluster without quorum falls silent', () => {
+    const members = threeHealthy().map((each) => ({ ...each, probe: silent({ forMs: 4000 }) }));
+    const parts = { members: failed('timeout', MINUTE), server: failed('timeout', MINUTE) };
+    const incident = { ...INCIDENT, openProblems: ['cluster/database'] };
+    expect(summaryOf(snapshotOf({ members, parts, incident }), NOW_MS).problems).toMatchObject([
+      { standing: { outage: 'unreachable', handling: null } },
+    ]);
+  });
+
   it('has no usage once the readings are old', () => {
     const snapshot = snapshotOf({ members: threeHealthy() });
     expect(summaryOf(snapshot, NOW_MS + 600_000).usage).toEqual({
