@@ -8,6 +8,7 @@ import { Level, Reason, Verdict } from './verdict.ts';
 export const Standing = z.object({
   /** How many instances it affects or last had. Null if Rollcall cannot read instances. */
   instances: z.nullable(z.number()),
+  /** How many members it takes out of service. */
   members: z.number(),
   /** Null until somebody acknowledges or silences it. */
   handling: z.nullable(z.enum(['acknowledged', 'silenced'])),

@@ -87,12 +87,15 @@ function standingOf(
     tally(item.instances).total,
     problems.filter(({ subject }) => subject.kind === 'instance').length,
   );
+  // A member with a full pool still serves.
+  const isOutOfService = ({ server_name: name, status }: Member): boolean =>
+    failed.has(name) || (item.members.includes(name) && status !== 'Online');
   const isCounted =
     instances > 0 ||
     (!cannotSeeInstances(situation) && members.some(({ vitals }) => vitals.instances !== null));
   return {
     instances: isCounted ? instances : null,
-    members: outage === undefined ? item.members.length : members.length,
+    members: outage === undefined ? members.filter(isOutOfService).length : members.length,
     handling: handlingOf(problems, incident),
     ...(outage && { outage }),
     ...(isUnconfirmed(item, problems, situation) && { unconfirmed: true }),
