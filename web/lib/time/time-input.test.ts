@@ -148,3 +148,25 @@ describe('parseTimeInput', () => {
     );
   });
 });
+
+describe('a time from a log', () => {
+  const nowMs = Date.UTC(2026, 11, 1);
+  it.each([
+    ['Nov 20 03:12:07', 'Europe/Berlin', '2026-11-20T02:12:07.000Z'],
+    ['Nov  2 03:12:07.123456', 'utc', '2026-11-02T03:12:07.123Z'],
+    ['Dec 31 23:59:00', 'utc', '2025-12-31T23:59:00.000Z'],
+    ['2026-11-20T03:12:07+0100', 'utc', '2026-11-20T02:12:07.000Z'],
+    ['Fri 2026-11-20 03:12:07 CET', 'utc', '2026-11-20T02:12:07.000Z'],
+    ['since Fri 2026-11-20 03:12:07 UTC; 1 week 3 days ago', 'Asia/Tokyo', '2026-11-20T03:12:07.000Z'],
+    ['2026/11/20 03:12 UTC', 'Europe/Berlin', '2026-11-20T03:12:00.000Z'],
+    ['2026/11/20 03:12 -03', 'utc', '2026-11-20T06:12:00.000Z'],
+    ['2026/11/20 03:12 JST', 'Asia/Tokyo', '2026-11-19T18:12:00.000Z'],
+    ['Sun 2026-11-01 01:30:00 EST', 'America/New_York', '2026-11-01T06:30:00.000Z'],
+  ])('%s is accepted in %s', (typed, zone, expected) => {
+    expect(parseTimeInput(typed, zone, nowMs)).toEqual({ kind: 'at', atMs: Date.parse(expected) });
+  });
+
+  it.each(['2026/11/20 03:12 CST', 'Nov 31 03:12:07', '11/20/2026 03:12'])('%s is rejected', (typed) => {
+    expect(parseTimeInput(typed, 'Europe/Berlin', nowMs)).toEqual({ kind: 'senseless' });
+  });
+});

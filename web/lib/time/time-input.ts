@@ -16,7 +16,7 @@ export type ParsedTime =
 
 const DATE = /^(?:(\d{4})-(\d\d)-(\d\d)|(\d{1,2}) ([a-z]{3})[a-z]* (\d{4}))$/i;
 const DATE_WITHOUT_YEAR = /^\d{1,2} [a-z]+$/i;
-const TIME = /^(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?$/;
+const TIME = /^(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,3})\d{0,6})?)?$/;
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 
 /** Returns midnight of that date in UTC, or null if the date is invalid. */
@@ -67,18 +67,28 @@ function offsetOf(name: string): number | null {
   return (sign === '-' ? -1 : 1) * (Number(hours) * HOUR_MS + Number(minutes) * MINUTE_MS);
 }
 
-/** Removes what surrounds a time that was copied from a sentence, and puts its date first. */
+const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? /i;
+
+/** Removes what surrounds a time that was copied from a sentence or a log, and puts its date first. */
 const normalize = (input: string): string =>
   input
     .trim()
     .replace(/\s+/g, ' ')
     .replace('−', '-')
     .replace(/^(?:at|since|until) |[.,]$/gi, '')
-    .replace(/^(.+) on (.+)$/i, '$2 $1');
+    .replace(/^(.+) on (.+)$/i, '$2 $1')
+    // systemctl: `Fri 2026-11-20 03:12:07 CET; 2h ago`
+    .replace(WEEKDAY, '')
+    .replace(/; .* ago$/, '')
+    // journalctl: `Nov 20 03:12:07`
+    .replace(/^([a-z]{3}) (\d{1,2})(?= \d{1,2}:)/i, '$2 $1')
+    // lxc info: `2026/11/20 03:12 CET`
+    .replace(/^(\d{4})\/(\d\d)\/(\d\d)/, '$1-$2-$3');
 
 /**
- * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, `03:12 on 20 Nov`, a date without a time and `03:12`. A missing
- * day or year is taken from `viewedMs`. A zone after the time, as in `03:12 CET` or RFC 3339, overrides `zone`.
+ * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, `03:12 on 20 Nov`, a date without a time, `03:12`, and
+ * the times of journalctl, systemctl and `lxc info`. A missing day or year is taken from `viewedMs`.
+ * A zone after the time, as in `03:12 CET` or RFC 3339, overrides `zone`.
  */
 export function parseTimeInput(
   input: string,
@@ -94,10 +104,46 @@ export function parseTimeInput(
   const viewedClockMs = pastMs + zoneOffsetMs(pastMs, zone);
   if (zoneName === undefined) return parseLocalTime(text, zone, nowMs, viewedClockMs);
   const offsetMs = offsetOf(zoneName);
-  if (offsetMs === null) return { kind: 'senseless' };
+  if (offsetMs === null) return parseInOwnZone(clock, zoneName, zone, nowMs, viewedClockMs);
   // A fixed offset has no clock changes, so it behaves like UTC with a shifted clock.
   const shifted = parseLocalTime(clock, 'utc', nowMs + offsetMs, pastMs + offsetMs);
   return shifted.kind === 'at' ? { kind: 'at', atMs: shifted.atMs - offsetMs } : shifted;
+}
+
+/** These locales have the abbreviations of the zones in their regions, which is what a host there prints. */
+const ABBREVIATING_LOCALES = [
+  'en-US',
+  'en-CA',
+  'en-AU',
+  'en-IN',
+  'en-IE',
+  'en-ZA',
+  'en-SG',
+  'en-HK',
+  'ja-JP',
+];
+
+/** An abbreviation such as `CST` or `IST` has several meanings, so it is accepted only if it is that of `zone`. */
+function parseInOwnZone(
+  clock: string,
+  name: string,
+  zone: Zone,
+  nowMs: number,
+  viewedClockMs: number,
+): ParsedTime {
+  const parsed = parseLocalTime(clock, zone, nowMs, viewedClockMs);
+  if (parsed.kind !== 'at' && parsed.kind !== 'twice') return { kind: 'senseless' };
+  const atMs = [parsed.atMs].flat().find((each) =>
+    ABBREVIATING_LOCALES.some((locale) =>
+      new Intl.DateTimeFormat(locale, {
+        timeZone: zone === 'local' ? undefined : zone,
+        timeZoneName: 'short',
+      })
+        .formatToParts(each)
+        .some(({ type, value }) => type === 'timeZoneName' && value === name.toUpperCase()),
+    ),
+  );
+  return atMs === undefined ? { kind: 'senseless' } : { kind: 'at', atMs };
 }
 
 /** `viewedClockMs` is the viewed time plus the offset of `zone`. */
