@@ -20,6 +20,8 @@ const FRESH_INTERVALS = 1.5;
 const MAX_RATE_INTERVALS = 3;
 export const WITH_PROCESSES: ReadonlySet<string> = new Set(['Running', 'Frozen', 'Ready']);
 
+const NONE: readonly never[] = [];
+
 export type SharedUsage = { kind: 'usage'; member: string; value: MemberUsage };
 
 export type InstanceUsageState = {
@@ -36,6 +38,11 @@ export type InstanceUsageState = {
   freshMembers(nowMs: number): string[];
   /** Returns the fresh readings of these members, without instances that have since stopped or moved. */
   readings(members: readonly string[], nowMs: number): InstanceUsage[];
+  /**
+   * Returns the member's latest readings, without the instances that it lists as not running. The array stays the same
+   * until either changes.
+   */
+  ongoing(member: string): readonly InstanceUsage[];
   /**
    * Returns the time of the reading that last showed an increase of the instance's OOM kill counter, or null.
    * It stays available for a few minutes after the instance has stopped.
@@ -74,7 +81,11 @@ export function createInstanceUsage(
   const oomKills = new Map<string, number[]>();
   const indexOf = createMemberIndexer();
   const listedOn = (member: string): readonly MonitoredInstance[] =>
-    indexOf(listed()).instances.get(member) ?? [];
+    indexOf(listed()).instances.get(member) ?? NONE;
+  const ongoingCache = new WeakMap<
+    MemberUsage,
+    { instances: readonly MonitoredInstance[]; readings: InstanceUsage[] }
+  >();
 
   const isFresh = ({ part, everyMs }: MemberUsage, nowMs: number): boolean =>
     part.status === 'ok' && Math.abs(nowMs - (part.observedAtMs ?? 0)) <= FRESH_INTERVALS * everyMs;
@@ -188,6 +199,16 @@ export function createInstanceUsage(
     },
     freshMembers: (nowMs) => [...byMember].flatMap(([name, usage]) => (isFresh(usage, nowMs) ? [name] : [])),
     readings,
+    ongoing(member) {
+      const [usage, instances] = [byMember.get(member), listedOn(member)];
+      if (usage === undefined) return NONE;
+      const cached = ongoingCache.get(usage);
+      if (cached?.instances === instances) return cached.readings;
+      const ended = new Set(instances.filter(({ status }) => !WITH_PROCESSES.has(status)).map(instanceId));
+      const own = usage.instances.filter((reading) => !ended.has(instanceId(reading)));
+      ongoingCache.set(usage, { instances, readings: own });
+      return own;
+    },
     lastOomKillAtMs: (instance) => oomKills.get(instanceId(instance))?.at(-1) ?? null,
     oomKillTimes: (instance) => oomKills.get(instanceId(instance)) ?? [],
     counters(member, nowMs) {

@@ -1,5 +1,6 @@
-/** Takes one sample per minute of the usage of every running instance. */
+/** Takes one sample per minute of the usage of every running instance, and keeps its final reading. */
 
+import { instanceId } from '../../domain/instances/instance.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { InstanceUsage } from '../../wire/instance-usage.ts';
 import type { UsageSample } from '../store.ts';
@@ -7,24 +8,50 @@ import type { UsageSample } from '../store.ts';
 export type UsageSource = {
   freshMembers(nowMs: number): string[];
   readings(members: readonly string[], nowMs: number): InstanceUsage[];
+  /** Returns the same array until the member's readings or instances change. */
+  ongoing(member: string): readonly InstanceUsage[];
 };
+
+const minuteOf = (atMs: number): number => Math.floor(atMs / MINUTE_MS) * MINUTE_MS;
+
+const sampleOf = (
+  { observedAtMs: _observed, disks: _disks, ...reading }: InstanceUsage,
+  atMs: number,
+): UsageSample => ({
+  ...reading,
+  atMs,
+});
 
 /**
  * The returned function gives the samples of the members that have none for the current minute. Sampling by
  * the clock avoids the holes that the jitter of the polls would leave.
+ *
+ * A reading would be lost if its instance or member failed before the next minute, so that one is stored in the minute
+ * in which it was taken. Either way, the sample of the minute of a fault is from before the fault.
  */
 export function createUsageSampler(source: UsageSource | undefined): (nowMs: number) => UsageSample[] {
   let minuteMs = 0;
   const sampled = new Set<string>();
+  let ongoing = new Map<string, readonly InstanceUsage[]>();
   return (nowMs) => {
     if (source === undefined) return [];
-    const atMs = Math.floor(nowMs / MINUTE_MS) * MINUTE_MS;
+    const fresh = source.freshMembers(nowMs);
+    const previous = ongoing;
+    ongoing = new Map(fresh.map((member) => [member, source.ongoing(member)]));
+    const finals = [...previous]
+      .flatMap(([member, readings]) => endedSince(readings, ongoing.get(member) ?? []))
+      .map((reading) => sampleOf(reading, minuteOf(Math.min(reading.observedAtMs, nowMs))));
+    const atMs = minuteOf(nowMs);
     if (atMs !== minuteMs) sampled.clear();
     minuteMs = atMs;
-    const due = source.freshMembers(nowMs).filter((member) => !sampled.has(member));
+    const due = fresh.filter((member) => !sampled.has(member));
     for (const member of due) sampled.add(member);
-    return source
-      .readings(due, nowMs)
-      .map(({ observedAtMs: _observed, disks: _disks, ...reading }) => ({ ...reading, atMs }));
+    return [...finals, ...source.readings(due, nowMs).map((reading) => sampleOf(reading, atMs))];
   };
+}
+
+function endedSince(before: readonly InstanceUsage[], after: readonly InstanceUsage[]): InstanceUsage[] {
+  if (before === after) return [];
+  const ids = new Set(after.map(instanceId));
+  return before.filter((reading) => !ids.has(instanceId(reading)));
 }
