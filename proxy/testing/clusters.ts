@@ -114,4 +114,5 @@ const NO_PAST: HistoryReader = {
   samples: nothing,
   sampleSteps: nothing,
   instanceUsage: nothing,
+  usageOnMember: nothing,
 };

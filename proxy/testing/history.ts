@@ -62,7 +62,15 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
     hasInstance: () => told(false),
     usage: () => told({ part: NOT_READ, value: null }),
     instanceSeries: (_instance, _range, atMs) =>
-      told({ nowMs: atMs, stepMs: 60_000, fromMs: atMs, cpuCores: [], memoryBytes: [] }),
+      told({
+        nowMs: atMs,
+        stepMs: 60_000,
+        fromMs: atMs,
+        cpuCores: [],
+        memoryBytes: [],
+        memoryMaxBytes: [],
+        memoryLimitBytes: [],
+      }),
     series: () => told(undefined),
     trends: (_members, atMs) =>
       told({ fromMs: atMs, stepMs: MINUTE, load: [], memory: [], fullestPool: [], runningInstances: [] }),
@@ -86,6 +94,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
     samples: (query) => opened.value.samples({ cluster: 'prod', ...query }),
     sampleSteps: (wanted) => opened.value.sampleSteps(wanted),
     instanceUsage: () => told([]),
+    usageOnMember: () => told([]),
     ...overrides,
   };
   return {

@@ -98,6 +98,8 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
       instanceUsage: async (instance, fromMs, toMs) =>
         (await flushUpTo(toMs)).instanceUsage(instance, fromMs, toMs),
+      usageOnMember: async (member, fromMs, toMs) =>
+        (await flushUpTo(toMs)).usageOnMember(member, fromMs, toMs),
       // These reads do not wait for pending writes, because samples are only recorded once a minute.
       series: past.series,
       samples: past.samples,

@@ -17,6 +17,7 @@ import type { ProblemRecord } from '../wire/problem.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
+import type { LimitedUsagePoint } from './read/memory-limits.ts';
 import type { ShownProblem, ShownProblemsQuery } from './read/shown-problems.ts';
 import type { Transitions } from './read/transitions.ts';
 import type {
@@ -57,7 +58,9 @@ export type InstanceReader = {
   hasInstance(instance: InstanceRef): ReadResult<boolean>;
   usage(atMs: number, member?: string): ReadResult<InstanceUsageResponse>;
   /** Returns the usage at its stored resolution, including that under earlier names. */
-  instanceUsage(instance: InstanceRef, fromMs: number, toMs: number): ReadResult<UsagePoint[]>;
+  instanceUsage(instance: InstanceRef, fromMs: number, toMs: number): ReadResult<LimitedUsagePoint[]>;
+  /** Returns the usage of the instances on a member, at its stored resolution. */
+  usageOnMember(member: string, fromMs: number, toMs: number): ReadResult<UsagePoint[]>;
   instanceSeries(instance: InstanceRef, range: SeriesRange, atMs: number): ReadResult<InstanceSeries>;
 };
 

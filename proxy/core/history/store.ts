@@ -69,7 +69,12 @@ export type UsageSample = InstanceRef & {
   cpuCores: number | null;
   memoryBytes: number | null;
   memoryTotalBytes: number | null;
+  /** Omitted if the step has only one reading, or if a version up to 1.6 has summarized it. Use `peakOf` to read it. */
+  memoryPeak?: MemoryPeak;
 };
+
+/** The highest reading of a step. `atMs` is the start of its minute. */
+export type MemoryPeak = { bytes: number; atMs: number };
 
 /** The mean usage of one instance in the `stepMs` from `atMs`. */
 export type UsagePoint = UsageSample & { stepMs: number };

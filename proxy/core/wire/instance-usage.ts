@@ -11,6 +11,7 @@ export const InstanceUsage = z.extend(InstanceRef, {
   memoryBytes: z.nullable(z.number()),
   /** The memory available to the instance: its limit, or the host's memory if it has none. */
   memoryTotalBytes: z.nullable(z.number()),
+  meanOverMs: z.exactOptional(z.number()),
   disks: z.exactOptional(
     z.array(z.object({ path: z.string(), totalBytes: z.number(), availableBytes: z.number() })),
   ),
@@ -43,5 +44,7 @@ export const InstanceSeries = z.object({
   fromMs: z.number(),
   cpuCores: Column,
   memoryBytes: Column,
+  memoryMaxBytes: Column,
+  memoryLimitBytes: Column,
 });
 export type InstanceSeries = z.infer<typeof InstanceSeries>;

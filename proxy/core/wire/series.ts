@@ -13,7 +13,8 @@ const Column = z.array(z.nullable(z.number()));
 /**
  * All arrays have the same length, and index `i` covers the interval that starts at `fromMs + i * stepMs`.
  * Latency is the mean and maximum of the successful probes, and `answered` is the probe success rate from 0
- * to 1. The other metrics use the last sample in the interval. `load` is the one-minute load average.
+ * to 1. Memory also has its extremes. The other metrics use the last sample in the interval, or its mean if
+ * they come from the history. `load` is the one-minute load average.
  */
 export const Series = z.object({
   nowMs: z.number(),
@@ -24,7 +25,9 @@ export const Series = z.object({
   answered: Column,
   load: Column,
   memoryUsedBytes: Column,
+  memoryUsedMaxBytes: Column,
   memoryFreeBytes: Column,
+  memoryFreeMinBytes: Column,
   /** The used fraction of each storage pool, from 0 to 1. */
   pools: z.record(z.string(), Column),
 });

@@ -52,6 +52,21 @@ describe('createSamples', () => {
     expect(series.pools['local']?.slice(-2)).toEqual([null, 0.2]);
   });
 
+  it('keeps the extremes of memory in a step', () => {
+    const samples = createSamples();
+    const { memory } = vitals();
+    for (const gib of [2, 9, 3]) {
+      const reading = memory && { ...memory, usedBytes: gib * GIB, freeBytes: (10 - gib) * GIB };
+      samples.measured(vitals({ stateAtMs: step, resourcesAtMs: step, memory: reading }), new Map());
+    }
+    const { memoryUsedBytes, memoryUsedMaxBytes, memoryFreeMinBytes } = samples.series('day', step);
+    expect([memoryUsedBytes, memoryUsedMaxBytes, memoryFreeMinBytes].map(last)).toEqual([
+      3 * GIB,
+      9 * GIB,
+      GIB,
+    ]);
+  });
+
   it('returns only gaps for metrics that the server omits', () => {
     const samples = createSamples();
     samples.measured(vitals({ stateAtMs: null, load: null, memory: null }), new Map());

@@ -37,9 +37,16 @@ export function createSamples(): Samples {
   const byRange = { hour: newRange('hour'), day: newRange('day') };
   const ranges = [byRange.hour, byRange.day];
 
-  const put = (column: string, atMs: number | null, value: number | null | undefined): void => {
+  /** `merge` combines the value with an earlier one of the same step, which it otherwise replaces. */
+  const put = (
+    column: string,
+    atMs: number | null,
+    value: number | null | undefined,
+    merge?: (earlier: number, later: number) => number,
+  ): void => {
     if (atMs === null || value === null || value === undefined) return;
-    for (const { track } of ranges) track.put(column, atMs, value);
+    for (const { track } of ranges)
+      track.put(column, atMs, merge?.(track.at(column, atMs) ?? value, value) ?? value);
   };
 
   return {
@@ -56,7 +63,9 @@ export function createSamples(): Samples {
     measured({ stateAtMs, load, resourcesAtMs, memory, poolsAtMs }, pools) {
       put('load', stateAtMs, load?.[0]);
       put('memoryFree', stateAtMs, memory?.freeBytes);
+      put('memoryFreeMin', stateAtMs, memory?.freeBytes, Math.min);
       put('memoryUsed', resourcesAtMs, memory?.usedBytes);
+      put('memoryUsedMax', resourcesAtMs, memory?.usedBytes, Math.max);
       for (const [name, share] of pools) {
         const column = POOL + name;
         const known = byRange.hour.track.columns();
@@ -99,7 +108,9 @@ function seriesOf(track: TimeSeriesBuffer, stepMs: number, nowMs: number): Serie
     answered: read('answered', 2),
     load: read('load', 2),
     memoryUsedBytes: read('memoryUsed', 0),
+    memoryUsedMaxBytes: read('memoryUsedMax', 0),
     memoryFreeBytes: read('memoryFree', 0),
+    memoryFreeMinBytes: read('memoryFreeMin', 0),
     pools: Object.fromEntries(pools.map((column) => [column.slice(POOL.length), read(column, 4)])),
   };
 }

@@ -36,7 +36,7 @@ export async function readInstanceNames(
   store: Pick<HistoryStore, 'changes' | 'at' | 'over'>,
   range: { cluster: string; fromMs: number; toMs: number },
   instances: readonly InstanceRef[],
-): Promise<(Omit<NamedPeriod, 'facts'> & { instance: InstanceRef; hasRecords: boolean })[]> {
+): Promise<(NamedPeriod & { instance: InstanceRef; hasRecords: boolean })[]> {
   if (instances.length === 0) return [];
   const kinds = (await readMemberNames(store, range)).map(instanceKind);
   const readFacts = (ref: InstanceRef, fromMs: number, toMs: number): Promise<Fact[]> =>
@@ -44,7 +44,7 @@ export async function readInstanceNames(
   const periods = [];
   for (const instance of instances)
     for (const { ref, fromMs, toMs, facts } of await namedPeriods(instance, range, readFacts))
-      periods.push({ instance, ref, fromMs, toMs, hasRecords: facts.length > 0 });
+      periods.push({ instance, ref, fromMs, toMs, facts, hasRecords: facts.length > 0 });
   return periods;
 }
 

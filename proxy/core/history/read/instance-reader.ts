@@ -22,6 +22,7 @@ import { decodeFacts } from './decode.ts';
 import { type NamedPeriod, namedPeriods, readInstanceNames, readLastNames } from './instance-names.ts';
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
 import { lastSeenAt } from './last-seen.ts';
+import { type LimitedUsagePoint, withMemoryLimits } from './memory-limits.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
@@ -164,12 +165,14 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     instance: InstanceRef,
     range: { fromMs: number; toMs: number },
     unreadable: UnreadableRow[],
-  ): Promise<UsagePoint[]> => {
+  ): Promise<LimitedUsagePoint[]> => {
     const names = await readInstanceNames(store, { cluster, ...range }, [instance]);
     const points = await Promise.all(
       names
         .toReversed()
-        .map(({ ref, fromMs, toMs }) => readUsage({ instance: ref, fromMs, toMs }, unreadable)),
+        .map(async ({ ref, fromMs, toMs, facts }) =>
+          withMemoryLimits(await readUsage({ instance: ref, fromMs, toMs }, unreadable), facts),
+        ),
     );
     return points.flat();
   };
@@ -291,6 +294,8 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       }),
     instanceUsage: (instance, fromMs, toMs) =>
       read((unreadable) => usageOf(instance, { fromMs, toMs }, unreadable)),
+    usageOnMember: (member, fromMs, toMs) =>
+      read((unreadable) => readUsage({ member, fromMs, toMs }, unreadable)),
     instanceSeries: (instance, range, atMs) =>
       read(async (unreadable) => {
         const whole = { fromMs: atMs - INSTANCE_RANGES[range].lengthMs, toMs: atMs + 1 };

@@ -5,8 +5,9 @@ import { compareInstances } from '../../domain/instances/instance.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '../../wire/instance-usage.ts';
 import type { SeriesRange } from '../../wire/series.ts';
-import type { UsagePoint } from '../store.ts';
-import { coveringSteps, meansOf } from './steps.ts';
+import type { MemoryPeak, Steps, UsagePoint } from '../store.ts';
+import type { LimitedUsagePoint } from './memory-limits.ts';
+import { coveringSteps, meansOf, peaksOf } from './steps.ts';
 
 export const INSTANCE_RANGES = {
   hour: { lengthMs: HOUR_MS, stepMs: MINUTE_MS },
@@ -15,12 +16,31 @@ export const INSTANCE_RANGES = {
   month: { lengthMs: 30 * DAY_MS, stepMs: HOUR_MS },
 } as const satisfies Record<SeriesRange, { lengthMs: number; stepMs: number }>;
 
+/** Null if the point has no memory reading, or only a mean. */
+export const peakOf = ({ atMs, stepMs, memoryBytes, memoryPeak }: UsagePoint): MemoryPeak | null =>
+  memoryPeak ?? (stepMs === MINUTE_MS && memoryBytes !== null ? { bytes: memoryBytes, atMs } : null);
+
+type MemoryColumns = { means: (number | null)[]; peaks: (MemoryPeak | null)[]; limits: (number | null)[] };
+
+/** Returns an instance's memory in each step. The limit is the last one of the step. */
+export function memoryColumnsOf(steps: Steps, points: readonly LimitedUsagePoint[]): MemoryColumns {
+  const read = points.filter(({ memoryBytes }) => memoryBytes !== null);
+  return {
+    means: meansOf(steps, read, ({ memoryBytes }) => memoryBytes, 0),
+    peaks: peaksOf(steps, read, (point) => peakOf(point)?.bytes ?? null).map(
+      (point) => point && peakOf(point),
+    ),
+    limits: peaksOf(steps, read, ({ atMs }) => atMs).map((last) => last?.memoryLimitBytes ?? null),
+  };
+}
+
 /** `points` are those of one step. An instance that moved during the step is listed with its later member. */
 export function usageResponseOf(points: readonly UsagePoint[]): InstanceUsageResponse {
   const byInstance = new Map(points.map((point) => [instanceKey(point), point]));
-  const value = Array.from(byInstance.values(), ({ atMs, stepMs: _step, ...usage }) => ({
+  const value = Array.from(byInstance.values(), ({ atMs, stepMs, memoryPeak: _peak, ...usage }) => ({
     ...usage,
     observedAtMs: atMs,
+    ...(stepMs > MINUTE_MS && { meanOverMs: stepMs }),
   })).toSorted(compareInstances);
   const observedAtMs = value[0]?.observedAtMs ?? null;
   const status = observedAtMs === null ? 'pending' : 'ok';
@@ -34,18 +54,21 @@ export function usageResponseOf(points: readonly UsagePoint[]): InstanceUsageRes
 export function instanceSeriesOf(
   range: SeriesRange,
   atMs: number,
-  points: readonly UsagePoint[],
+  points: readonly LimitedUsagePoint[],
 ): InstanceSeries {
   const { lengthMs, stepMs: finestMs } = INSTANCE_RANGES[range];
   const stepMs = points.reduce((max, point) => Math.max(max, point.stepMs), finestMs);
   // A coarser step at the start can hold most of the range, so it is included.
   const fromMs = atMs - lengthMs + (stepMs === finestMs ? stepMs : 0);
   const steps = coveringSteps({ fromMs, toMs: atMs + 1 }, stepMs);
+  const { means, peaks, limits } = memoryColumnsOf(steps, points);
   return {
     nowMs: atMs,
     stepMs,
     fromMs: steps.fromMs,
     cpuCores: meansOf(steps, points, ({ cpuCores }) => cpuCores, 3),
-    memoryBytes: meansOf(steps, points, ({ memoryBytes }) => memoryBytes, 0),
+    memoryBytes: means,
+    memoryMaxBytes: peaks.map((peak) => peak?.bytes ?? null),
+    memoryLimitBytes: limits,
   };
 }

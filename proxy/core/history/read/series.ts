@@ -68,7 +68,9 @@ export function seriesOf(
     answered: mean('answered', 2),
     load: mean('load1', 2),
     memoryUsedBytes: mean('memoryUsed', 0),
+    memoryUsedMaxBytes: column('memoryUsed', ({ max }) => fromStoredValue('memoryUsed', max)),
     memoryFreeBytes: mean('memoryFree', 0),
+    memoryFreeMinBytes: column('memoryFree', ({ min }) => fromStoredValue('memoryFree', min)),
     pools,
   };
 }
@@ -89,7 +91,9 @@ export function fillGaps(live: Series, past: Series, liveSinceMs: number): Serie
     answered: fill(live.answered, past.answered),
     load: fill(live.load, past.load),
     memoryUsedBytes: fill(live.memoryUsedBytes, past.memoryUsedBytes),
+    memoryUsedMaxBytes: fill(live.memoryUsedMaxBytes, past.memoryUsedMaxBytes),
     memoryFreeBytes: fill(live.memoryFreeBytes, past.memoryFreeBytes),
+    memoryFreeMinBytes: fill(live.memoryFreeMinBytes, past.memoryFreeMinBytes),
     pools: Object.fromEntries([...names].map((name) => [name, fill(live.pools[name], past.pools[name])])),
   };
 }

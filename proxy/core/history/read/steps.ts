@@ -28,3 +28,20 @@ export function meansOf<T extends { atMs: number; stepMs: number }>(
     return weight === 0 ? null : Number((sum / weight).toFixed(digits));
   });
 }
+
+/**
+ * Returns the point with the highest peak in each step. `peakOf` is null for a point whose peak is unknown, and then so
+ * is that of its step.
+ */
+export function peaksOf<T extends { atMs: number }>(
+  { fromMs, toMs, stepMs }: Steps,
+  points: readonly T[],
+  peakOf: (point: T) => number | null,
+): (T | null)[] {
+  const byStep = Map.groupBy(points, ({ atMs }) => Math.floor((atMs - fromMs) / stepMs));
+  return Array.from({ length: (toMs - fromMs) / stepMs }, (_, index) => {
+    const own = byStep.get(index) ?? [];
+    const peaks = own.map(peakOf).filter((peak) => peak !== null);
+    return peaks.length < own.length ? null : (own[peaks.indexOf(Math.max(...peaks))] ?? null);
+  });
+}

@@ -443,6 +443,35 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(await cpuAfter(402 * DAY)).toEqual([]);
     });
 
+    test('the peak of memory and its minute survive each summary', async () => {
+      const usage = [100, 100, 850, 100].map((mib, index) =>
+        usageSample(DAY_0 + (15 + index) * MINUTE, { memoryBytes: mib * MIB }),
+      );
+      await write(1, DAY_0, { usage: [usageSample(DAY_0), ...usage] });
+      const memoryPeak = { bytes: 850 * MIB, atMs: DAY_0 + 17 * MINUTE };
+      await runUpkeep(store, DAY_0 + 4 * HOUR);
+      expect(await usageOf()).toMatchObject([
+        { memoryPeak: { bytes: 100 * MIB, atMs: DAY_0 } },
+        { stepMs: 5 * MINUTE, memoryBytes: 287.5 * MIB, memoryPeak },
+      ]);
+      await runUpkeep(store, DAY_0 + 31 * DAY);
+      expect(await usageOf()).toMatchObject([{ stepMs: HOUR, memoryPeak }]);
+    });
+
+    test('a mean without a peak gets none from a summary', async () => {
+      const memoryPeak = { bytes: 200 * MIB, atMs: DAY_0 };
+      const usage = [usageSample(DAY_0, { memoryPeak }), usageSample(DAY_0 + 5 * MINUTE)];
+      await write(1, DAY_0, { usage: usage.map((each) => ({ ...each, stepMs: 5 * MINUTE })) });
+      await runUpkeep(store, DAY_0 + 31 * DAY);
+      expect(await usageOf()).toEqual([{ ...usageSample(DAY_0), stepMs: HOUR }]);
+    });
+
+    test('a final reading replaces the sample of its minute, but not its peak', async () => {
+      await write(1, DAY_0, { usage: [usageSample(DAY_0)] });
+      await write(2, DAY_0 + SECOND, { usage: [usageSample(DAY_0, { memoryBytes: 7 * MIB })] });
+      expect(await usageOf()).toMatchObject([{ memoryBytes: 7 * MIB, memoryPeak: { bytes: 100 * MIB } }]);
+    });
+
     test('notes keep every revision', async () => {
       const draft = {
         fromMs: DAY_0,

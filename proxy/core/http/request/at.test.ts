@@ -20,6 +20,8 @@ const series: Series = {
   answered: [],
   load: [],
   memoryUsedBytes: [],
+  memoryUsedMaxBytes: [],
+  memoryFreeMinBytes: [],
   memoryFreeBytes: [],
   pools: {},
 };

@@ -5,9 +5,13 @@ import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpan } from '~wire/instance-history.ts';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
 import { formatBytes, formatCpu } from '../../../lib/text/units.ts';
-import { BINARY_STEPS, type ChartData, timeAxisOf } from '../../components/charts/chart-data.ts';
+import type { ChartLine } from '../../../ui/Chart.tsx';
+import { BINARY_STEPS, type ChartData, LIMIT, timeAxisOf } from '../../components/charts/chart-data.ts';
 
 const MIN_CPU_SCALE_CORES = 0.05;
+
+const optional = (line: ChartLine): ChartLine[] =>
+  line.values.some((value) => typeof value === 'number') ? [line] : [];
 
 export function instanceCharts(
   series: InstanceSeries,
@@ -16,25 +20,37 @@ export function instanceCharts(
   timesMs: number[];
   charts: ChartData[];
 } {
-  const { cpuCores, memoryBytes } = series;
+  const { stepMs, cpuCores, memoryBytes, memoryMaxBytes, memoryLimitBytes } = series;
   const outagesMs = outagesOf(spans).map(({ fromMs }) => fromMs);
   const { timesMs, lineOf } = timeAxisOf(series, [cpuCores, memoryBytes], outagesMs);
-  const lines = (values: readonly (number | null)[]): ChartData['lines'] => [
-    { label: 'used', values: lineOf(values, MINUTE_MS), color: '--color-chart-1', filled: true },
+  const isSummarized = stepMs > MINUTE_MS;
+  const filled = (label: string, values: readonly (number | null)[]): ChartLine => ({
+    label,
+    values: lineOf(values, MINUTE_MS),
+    color: '--color-chart-1',
+    filled: true,
+  });
+  // History from versions up to 1.6 has only the means.
+  const summarized: ChartLine[] = [
+    ...optional(filled('peak', memoryMaxBytes)),
+    { label: 'mean', values: lineOf(memoryBytes, MINUTE_MS), color: '--color-chart-2', dash: [3, 2] },
   ];
   return {
     timesMs,
     charts: [
       {
         title: 'CPU',
-        lines: lines(cpuCores),
+        lines: [filled(isSummarized ? 'mean' : 'used', cpuCores)],
         atLeast: MIN_CPU_SCALE_CORES,
         format: formatCpu,
         note: '100% is one core',
       },
       {
         title: 'Memory',
-        lines: lines(memoryBytes),
+        lines: [
+          ...(isSummarized ? summarized : [filled('used', memoryBytes)]),
+          ...optional({ label: 'limit', values: lineOf(memoryLimitBytes, MINUTE_MS), ...LIMIT }),
+        ],
         atLeast: 2 ** 22,
         increments: BINARY_STEPS,
         format: formatBytes,

@@ -2,14 +2,18 @@
  * The layout of instance usage in the `series` and `samples` tables. One series per instance would take
  * hundreds of megabytes a day, so instances are spread over a fixed number of series, called shards. A row is
  * deflated text with one `StoredUsageTrack` per line.
+ *
+ * A second deflate stream can follow, with the `StoredUsagePeaks` of each track on the same line number. Versions up to
+ * 1.6 reject a longer track, but stop reading at the end of the first stream. If one of them rewrites the row, only
+ * its peaks are lost.
  */
 
 import { crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as z from 'zod/mini';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../domain/time.ts';
 import type { InstanceRef } from '../../../wire/instance-problem.ts';
-import type { Retention } from '../../store.ts';
-import { StoredUsageTrack } from '../../stored/usage.ts';
+import type { Retention, UsageQuery } from '../../store.ts';
+import { StoredUsagePeaks, StoredUsageTrack } from '../../stored/usage.ts';
 import type { Tier } from './tiers.ts';
 
 export type UsageTier = Tier & { retentionMs(retention: Retention): number };
@@ -29,6 +33,8 @@ export const USAGE_CHUNKS_MS = USAGE_TIERS.map(({ chunkMs }) => chunkMs);
 export const USAGE_METRIC = 'instance-usage';
 const SHARDS = 32;
 const MAX_INFLATED_BYTES = 64 * 1024 * 1024;
+/** What zlib returns with the `info` option, which Node's types do not describe. */
+const Inflated = z.object({ buffer: z.instanceof(Buffer), engine: z.object({ bytesWritten: z.number() }) });
 
 /** The shard does not depend on the member, so a chart needs only one series, even after a move. */
 export const shardOf = ({ project, name }: InstanceRef): string =>
@@ -39,6 +45,8 @@ export type UsageColumn = (number | null | undefined)[];
 export type UsageTrack = InstanceRef & {
   member: string;
   columns: [cpu: UsageColumn, memory: UsageColumn, total: UsageColumn];
+  /** The highest memory reading of each step, and its minute within the step. */
+  peaks: [memory: UsageColumn, minute: UsageColumn];
 };
 
 function toDeltas(column: UsageColumn): (number | null)[] {
@@ -56,25 +64,53 @@ function fromDeltas(deltas: readonly (number | null)[]): UsageColumn {
   return deltas.map((delta) => (delta === null ? null : (value += delta)));
 }
 
-export function packUsage(tracks: Iterable<UsageTrack>): Uint8Array {
-  const lines = Array.from(tracks, ({ project, name, member, columns }) =>
-    JSON.stringify([project, name, member, ...columns.map(toDeltas)]),
+function packPeaks({ columns: [, memory], peaks: [highest, minutes] }: UsageTrack): string {
+  if (highest.length === 0) return '';
+  const excesses = Array.from(highest, (peak, step) =>
+    typeof peak === 'number' ? peak - (memory[step] ?? 0) : null,
   );
-  return deflateRawSync(lines.join('\n'));
+  return JSON.stringify([excesses, minutes]);
 }
 
-/** Returns all tracks, or only those of one instance. Returns null if the row cannot be read. */
-export function unpackUsage(data: Uint8Array, only?: InstanceRef): UsageTrack[] | null {
-  const prefix = only === undefined ? '' : `${JSON.stringify([only.project, only.name]).slice(0, -1)},`;
+function unpackPeaks(line: string, memory: UsageColumn): UsageTrack['peaks'] {
+  if (line === '') return [[], []];
+  const [excesses, minutes] = z.parse(StoredUsagePeaks, JSON.parse(line));
+  return [excesses.map((excess, step) => (excess === null ? null : excess + (memory[step] ?? 0))), minutes];
+}
+
+export function packUsage(tracks: readonly UsageTrack[]): Uint8Array {
+  const lines = tracks.map(({ project, name, member, columns }) =>
+    JSON.stringify([project, name, member, ...columns.map(toDeltas)]),
+  );
+  const peaks = tracks.map(packPeaks);
+  const streams = peaks.some((line) => line !== '') ? [lines, peaks] : [lines];
+  return Buffer.concat(streams.map((each) => deflateRawSync(each.join('\n'))));
+}
+
+/** Returns the lines of the first stream, and the bytes after it. */
+function inflateLines(data: Uint8Array): { lines: string[]; rest: Uint8Array } {
+  const inflated: unknown = inflateRawSync(data, { maxOutputLength: MAX_INFLATED_BYTES, info: true });
+  const { buffer, engine } = z.parse(Inflated, inflated);
+  return { lines: buffer.toString('utf8').split('\n'), rest: data.subarray(engine.bytesWritten) };
+}
+
+/** Returns all tracks, or only those of one instance or member. Returns null if the row cannot be read. */
+export function unpackUsage(
+  data: Uint8Array,
+  { instance, member: only }: Pick<UsageQuery, 'instance' | 'member'> = {},
+): UsageTrack[] | null {
+  // Parsing takes most of the time, so the lines are selected as text.
+  const prefix = instance ? `${JSON.stringify([instance.project, instance.name]).slice(0, -1)},` : '';
+  const infix = only === undefined ? '' : `,${JSON.stringify(only)},[`;
   try {
-    const text = inflateRawSync(data, { maxOutputLength: MAX_INFLATED_BYTES }).toString('utf8');
-    return text
-      .split('\n')
-      .filter((line) => line !== '' && line.startsWith(prefix))
-      .map((line) => {
-        const [project, name, member, cpu, memory, total] = z.parse(StoredUsageTrack, JSON.parse(line));
-        return { project, name, member, columns: [fromDeltas(cpu), fromDeltas(memory), fromDeltas(total)] };
-      });
+    const { lines, rest } = inflateLines(data);
+    const peaks = rest.length === 0 ? [] : inflateLines(rest).lines;
+    return lines.flatMap((line, index): UsageTrack[] => {
+      if (line === '' || !line.startsWith(prefix) || !line.includes(infix)) return [];
+      const [project, name, member, cpu, memory, total] = z.parse(StoredUsageTrack, JSON.parse(line));
+      const columns: UsageTrack['columns'] = [fromDeltas(cpu), fromDeltas(memory), fromDeltas(total)];
+      return [{ project, name, member, columns, peaks: unpackPeaks(peaks[index] ?? '', columns[1]) }];
+    });
   } catch {
     return null;
   }

@@ -1,6 +1,7 @@
 /** Reads the stored usage of instances. */
 
 import { instanceKey } from '../../../domain/instances/instance-events.ts';
+import { MINUTE_MS } from '../../../domain/time.ts';
 import type { InstanceRef } from '../../../wire/instance-problem.ts';
 import type { ParsedRows, UsagePoint, UsageQuery } from '../../store.ts';
 import type { UnreadableRow } from '../../stored/read.ts';
@@ -37,13 +38,12 @@ export async function readUsage(db: Sql, query: UsageQuery): Promise<ParsedRows<
       .orderBy('from_ms')
       .execute();
     for (const row of rows) {
-      const tracks = unpackUsage(row.data, instance);
+      const tracks = unpackUsage(row.data, query);
       if (tracks === null)
         unreadable.push({ kind: USAGE_METRIC, name: String(row.id), problem: 'invalid data' });
       const startMs = Math.max(row.from_ms, floorTo(fromMs, stepMs));
       const endMs = Math.min(row.from_ms + chunkMs, toMs);
-      for (const { project, name, member, columns } of tracks ?? []) {
-        if (query.member !== undefined && member !== query.member) continue;
+      for (const { project, name, member, columns, peaks } of tracks ?? []) {
         for (let atMs = startMs; atMs < endMs; atMs += stepMs) {
           const step = (atMs - row.from_ms) / stepMs;
           const cpu = fromUnits(columns[0][step], CPU_UNIT_CORES);
@@ -51,7 +51,19 @@ export async function readUsage(db: Sql, query: UsageQuery): Promise<ParsedRows<
           if (cpu === null && memoryBytes === null) continue;
           const cpuCores = cpu === null ? null : Number(cpu.toFixed(3));
           const memoryTotalBytes = fromUnits(columns[2][step], MEMORY_UNIT_BYTES);
-          items.push({ project, name, member, atMs, stepMs, cpuCores, memoryBytes, memoryTotalBytes });
+          const point: UsagePoint = {
+            project,
+            name,
+            member,
+            atMs,
+            stepMs,
+            cpuCores,
+            memoryBytes,
+            memoryTotalBytes,
+          };
+          const bytes = fromUnits(peaks[0][step], MEMORY_UNIT_BYTES);
+          if (bytes !== null) point.memoryPeak = { bytes, atMs: atMs + (peaks[1][step] ?? 0) * MINUTE_MS };
+          items.push(point);
         }
       }
     }

@@ -1,5 +1,6 @@
 /** Writes instance usage, and moves expired rows to the next coarser tier. */
 
+import { MINUTE_MS } from '../../../domain/time.ts';
 import type { Retention, UsageSample } from '../../store.ts';
 import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '../../stored/usage.ts';
 import { reportDamagedRow } from '../../upkeep/damaged-rows.ts';
@@ -49,19 +50,41 @@ async function writeTier(
         .executeTakeFirstOrThrow());
     for (const [fromMs, ofChunk] of Map.groupBy(ofShard, ({ atMs }) => floorTo(atMs, tier.chunkMs))) {
       await editRow(db, id, tier, fromMs, (trackOf) => {
-        for (const sample of ofChunk) {
-          const step = Math.floor((sample.atMs - fromMs) / tier.stepMs);
-          const [cpu, memory, total] = trackOf(sample).columns;
-          cpu[step] = toUnits(sample.cpuCores, CPU_UNIT_CORES) ?? cpu[step];
-          memory[step] = toUnits(sample.memoryBytes, MEMORY_UNIT_BYTES);
-          total[step] = toUnits(sample.memoryTotalBytes, MEMORY_UNIT_BYTES);
-        }
+        for (const sample of ofChunk)
+          setStep(trackOf(sample), Math.floor((sample.atMs - fromMs) / tier.stepMs), sample);
       });
     }
   }
 }
 
-type TrackName = Omit<UsageTrack, 'columns'>;
+type Peak = { units: number; minute: number };
+
+function raisePeak({ peaks: [highest, minutes] }: UsageTrack, step: number, { units, minute }: Peak): void {
+  if (units > (highest[step] ?? -1)) [highest[step], minutes[step]] = [units, minute];
+}
+
+function setStep(track: UsageTrack, step: number, sample: UsageSample): void {
+  const [cpu, memory, total] = track.columns;
+  const [replaced, units] = [memory[step], toUnits(sample.memoryBytes, MEMORY_UNIT_BYTES)];
+  cpu[step] = toUnits(sample.cpuCores, CPU_UNIT_CORES) ?? cpu[step];
+  memory[step] = units ?? replaced;
+  total[step] = toUnits(sample.memoryTotalBytes, MEMORY_UNIT_BYTES) ?? total[step];
+  const { memoryPeak: peak } = sample;
+  if (peak !== undefined) {
+    const minute = Math.floor((peak.atMs - sample.atMs) / MINUTE_MS);
+    raisePeak(track, step, { units: Math.round(peak.bytes / MEMORY_UNIT_BYTES), minute });
+  } else if (
+    sample.stepMs === undefined &&
+    typeof replaced === 'number' &&
+    units !== null &&
+    units !== replaced
+  ) {
+    // An instance's final reading replaces the sample of its minute, which may have been higher.
+    raisePeak(track, step, { units: Math.max(replaced, units), minute: 0 });
+  }
+}
+
+type TrackName = Omit<UsageTrack, 'columns' | 'peaks'>;
 const keyOf = ({ project, name, member }: TrackName): string => JSON.stringify([project, name, member]);
 
 function readTracks({ id, data }: { id: number; data: Uint8Array }): UsageTrack[] | null {
@@ -89,13 +112,13 @@ async function editRow(
   const tracks = new Map(stored?.map((track) => [keyOf(track), track]));
   edit(({ project, name, member }) => {
     const key = keyOf({ project, name, member });
-    const track = tracks.get(key) ?? { project, name, member, columns: [[], [], []] };
+    const track = tracks.get(key) ?? { project, name, member, columns: [[], [], []], peaks: [[], []] };
     tracks.set(key, track);
     return track;
   });
   await db
     .insertInto('samples')
-    .values({ series, step_ms: chunkMs, from_ms: fromMs, data: packUsage(tracks.values()) })
+    .values({ series, step_ms: chunkMs, from_ms: fromMs, data: packUsage([...tracks.values()]) })
     .onConflict((on) =>
       on.columns(['series', 'step_ms', 'from_ms']).doUpdateSet((eb) => ({ data: eb.ref('excluded.data') })),
     )
@@ -125,6 +148,24 @@ export async function expireUsage(db: Sql, retention: Retention, nowMs: number):
   return false;
 }
 
+/** Returns the peak of `count` steps from `first`. It is null if they have no reading, or one has lost its peak. */
+function highestOf(
+  { columns: [, memory], peaks }: UsageTrack,
+  { stepMs }: Tier,
+  first: number,
+  count: number,
+): Peak | null {
+  let highest: Peak | null = null;
+  for (let step = first; step < first + count; step += 1) {
+    if (typeof memory[step] !== 'number') continue;
+    const units = peaks[0][step] ?? (stepMs === MINUTE_MS ? memory[step] : null);
+    if (typeof units !== 'number') return null;
+    if (highest === null || units > highest.units)
+      highest = { units, minute: ((step - first) * stepMs) / MINUTE_MS + (peaks[1][step] ?? 0) };
+  }
+  return highest;
+}
+
 async function rollUpRow(
   db: Sql,
   row: { id: number; series: number; from_ms: number; data: Uint8Array },
@@ -146,10 +187,20 @@ async function rollUpRow(
       target[firstStep + step] ??= Math.round(values.reduce((sum, value) => sum + value) / values.length);
     }
   };
+  const addPeaks = (source: UsageTrack, target: UsageTrack): void => {
+    for (let step = 0; step * ratio < source.columns[1].length; step += 1) {
+      const at = firstStep + step;
+      const isUnknown = typeof target.columns[1][at] === 'number' && typeof target.peaks[0][at] !== 'number';
+      const peak = isUnknown ? null : highestOf(source, tier, step * ratio, ratio);
+      if (peak !== null) raisePeak(target, at, peak);
+    }
+  };
   await editRow(db, row.series, coarser, fromMs, (trackOf) => {
     for (const track of tracks) {
-      const { columns } = trackOf(track);
-      for (const column of [0, 1, 2] as const) addMeans(track.columns[column], columns[column]);
+      const target = trackOf(track);
+      // This comes first, because it has to see which steps have a mean already.
+      addPeaks(track, target);
+      for (const column of [0, 1, 2] as const) addMeans(track.columns[column], target.columns[column]);
     }
   });
 }

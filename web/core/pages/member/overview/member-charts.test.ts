@@ -13,7 +13,9 @@ const series = (differs: Partial<Series> = {}): Series => ({
   answered: [1, 0, 1],
   load: [0.5, 0.75, null],
   memoryUsedBytes: [GIB, GIB, null],
+  memoryUsedMaxBytes: [GIB, GIB, null],
   memoryFreeBytes: [null, 2 * GIB, null],
+  memoryFreeMinBytes: [null, 2 * GIB, null],
   pools: { local: [0.5, 0.25, null] },
   ...differs,
 });
@@ -103,4 +105,17 @@ it('draws the four fullest pools and notes the total count', () => {
   expect(new Set(lines.map(({ color }) => color)).size).toBe(4);
   expect(note).toBe('the 4 fullest of 5 pools');
   expect(chart('storage').note).toBeNull();
+});
+
+it('draws the extremes of memory in long steps, and says so', () => {
+  const long = series({
+    stepMs: 900_000,
+    memoryUsedMaxBytes: [GIB, 3 * GIB, null],
+    memoryFreeMinBytes: [null, GIB, null],
+  });
+  expect(chart('memory', long).lines.map(({ label, values }) => [label, values[1]])).toEqual([
+    ['peak used', 3 * GIB],
+    ['lowest free', GIB],
+    ['total', 4 * GIB],
+  ]);
 });

@@ -44,6 +44,7 @@ export function chartsOf(
   );
   const limit = (label: string, value: number | null): ChartLine[] =>
     value === null ? [] : [{ label, values: timesMs.map(() => value), ...LIMIT }];
+  const hasSingleReadings = series.stepMs <= Math.min(everyMs.resources, everyMs.state);
   const charts: MemberChart[] = [
     {
       key: 'load',
@@ -66,8 +67,8 @@ export function chartsOf(
       title: 'Memory',
       lines: [
         {
-          label: 'used',
-          values: lineOf(series.memoryUsedBytes, everyMs.resources),
+          label: hasSingleReadings ? 'used' : 'peak used',
+          values: lineOf(series.memoryUsedMaxBytes, everyMs.resources),
           color: '--color-chart-1',
           filled: true,
         },
@@ -75,8 +76,8 @@ export function chartsOf(
         ...(series.memoryFreeBytes.some((value) => value !== null)
           ? [
               {
-                label: 'free',
-                values: lineOf(series.memoryFreeBytes, everyMs.state),
+                label: hasSingleReadings ? 'free' : 'lowest free',
+                values: lineOf(series.memoryFreeMinBytes, everyMs.state),
                 color: '--color-chart-2',
                 dash: [9, 3],
               },
