@@ -16,6 +16,7 @@ import { InstanceMatches } from '../core/wire/instance-matches.ts';
 import { InstanceSeries, InstanceUsage, InstanceUsageResponse } from '../core/wire/instance-usage.ts';
 import { WatchDecision, WatchRequest } from '../core/wire/instance-watch.ts';
 import { Instance } from '../core/wire/instance.ts';
+import { LeadUpLine, TopInstance } from '../core/wire/lead-up.ts';
 import {
   Gate,
   MaintenanceCommand,
@@ -257,6 +258,7 @@ export function registerFieldDescriptions(): void {
       'The mean number of busy cores since the previous reading. Null for the first reading after a start ' +
       "or move, and if the server reports none, as without a VM's agent or on Incus 7 with cgroup v1.",
     memoryBytes: 'Includes tmpfs and shared memory, but no reclaimable caches. Null if not reported.',
+    meanOverMs: 'Set if the figures are means over this time from `observedAtMs`, as in older history.',
     disks: 'The writable file systems, root disk first. Set only on live readings, with `member`.',
   });
   describeFields(InstanceUsageResponse, {
@@ -266,10 +268,32 @@ export function registerFieldDescriptions(): void {
   });
   describeFields(InstanceSeries, {
     stepMs: '1 min for `hour`, 5 min for `day`, otherwise 1 h. It can be longer for older usage.',
+    memoryBytes: 'The mean of each step.',
+    memoryMaxBytes:
+      'The highest reading of each step. Null where a version up to 1.6 has kept only the mean.',
+    memoryLimitBytes: '`limits.memory` at the end of each step. Null without a limit or a reading.',
   });
   describeFields(Series, {
     stepMs:
       '10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month`, or the finest that is still stored. Gaps are null.',
+    memoryUsedMaxBytes: 'The highest reading of each step.',
+    memoryFreeMinBytes: 'The lowest reading of each step.',
+  });
+  describeFields(LeadUpLine, {
+    peaks: 'The highest reading of each step. Set for memory, unless only the mean of a step was kept.',
+    limits: "An instance's `limits.memory` at the end of each step. Omitted if it had none.",
+    before:
+      'The first and the last value before the incident. Null if there is none, or if the stored steps are too ' +
+      'long to tell whether a rise came before it.',
+    beforeBasis: 'Set if `before` has the peaks or the means of longer steps instead of single readings.',
+    topInstance: "Set for a member's memory and load, if the usage of its instances was recorded.",
+  });
+  describeFields(TopInstance, {
+    rank: '`grew-most` or, if none grew notably, `largest` for memory, in bytes. `busiest` for CPU, in cores.',
+    first: 'Set with `grew-most`, unless the instance appeared on the member during the lead-up.',
+    last: 'The last figure before an outage. If the member stayed up, it can be from just after the onset.',
+    basis: 'Set if the figures are the peaks or the means of longer steps instead of single readings.',
+    atMs: "A time for a link to the instance's page, at most the onset of the incident.",
   });
   describeFields(Trends, {
     stepMs:

@@ -2,19 +2,40 @@
 
 import * as z from 'zod/mini';
 import { ListedIncident, ProblemSubject } from './incident.ts';
+import { InstanceRef } from './instance-problem.ts';
 
 /** How far the charts reach back from the incident's start. `fit` keeps its bars readable. */
 export const LeadUpRange = z.enum(['fit', 'hour', 'day']);
 export type LeadUpRange = z.infer<typeof LeadUpRange>;
 
-/** Value `i` covers the interval that starts at `fromMs + i * stepMs`. Gaps are null. */
+const Column = z.array(z.nullable(z.number()));
+
+/** What figures are, once the single readings are no longer stored. */
+export const FigureBasis = z.enum(['peak', 'mean']);
+export type FigureBasis = z.infer<typeof FigureBasis>;
+
+/** The instance that stands out on a member. Figures are in bytes, or in cores for `busiest`. */
+export const TopInstance = z.extend(InstanceRef, {
+  rank: z.enum(['grew-most', 'largest', 'busiest']),
+  first: z.exactOptional(z.number()),
+  last: z.number(),
+  basis: z.exactOptional(FigureBasis),
+  atMs: z.number(),
+});
+export type TopInstance = z.infer<typeof TopInstance>;
+
+/** Value `i` is the mean of the interval that starts at `fromMs + i * stepMs`. Gaps are null. */
 export const LeadUpLine = z.object({
   subject: ProblemSubject,
   fromMs: z.number(),
   stepMs: z.number(),
-  values: z.array(z.nullable(z.number())),
+  values: Column,
+  peaks: z.exactOptional(Column),
+  limits: z.exactOptional(Column),
   /** The first and the last value measured before the incident, or null. A long step can precede the range. */
   before: z.nullable(z.object({ first: z.number(), last: z.number() })),
+  beforeBasis: z.exactOptional(FigureBasis),
+  topInstance: z.exactOptional(TopInstance),
 });
 export type LeadUpLine = z.infer<typeof LeadUpLine>;
 

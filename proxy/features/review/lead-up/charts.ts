@@ -5,15 +5,23 @@ import { instanceLabel } from '../../../core/domain/instances/instance.ts';
 import { type Metric, poolMetric } from '../../../core/domain/resources/metrics.ts';
 import { poolSpacesOf } from '../../../core/domain/resources/pools.ts';
 import { leadUpBounds, subjectKey, subjectsOf } from '../../../core/domain/summary/lead-up.ts';
-import { catchStoreErrors } from '../../../core/history/read/store-reads.ts';
-import type { HistoryStore } from '../../../core/history/store.ts';
+import { HOUR_MS } from '../../../core/domain/time.ts';
+import { catchStoreErrors, unwrap } from '../../../core/history/read/store-reads.ts';
+import type { HistoryStore, UsagePoint } from '../../../core/history/store.ts';
 import type { Range } from '../../../core/http/request/range.ts';
 import type { Incident, ProblemSubject } from '../../../core/wire/incident.ts';
-import type { LeadUpChart, LeadUpLine, LeadUpRange, LeadUpResponse } from '../../../core/wire/lead-up.ts';
+import type {
+  LeadUpChart,
+  LeadUpLine,
+  LeadUpRange,
+  LeadUpResponse,
+  TopInstance,
+} from '../../../core/wire/lead-up.ts';
 import type { ClusterSnapshot, PartState } from '../../../core/wire/snapshot.ts';
 import { readCapacity } from './capacity.ts';
 import { readFigures } from './figures.ts';
-import { type Track, readInstanceTrack, readMemberTrack } from './tracks.ts';
+import { type HostedUsage, READING_LAG_MS, topByCpu, topByMemory } from './top-instances.ts';
+import { type Track, hasAllPeaks, readInstanceTrack, readMemberTrack } from './tracks.ts';
 
 /** The charts have this many line styles. */
 const MAX_LINES = 4;
@@ -21,7 +29,12 @@ const MAX_LINES = 4;
 /** `unit` applies if no capacity is known. */
 type ChartKind = Pick<LeadUpChart, 'metric' | 'unit'> & { label: string } & (
     | { of: 'instance'; field: 'cpuCores' | 'memoryBytes' }
-    | { of: 'member' | 'pool'; stored(name: string): Metric; poll?: 'state' | 'resources' | 'pools' }
+    | {
+        of: 'member' | 'pool';
+        stored(name: string): Metric;
+        poll?: 'state' | 'resources' | 'pools';
+        top?(usage: HostedUsage): TopInstance | undefined;
+      }
   );
 
 const CHARTS: readonly ChartKind[] = [
@@ -32,8 +45,17 @@ const CHARTS: readonly ChartKind[] = [
     of: 'member',
     stored: () => 'memoryUsed',
     poll: 'resources',
+    top: topByMemory,
   },
-  { metric: 'load', unit: 'number', label: 'Load', of: 'member', stored: () => 'load1', poll: 'state' },
+  {
+    metric: 'load',
+    unit: 'number',
+    label: 'Load',
+    of: 'member',
+    stored: () => 'load1',
+    poll: 'state',
+    top: topByCpu,
+  },
   { metric: 'latency', unit: 'ms', label: 'Response time', of: 'member', stored: () => 'latency' },
   { metric: 'instance-cpu', unit: 'cores', label: 'CPU', of: 'instance', field: 'cpuCores' },
   { metric: 'instance-memory', unit: 'bytes', label: 'Memory', of: 'instance', field: 'memoryBytes' },
@@ -51,6 +73,8 @@ type LeadUpContext = {
   /** The earliest time at which the incident can have begun. */
   onsetMs: number;
   problems: Incident['problems'];
+  /** Reads the usage of a member's instances once for all charts. */
+  usageOn: (member: string) => Promise<UsagePoint[]>;
   nowMs: number;
 };
 
@@ -72,7 +96,16 @@ export async function readLeadUp(
       : [subject],
   );
   const onsetMs = incident.startedAfterMs ?? incident.startedAtMs;
-  const context = { cluster, store, snapshot, bounds, onsetMs, problems: incident.problems, nowMs };
+  const usage = new Map<string, Promise<UsagePoint[]>>();
+  const usageOn = (member: string): Promise<UsagePoint[]> => {
+    const fromMs = Math.min(bounds.fromMs, onsetMs - HOUR_MS);
+    const points =
+      usage.get(member) ??
+      unwrap(cluster.history.usageOnMember(member, fromMs, onsetMs + READING_LAG_MS + 1));
+    usage.set(member, points);
+    return points;
+  };
+  const context = { cluster, store, snapshot, bounds, onsetMs, problems: incident.problems, usageOn, nowMs };
   const charts = CHARTS.flatMap((kind) => {
     const own = subjects.filter((subject) => subject.kind === kind.of);
     return own.length === 0 ? [] : [readChart(kind, own, context)];
@@ -123,12 +156,17 @@ async function readLines(
   const shares = sources.filter(({ capacity }) => capacity !== null);
   const { probeIntervalMs, rings: slowPolls } = snapshot;
   const everyMs = kind.poll === undefined ? probeIntervalMs : slowPolls[kind.poll].everyMs;
-  const lines = (shares.length > 0 ? shares : sources).map(({ subject, ...source }) => {
+  const lines = (shares.length > 0 ? shares : sources).map(async ({ subject, ...source }) => {
     // A member can get its name during the incident.
     const wasListed = snapshot.members.some(({ server_name }) => server_name === source.member);
     const namedAtMs = wasListed ? snapshot.observedAtMs : bounds.toMs;
     const query = { ...source, namedAtMs, everyMs, probeIntervalMs, nowMs };
-    return readLine(subject, (range) => readMemberTrack(cluster, query, range), context);
+    const line = await readLine(subject, (range) => readMemberTrack(cluster, query, range), context);
+    const topInstance = kind.top?.({
+      points: await context.usageOn(source.member),
+      ...leadOf(subject, context),
+    });
+    return { ...line, ...(topInstance && { topInstance }) };
   });
   return { unit: shares.length > 0 ? 'share' : kind.unit, lines: await Promise.all(lines) };
 }
@@ -140,16 +178,31 @@ function reporterOf({ name }: ProblemSubject, { members }: ClusterSnapshot): str
   return reporter?.server_name ?? '';
 }
 
+const leadOf = (
+  subject: ProblemSubject,
+  { bounds, onsetMs, problems }: LeadUpContext,
+): Omit<HostedUsage, 'points'> => ({
+  lead: { fromMs: bounds.fromMs, toMs: onsetMs },
+  problems: problems.filter((each) => subjectKey(each.subject) === subjectKey(subject)),
+});
+
 async function readLine(
   subject: ProblemSubject,
   read: (range: Range) => Promise<Track>,
-  { bounds, onsetMs, problems }: LeadUpContext,
+  context: LeadUpContext,
 ): Promise<LeadUpLine> {
-  const whole = await read(bounds);
-  const lead = { fromMs: bounds.fromMs, toMs: onsetMs };
-  const own = problems.filter((each) => subjectKey(each.subject) === subjectKey(subject));
-  const before = await readFigures(read, whole, lead, own);
-  return { subject, fromMs: whole.fromMs, stepMs: whole.stepMs, values: whole.values, before };
+  const whole = await read(context.bounds);
+  const { fromMs, stepMs, values, peaks, limits } = whole;
+  const { lead, problems } = leadOf(subject, context);
+  return {
+    subject,
+    fromMs,
+    stepMs,
+    values,
+    ...(peaks && hasAllPeaks(whole) && { peaks: peaks.values }),
+    ...(limits?.some((limit) => limit !== null) && { limits }),
+    ...(await readFigures(read, whole, lead, problems)),
+  };
 }
 
 export function lineLabel({ kind, name, project = 'default', member }: ProblemSubject): string {

@@ -1,7 +1,13 @@
 /** The section of a Markdown report on the time before an incident. */
 
-import { formatFigure } from '../../../core/domain/summary/lead-up-figures.ts';
-import type { LeadUpChart, LeadUpResponse } from '../../../core/wire/lead-up.ts';
+import { instanceLabel } from '../../../core/domain/instances/instance.ts';
+import {
+  RANK_LABELS,
+  basisSuffix,
+  formatFigure,
+  formatTopFigures,
+} from '../../../core/domain/summary/lead-up-figures.ts';
+import type { LeadUpChart, LeadUpLine, LeadUpResponse } from '../../../core/wire/lead-up.ts';
 import type { OtherChanges, ReviewLogEntry } from '../../../core/wire/review.ts';
 import { type Clock, section, table } from '../layout.ts';
 import { markdownText } from '../markdown-text.ts';
@@ -38,19 +44,25 @@ function figures({ fromMs, charts }: LeadUpResponse, clock: Clock): string[] {
   if (charts.length === 0) return [];
   return [
     `The first and last figures from ${clock.both(fromMs)} until the incident:`,
-    charts
-      .map((chart) => `- ${markdownText(`${chart.title}: ${chart.missing ?? figuresOf(chart)}`)}`)
-      .join('\n'),
+    charts.map(itemOf).join('\n'),
   ];
 }
 
-const figuresOf = ({ title, lines, unit }: LeadUpChart): string =>
-  lines
-    .map(({ subject, before }) => {
-      const text =
-        before === null
-          ? 'no data'
-          : `${formatFigure(before.first, unit)} to ${formatFigure(before.last, unit)}`;
-      return title.endsWith(` of ${lineLabel(subject)}`) ? text : `${text} (${lineLabel(subject)})`;
-    })
-    .join(', ');
+/** Several subjects get a nested list. */
+function itemOf({ title, lines, unit, missing }: LeadUpChart): string {
+  const [only] = lines.filter(({ subject }) => title.endsWith(` of ${lineLabel(subject)}`));
+  const text = missing ?? (only && figuresOf(only, unit));
+  if (text !== undefined) return `- ${markdownText(`${title}: ${text}`)}`;
+  const items = lines.map(
+    (line) => `  - ${markdownText(`${lineLabel(line.subject)}: ${figuresOf(line, unit)}`)}`,
+  );
+  return [`- ${markdownText(title)}:`, ...items].join('\n');
+}
+
+function figuresOf({ before, beforeBasis, topInstance: top }: LeadUpLine, unit: LeadUpChart['unit']): string {
+  const own =
+    before === null
+      ? 'too few values'
+      : `${formatFigure(before.first, unit)} to ${formatFigure(before.last, unit)}${basisSuffix(beforeBasis, true)}`;
+  return top ? `${own}. ${RANK_LABELS[top.rank]}: ${instanceLabel(top)}, ${formatTopFigures(top)}` : own;
+}

@@ -4,11 +4,14 @@ import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { MAX_MISSED_POLLS } from '../../../core/domain/freshness.ts';
 import { type Metric, fromStoredValue, poolOfMetric } from '../../../core/domain/resources/metrics.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../core/domain/time.ts';
-import { coveringSteps, meansOf } from '../../../core/history/read/steps.ts';
+import { memoryColumnsOf } from '../../../core/history/read/past-usage.ts';
+import { coveringSteps, meansOf, peaksOf } from '../../../core/history/read/steps.ts';
 import { unwrap } from '../../../core/history/read/store-reads.ts';
+import { RAW } from '../../../core/history/sql/samples/tiers.ts';
 import type { Steps } from '../../../core/history/store.ts';
 import type { Range } from '../../../core/http/request/range.ts';
 import type { InstanceRef } from '../../../core/wire/instance-problem.ts';
+import type { FigureBasis } from '../../../core/wire/lead-up.ts';
 import type { Series } from '../../../core/wire/series.ts';
 import type { Capacity } from './capacity.ts';
 
@@ -20,6 +23,13 @@ export type Track = Steps & {
   values: Column;
   /** The share of a member's probes that succeeded. */
   answered?: Column;
+  /** Whether a step can stand for several readings. */
+  isSummarized: boolean;
+  /** Set for memory. Like `measured` and `values`, but null also where only the mean was kept. */
+  peaks?: { measured: Column; values: Column };
+  /** Set for an instance's memory: the minute of each peak. */
+  peakTimesMs?: Column;
+  limits?: Column;
 };
 
 const STEPS_MS = [10 * SECOND_MS, MINUTE_MS, 5 * MINUTE_MS, 15 * MINUTE_MS, HOUR_MS, 6 * HOUR_MS];
@@ -40,8 +50,22 @@ export async function readInstanceTrack(
     range,
     points.reduce((max, { stepMs }) => Math.max(max, stepMs), stepFor(range)),
   );
-  const measured = meansOf(steps, points, (point) => point[field], DIGITS);
-  return { ...steps, measured, values: measured };
+  const isSummarized = steps.stepMs > MINUTE_MS;
+  if (field === 'cpuCores') {
+    const measured = meansOf(steps, points, ({ cpuCores }) => cpuCores, DIGITS);
+    return { ...steps, isSummarized, measured, values: measured };
+  }
+  const { means, peaks, limits } = memoryColumnsOf(steps, points);
+  const highest = peaks.map((peak) => peak?.bytes ?? null);
+  return {
+    ...steps,
+    isSummarized,
+    measured: means,
+    values: means,
+    peaks: { measured: highest, values: highest },
+    peakTimesMs: peaks.map((peak) => peak?.atMs ?? null),
+    limits,
+  };
 }
 
 type MemberTrackQuery = {
@@ -68,37 +92,59 @@ export async function readMemberTrack(
   );
   // Samples are stored once a minute, so the latest ones are only in memory.
   const live = members.series(member, 'hour', nowMs);
-  const columnOf = (name: Metric, total: Capacity | null): Column => {
+  const columnOf = (name: Metric, total: Capacity | null, basis: FigureBasis = 'mean'): Column => {
+    const merge = basis === 'mean' ? meansOf : highestOf;
     const relative = (value: number, endMs: number): number => value / (total?.(endMs - 1) ?? 1);
-    const stored = meansOf(
+    const stored = merge(
       steps,
       rows.flatMap((row) => (row.metric === name && row.count > 0 ? { ...row, stepMs } : [])),
-      ({ sum, count, atMs }) => relative(fromStoredValue(name, sum / count), atMs + stepMs),
+      ({ sum, count, max, atMs }) =>
+        relative(fromStoredValue(name, basis === 'mean' ? sum / count : max), atMs + stepMs),
       DIGITS,
     );
     if (live === undefined) return stored;
     const pool = poolOfMetric(name);
     // The pools in memory are shares already.
     if (pool !== null && total === null) return stored;
-    const points = liveColumn(live, name).flatMap((value, index) => {
-      const atMs = live.fromMs + index * live.stepMs;
-      if (value === null) return [];
-      return {
-        atMs,
-        stepMs: live.stepMs,
-        value: pool === null ? relative(value, atMs + live.stepMs) : value,
-      };
+    const points = (basis === 'mean' ? liveColumn(live, name) : live.memoryUsedMaxBytes).flatMap(
+      (value, index) => {
+        const atMs = live.fromMs + index * live.stepMs;
+        if (value === null) return [];
+        return {
+          atMs,
+          stepMs: live.stepMs,
+          value: pool === null ? relative(value, atMs + live.stepMs) : value,
+        };
+      },
+    );
+    return merge(steps, points, ({ value }) => value, DIGITS).map((value, index) => {
+      const own = stored[index] ?? null;
+      // A step can be stored only in part.
+      return basis === 'peak' && own !== null && value !== null ? Math.max(own, value) : (own ?? value);
     });
-    return meansOf(steps, points, ({ value }) => value, DIGITS).map((value, index) => stored[index] ?? value);
   };
   const measured = columnOf(metric, capacity);
   // A probe that runs in every step leaves no room for a missing one.
   const probeSteps = probeIntervalMs < stepMs ? 0 : Math.ceil(probeIntervalMs / stepMs);
   const answered = held(columnOf('answered', null), probeSteps, () => true);
   const freshSteps = Math.ceil((MAX_MISSED_POLLS * everyMs) / stepMs) - 1;
-  const values = held(measured, freshSteps, (index) => answered[index] === 1);
-  return { ...steps, measured, values, answered };
+  const hold = (column: Column): Column => held(column, freshSteps, (index) => answered[index] === 1);
+  const peaks = metric === 'memoryUsed' ? columnOf(metric, capacity, 'peak') : null;
+  return {
+    ...steps,
+    isSummarized: stepMs > Math.max(RAW.stepMs, everyMs),
+    measured,
+    values: hold(measured),
+    answered,
+    ...(peaks !== null && { peaks: { measured: peaks, values: hold(peaks) } }),
+  };
 }
+
+const highestOf: typeof meansOf = (steps, points, valueOf, digits) =>
+  peaksOf(steps, points, valueOf).map((point) => {
+    const value = point && valueOf(point);
+    return value === null ? null : Number(value.toFixed(digits));
+  });
 
 function liveColumn(series: Series, metric: Metric): Column {
   if (metric === 'answered') return series.answered;
@@ -117,3 +163,7 @@ function held(column: Column, maxSteps: number, isUp: (index: number) => boolean
     return last?.value ?? null;
   });
 }
+
+/** Whether every step with a reading has its peak. Peaks and means in one line would show a change that never was. */
+export const hasAllPeaks = ({ measured, peaks }: Track): boolean =>
+  peaks !== undefined && measured.every((value, index) => value === null || peaks.measured[index] !== null);

@@ -98,7 +98,8 @@ export function ImpactPanel({
           '--names': columnFor(names, 13),
           '--notes': columnFor(
             preview.map(({ label }) => label),
-            19,
+            // The notes of a member's charts also name an instance.
+            kinds.has('member') || kinds.has('cluster') ? 23 : 19,
           ),
           '--lane': isDense ? '1.5rem' : '1.8125rem',
           '--plot': isDense ? '3rem' : '3.625rem',
@@ -136,6 +137,7 @@ export function ImpactPanel({
               {plots.map((plot) => (
                 <PlotRow
                   key={plot.metric}
+                  cluster={incident.cluster}
                   plot={plot}
                   subjects={subjects}
                   view={view}

@@ -1,41 +1,48 @@
 import { type SVGProps, memo } from 'react';
-import { formatFigure } from '~domain/summary/lead-up-figures.ts';
-import { formatDuration } from '~domain/text/duration.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { RANK_LABELS, basisSuffix, formatFigure, formatTopFigures } from '~domain/summary/lead-up-figures.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
+import type { FigureBasis, TopInstance } from '~wire/lead-up.ts';
 import { LIMIT, LINE_STYLES } from '../../../../core/components/charts/chart-data.ts';
+import { useDisplay } from '../../../../core/url/display.tsx';
+import { pagePaths } from '../../../../core/url/paths.ts';
 import { shortenNames } from '../../../../lib/text/short-names.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { ShortNamesContext, UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { AxisRow, type AxisView, Reading } from './AxisRow.tsx';
-import { PLOT_SIZE, type Plot, type PlotLine, isCoarse, pathsOf } from './plots.ts';
+import { PLOT_SIZE, type Plot, type PlotLine, describeSteps, pathsOf } from './plots.ts';
 import { figureAt } from './readings.ts';
 
 const NAME_REM = 8.5;
 /** A share from here on is emphasized. */
 const HIGH_SHARE = 0.9;
 
-function strokeOf({ style }: PlotLine): SVGProps<SVGPathElement> {
-  const { color, dash } = LINE_STYLES[style] ?? LIMIT;
+/** Without a line, returns the stroke of a limit. */
+function strokeOf(line?: PlotLine): SVGProps<SVGPathElement> {
+  const { color, dash } = (line && LINE_STYLES[line.style]) ?? LIMIT;
   return { stroke: `var(${color})`, strokeDasharray: dash?.join(' '), strokeWidth: 1.5, fill: 'none' };
 }
 
 /** The first chart says which time the figures of all of them cover. */
-type PlotRowProps = { plot: Plot; view: AxisView; subjects: readonly ProblemSubject[]; isFirst: boolean };
+type PlotRowProps = {
+  cluster: string;
+  plot: Plot;
+  view: AxisView;
+  subjects: readonly ProblemSubject[];
+  isFirst: boolean;
+};
 
-export function PlotRow({ plot, view: { bounds, cursorMs }, subjects, isFirst }: PlotRowProps) {
+export function PlotRow({ cluster, plot, view: { bounds, cursorMs }, subjects, isFirst }: PlotRowProps) {
   const { title, unit, lines, missing = 'No data in this range.' } = plot;
   if (lines.length === 0) return <MissingPlot title={title} reason={missing} />;
   // The title names only a single subject. Of several, just one may have data.
   const isShared = subjects.filter(({ kind }) => kind === lines[0]?.subject.kind).length !== 1;
-  const stepMs = Math.max(...lines.map((line) => line.stepMs));
+  const { label: step, basis: drawnBasis } = describeSteps(plot, bounds);
   const name = (
     <p className="text-soft">
       <UntrustedText text={title} />{' '}
-      {isCoarse(stepMs, bounds) && (
-        <span className="text-sm whitespace-nowrap text-faint sm:block">
-          one value per {formatDuration(stepMs)}
-        </span>
-      )}
+      {step !== null && <span className="text-sm whitespace-nowrap text-faint sm:block">{step}</span>}
     </p>
   );
   const note = (
@@ -66,9 +73,12 @@ export function PlotRow({ plot, view: { bounds, cursorMs }, subjects, isFirst }:
               <Figures
                 line={line}
                 unit={unit}
+                basis={line.beforeBasis === drawnBasis ? undefined : line.beforeBasis}
                 suffix={isFirst ? ` before${isShared ? '' : ' the incident'}` : ''}
               />
             </Reading>
+            {line.topInstance && <TopInstanceNote cluster={cluster} top={line.topInstance} />}
+            <LimitNote line={line} />
           </div>
         ))}
       </div>
@@ -88,7 +98,39 @@ export const MissingPlot = ({ title, reason }: { title: string; reason: string }
   </li>
 );
 
-function Figures({ line: { before }, unit, suffix }: { line: PlotLine; unit: Plot['unit']; suffix: string }) {
+function TopInstanceNote({ cluster, top }: { cluster: string; top: TopInstance }) {
+  const path = pagePaths(useDisplay(), top.atMs).instance(cluster, top.project, top.name);
+  return (
+    <p className="col-start-2 -col-end-1 wrap-anywhere">
+      {RANK_LABELS[top.rank]}:{' '}
+      <TextLink to={path}>
+        <UntrustedText text={qualifiedName(top)} />
+      </TextLink>
+      , <span className="whitespace-nowrap">{formatTopFigures(top)}</span>
+    </p>
+  );
+}
+
+/** The legend of the dashed line. It has every limit of the range, because a lowered one is often raised again. */
+function LimitNote({ line: { limitSamples } }: { line: PlotLine }) {
+  const limits = limitSamples
+    .filter(({ value }, index) => value !== limitSamples[index - 1]?.value)
+    .map(({ value }) => formatFigure(value, 'bytes'));
+  if (limits.length === 0) return null;
+  return (
+    <p className="col-start-2 -col-end-1">
+      <svg aria-hidden="true" width="22" height="4" className="mr-1.5 inline-block">
+        <path d="M0 2H22" {...strokeOf()} />
+      </svg>
+      Limit: {limits.join(', then ')}
+    </p>
+  );
+}
+
+/** `basis` is omitted if the name of the row says it already. */
+type FiguresProps = { line: PlotLine; unit: Plot['unit']; basis: FigureBasis | undefined; suffix: string };
+
+function Figures({ line: { before }, unit, basis, suffix }: FiguresProps) {
   if (before === null) return 'Too few values';
   const [first, last] = [formatFigure(before.first, unit), formatFigure(before.last, unit)];
   const isHigh = unit === 'share' && before.last >= HIGH_SHARE;
@@ -96,6 +138,7 @@ function Figures({ line: { before }, unit, suffix }: { line: PlotLine; unit: Plo
     <>
       {first !== last && `${first} to `}
       {isHigh ? <strong className="font-semibold text-attention">{last}</strong> : last}
+      {basisSuffix(basis, first !== last)}
       {suffix}
     </>
   );
@@ -123,6 +166,9 @@ const Drawing = memo(function Drawing({
         return (
           <g key={each.name}>
             <path d={area} className={lines.length === 1 ? 'fill-accent/10' : 'fill-accent/4'} />
+            {each.limitSamples.length > 0 && (
+              <path d={pathsOf({ ...each, samples: each.limitSamples }, top, bounds).line} {...strokeOf()} />
+            )}
             <path d={line} {...strokeOf(each)} />
           </g>
         );

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ReviewBar } from '~wire/review.ts';
 import type { LaneStates } from '../../../../core/components/lanes/lane-states.ts';
-import { pathsOf, plotsOf } from './plots.ts';
+import { describeSteps, pathsOf, plotsOf } from './plots.ts';
 
 const BOUNDS = { fromMs: 0, toMs: 1000 };
 const subject = { kind: 'member', name: 'h1', member: 'h1' } as const;
@@ -47,4 +47,26 @@ it('leaves out all phases of an earlier outage', () => {
 
 it('keeps a value that was measured during an outage', () => {
   expect(draw(100, [null, 1], [{ state: 'down', fromMs: 50, toMs: null }])).toBe('M100 0L200 0');
+});
+
+it.each([
+  [{ peaks: [850] }, 850, 'peak per 5 min'],
+  [{}, 131, 'mean per 5 min'],
+])('draws memory with %j below its limit, and says what it is', (peaks, value, label) => {
+  const line = {
+    subject,
+    fromMs: 0,
+    stepMs: 300_000,
+    values: [131],
+    limits: [2 ** 30],
+    before: null,
+    ...peaks,
+  };
+  const [plot] = plotsOf(
+    [{ metric: 'instance-memory', unit: 'bytes', title: '', lines: [line] }],
+    [],
+    BOUNDS,
+  );
+  expect(plot).toMatchObject({ top: 2 ** 30, lines: [{ samples: [{ value }] }] });
+  expect(plot && describeSteps(plot, BOUNDS).label?.replace('\u00a0', ' ')).toBe(label);
 });

@@ -2,15 +2,22 @@
 
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { subjectKey } from '~domain/summary/lead-up.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
-import type { LeadUpChart, LeadUpLine } from '~wire/lead-up.ts';
+import type { FigureBasis, LeadUpChart, LeadUpLine } from '~wire/lead-up.ts';
 import { type Bounds, type ValueInterval, toPx } from '../../../../lib/time/intervals.ts';
 import type { Course } from './useCourses.ts';
 
 type Sample = ValueInterval<number>;
 
-/** `style` is the same for a subject in all charts. */
-export type PlotLine = LeadUpLine & { name: string; style: number; samples: Sample[] };
+/** `style` is the same for a subject in all charts. `samples` are the peaks, if the line has them. */
+export type PlotLine = LeadUpLine & {
+  name: string;
+  style: number;
+  samples: Sample[];
+  limitSamples: Sample[];
+};
 
 /** The y-axis extends from zero to `top`. */
 export type Plot = Omit<LeadUpChart, 'lines'> & { lines: PlotLine[]; top: number };
@@ -32,6 +39,24 @@ const MIN_SMOOTH_VALUES = 30;
 
 export const isCoarse = (stepMs: number, { fromMs, toMs }: Bounds): boolean =>
   stepMs * MIN_SMOOTH_VALUES > toMs - fromMs;
+
+/** `label` is null if a value is a single reading, or close to one. `basis` is set if it applies to every line. */
+export function describeSteps(
+  { metric, lines }: Plot,
+  bounds: Bounds,
+): { label: string | null; basis?: FigureBasis } {
+  const stepMs = Math.max(...lines.map((line) => line.stepMs));
+  const per = `per ${formatDuration(stepMs)}`;
+  // Instances are read once a minute.
+  const isSummarized = metric.startsWith('instance-') ? stepMs > MINUTE_MS : stepMs >= MINUTE_MS;
+  if (!isSummarized) return { label: isCoarse(stepMs, bounds) ? `one value ${per}` : null };
+  const [basis, other] = new Set(
+    lines.map(({ peaks }): FigureBasis => (peaks === undefined ? 'mean' : 'peak')),
+  );
+  return basis === undefined || other !== undefined
+    ? { label: `peak or mean ${per}` }
+    : { label: `${basis} ${per}`, basis };
+}
 
 export function nameOf({ kind, name, project = 'default', member }: ProblemSubject): string {
   if (name === null) return 'Cluster';
@@ -66,7 +91,8 @@ function outagesOf({ bars, states }: Course): Bounds[] {
 }
 
 function samplesOf(
-  { subject, fromMs, stepMs, values }: LeadUpLine,
+  { subject, fromMs, stepMs }: LeadUpLine,
+  values: LeadUpLine['values'],
   lanes: readonly Course[],
   bounds: Bounds,
 ): Sample[] {
@@ -100,16 +126,20 @@ export function plotsOf(charts: readonly LeadUpChart[], lanes: readonly Course[]
       ...line,
       name: nameOf(line.subject),
       style: styleOf(line.subject),
-      samples: samplesOf(line, lanes, bounds),
+      samples: samplesOf(line, line.peaks ?? line.values, lanes, bounds),
+      // The limits of several instances could not be told apart.
+      limitSamples: chart.lines.length === 1 ? samplesOf(line, line.limits ?? [], lanes, bounds) : [],
     }));
-    const values = lines.flatMap(({ samples }) => samples.map(({ value }) => value));
+    const values = lines.flatMap(({ samples, limitSamples }) =>
+      [...samples, ...limitSamples].map(({ value }) => value),
+    );
     return { ...chart, lines, top: Math.max(MIN_TOPS[chart.unit], ...values) };
   });
 }
 
 /** Returns SVG paths that break at every gap. A coarse value is level across its whole interval. */
 export function pathsOf(
-  { samples, stepMs }: PlotLine,
+  { samples, stepMs }: Pick<PlotLine, 'samples' | 'stepMs'>,
   top: number,
   bounds: Bounds,
 ): { line: string; area: string } {

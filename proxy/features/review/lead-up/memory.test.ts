@@ -1,0 +1,198 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createMemberDetails } from '../../../core/cluster/state/member-details.ts';
+import { formatTopFigures } from '../../../core/domain/summary/lead-up-figures.ts';
+import { snapshotOf } from '../../../core/domain/testing/snapshots.ts';
+import { unwrap } from '../../../core/history/read/store-reads.ts';
+import type { Batch, UsageSample } from '../../../core/history/store.ts';
+import {
+  DAY,
+  DAY_0,
+  MIB,
+  MINUTE,
+  batch,
+  sample,
+  usageSample,
+} from '../../../core/history/testing/batches.ts';
+import { DEFAULT_RETENTION } from '../../../core/history/upkeep/retention.ts';
+import { ok } from '../../../core/util/result.ts';
+import type { Incident, ProblemSubject } from '../../../core/wire/incident.ts';
+import type { LeadUpChart, LeadUpLine } from '../../../core/wire/lead-up.ts';
+import { makeHistory } from '../../../testing/history.ts';
+import { readLeadUp } from './charts.ts';
+
+const at = (minute: number): number => DAY_0 + minute * MINUTE;
+const HOST: ProblemSubject = { kind: 'member', name: 'node-1', member: 'node-1' };
+const WIKI: ProblemSubject = { kind: 'instance', name: 'wiki', project: 'default', member: 'node-1' };
+
+/** It begins in the second minute of a 5-minute step. */
+function incidentOf(subject: ProblemSubject, cause: string, endMinute: number): Incident {
+  const common = { severity: 'degraded', startedAtMs: at(11.5), endedAtMs: at(endMinute) } as const;
+  const problems = [{ ...common, key: cause, subject, cause, text: 'down', witnessed: true }];
+  return {
+    ...common,
+    id: 'a',
+    cluster: 'prod',
+    title: 'down',
+    currentSeverity: null,
+    acknowledgment: null,
+    problems,
+    history: [],
+  };
+}
+const CRASH = incidentOf(WIKI, 'instance-stopped', 12.5);
+const SHORT_OUTAGE = incidentOf(HOST, 'member-down', 12.5);
+const LONG_OUTAGE = incidentOf(HOST, 'member-down', 20);
+
+/** The instance uses `usual` MiB from minute 0, and `later` from minute 10. Its CPU is proportional. */
+const course = (name: string, usual: number | null, ...later: (number | null)[]): UsageSample[] =>
+  [...Array.from({ length: 10 }, () => usual), ...later].flatMap((mib, minute) =>
+    mib === null ? [] : usageSample(at(minute), { name, memoryBytes: mib * MIB, cpuCores: mib / 1000 }),
+  );
+
+async function review(
+  incident: Incident,
+  records: Partial<Batch>,
+  days: number,
+): Promise<Partial<Record<LeadUpChart['metric'], LeadUpLine>>> {
+  const view = { seq: 0, snapshot: snapshotOf(), changes: [], events: [], flapping: [] };
+  const usage = async (query: Partial<Parameters<typeof store.usage>[0]>, fromMs: number, toMs: number) =>
+    ok((await unwrap(store.usage({ cluster: 'prod', fromMs, toMs, ...query }))).items);
+  const history = await makeHistory({
+    instanceUsage: (instance, fromMs, toMs) => usage({ instance }, fromMs, toMs),
+    usageOnMember: (member, fromMs, toMs) => usage({ member }, fromMs, toMs),
+  });
+  const { store } = history;
+  onTestFinished(() => store.close());
+  const samples = [sample(at(5)), sample(at(5), { metric: 'memoryUsed' })];
+  await unwrap(store.write(batch(1, at(30), { samples, ...records })));
+  const nowMs = at(30) + days * DAY;
+  while (await unwrap(store.upkeep(DEFAULT_RETENTION, nowMs)));
+  const cluster = {
+    key: 'prod',
+    history: history.past('prod'),
+    members: createMemberDetails(),
+    view: () => view,
+  };
+  const { charts } = await readLeadUp(cluster, store, incident, 'fit', nowMs);
+  return Object.fromEntries(charts.map(({ metric, lines }) => [metric, lines[0]]));
+}
+
+describe("an instance's memory before its crash", () => {
+  const lineOf = async (usage: UsageSample[], days: number) =>
+    (await review(CRASH, { usage }, days))['instance-memory'];
+
+  it.each([
+    [0, undefined],
+    [3, 'peak'],
+  ])('ends on the last reading after %d days', async (days, basis) => {
+    const line = await lineOf(course('wiki', 300, 300, 1900, null, 300), days);
+    expect([line?.before, line?.beforeBasis]).toEqual([{ first: 300 * MIB, last: 1900 * MIB }, basis]);
+    expect(line?.peaks).toContain(1900 * MIB);
+  });
+
+  it('is left out if a peak after the restart hides it', async () => {
+    expect((await lineOf(course('wiki', 300, 300, 1900, null, 2000), 3))?.before).toBeNull();
+  });
+
+  it('is kept if that peak is too low to hide a rise', async () => {
+    const line = await lineOf(course('wiki', 300, 300, 300, null, 310), 3);
+    expect(line?.before).toEqual({ first: 300 * MIB, last: 300 * MIB });
+  });
+
+  it('is left out if only means were kept', async () => {
+    const line = await lineOf(
+      [0, 5, 10].map((minute) => usageSample(at(minute), { name: 'wiki', stepMs: 5 * MINUTE })),
+      3,
+    );
+    expect([line?.before, line?.peaks]).toEqual([null, undefined]);
+  });
+});
+
+it("a member's memory keeps its peak in long steps", async () => {
+  const samples = [100, 850].map((value, index) =>
+    sample(at(5 + index), { metric: 'memoryUsed', min: value, sum: value, max: value }),
+  );
+  const { memory } = await review(LONG_OUTAGE, { samples }, 31);
+  expect((memory?.peaks?.find(Boolean) ?? 0) / (memory?.values.find(Boolean) ?? 0)).toBeCloseTo(850 / 475);
+});
+
+describe.each([0, 3])('the instance beside a member after %d days', (days) => {
+  const DB = course('db', 4000, 4000, 4000);
+  it.each<[string, Incident, UsageSample[], object | undefined]>([
+    [
+      'grew most',
+      LONG_OUTAGE,
+      [...DB, ...course('hog', 10, 10, 820)],
+      { name: 'hog', rank: 'grew-most', first: 10 * MIB, last: 820 * MIB },
+    ],
+    [
+      'grew just before a short outage',
+      SHORT_OUTAGE,
+      [...DB, ...course('hog', 10, 10, 820, null, 10)],
+      { name: 'hog', last: 820 * MIB },
+    ],
+    [
+      'is the largest if none grew notably',
+      LONG_OUTAGE,
+      [...DB, ...course('web', 10, 10, 40)],
+      { name: 'db', rank: 'largest', last: 4000 * MIB },
+    ],
+    [
+      'did not grow after the outage',
+      SHORT_OUTAGE,
+      [...DB, ...course('web', 10, 10, 10, null, 900)],
+      { name: 'db', rank: 'largest' },
+    ],
+    [
+      'can be read just after the onset if the member stayed up',
+      incidentOf(HOST, 'memory', 20),
+      [...DB, ...course('hog', 10, 10, 10, 820, 10)],
+      { name: 'hog', last: 820 * MIB },
+    ],
+    [
+      'is not one of another member',
+      LONG_OUTAGE,
+      DB.map((each) => ({ ...each, member: 'node-2' })),
+      undefined,
+    ],
+    ['has not ended long before', LONG_OUTAGE, [...DB, ...course('job', 9000).slice(0, 3)], { name: 'db' }],
+  ])('%s', async (_title, incident, usage, expected) => {
+    const { memory } = await review(incident, { usage }, days);
+    expect(memory?.topInstance).toEqual(expected && expect.objectContaining(expected));
+    expect(memory?.topInstance?.basis).toBe(expected && days > 0 ? 'peak' : undefined);
+  });
+
+  it('has no first figure if it is new', async () => {
+    const top = (await review(LONG_OUTAGE, { usage: [...DB, ...course('hog', null, 820, 820)] }, days)).memory
+      ?.topInstance;
+    expect([top?.name, top?.rank, top?.first]).toEqual(['hog', 'grew-most', undefined]);
+  });
+
+  it('has the most CPU', async () => {
+    const { load } = await review(LONG_OUTAGE, { usage: [...DB, ...course('hog', 10, 6100, 6100)] }, days);
+    expect(load?.topInstance).toMatchObject({ name: 'hog', rank: 'busiest', last: 6.1 });
+    expect(load?.topInstance?.basis).toBe(days > 0 ? 'mean' : undefined);
+  });
+});
+
+it('does not say which instance grew most if a peak after the outage may hide another', async () => {
+  const usage = [...course('db', 4000, 4000, 4200), ...course('hog', 10, 10, 820, null, 900)];
+  const top = (await review(SHORT_OUTAGE, { usage }, 3)).memory?.topInstance;
+  expect(top).toMatchObject({ name: 'db', rank: 'largest' });
+});
+
+it('names no busiest instance if a mean mixes the time before and after the outage', async () => {
+  const usage = [...course('db', 400, 400, 400), ...course('web', 10, 10, 10, null, 9000)];
+  expect((await review(SHORT_OUTAGE, { usage }, 3)).load?.topInstance).toBeUndefined();
+});
+
+it.each([
+  [{ rank: 'grew-most', first: 3174 * MIB, last: 14_336 * MIB }, '3.10 to 14.0 GiB'],
+  [{ rank: 'grew-most', first: 300 * MIB, last: 1900 * MIB, basis: 'peak' }, '300 MiB to 1.86 GiB (peaks)'],
+  [{ rank: 'grew-most', last: 820 * MIB }, 'to 820 MiB'],
+  [{ rank: 'busiest', last: 6.1, basis: 'mean' }, '6.1 cores (mean)'],
+] as const)('formats %o', (top, text) => {
+  expect(formatTopFigures({ project: 'default', name: 'a', atMs: 0, ...top }).replaceAll('\u00a0', ' ')).toBe(
+    text,
+  );
+});

@@ -1,0 +1,149 @@
+/** Finds the instances that stand out on a member before an incident. That shows no cause. */
+
+import { instanceId } from '../../../core/domain/instances/instance.ts';
+import { MINUTE_MS } from '../../../core/domain/time.ts';
+import { peakOf } from '../../../core/history/read/past-usage.ts';
+import type { UsagePoint } from '../../../core/history/store.ts';
+import type { Range } from '../../../core/http/request/range.ts';
+import type { Problem } from '../../../core/wire/incident.ts';
+import type { FigureBasis, TopInstance } from '../../../core/wire/lead-up.ts';
+import { lastsThrough } from './figures.ts';
+
+/** A member's own figures can show a rise a minute before those of its instances, which are stored a minute later. */
+export const READING_LAG_MS = 2 * MINUTE_MS;
+/** An instance that ended longer than this before the member's last reading no longer counts. */
+const RECENT_MS = 5 * MINUTE_MS;
+/** Growth below either of these is the usual variation. The share is of all instances' memory. */
+const MIN_GROWTH = { bytes: 16 * 2 ** 20, share: 0.02 };
+/** Less is displayed as zero. */
+const MIN_CORES = 0.005;
+
+/** `lead` ends at the onset, and `problems` are those of the member. */
+export type HostedUsage = { points: readonly UsagePoint[]; lead: Range; problems: readonly Problem[] };
+
+type Figure = { point: UsagePoint; value: number };
+
+const endOf = ({ atMs, stepMs }: UsagePoint): number => atMs + stepMs;
+const isOutage = ({ cause }: Problem): boolean => cause === 'member-down' || cause === 'rebooted';
+
+/** Returns the points of the lead-up, oldest first. The last whole step counts even if it ended before the range. */
+function pointsOf({ points, lead, problems }: HostedUsage): UsagePoint[] {
+  const untilMs = lead.toMs + (problems.some(isOutage) ? 0 : READING_LAG_MS);
+  return points
+    .filter(
+      (point) => endOf(point) > Math.min(lead.fromMs, lead.toMs - point.stepMs) && point.atMs <= untilMs,
+    )
+    .toSorted((a, b) => a.atMs - b.atMs);
+}
+
+/** Whether the point can include readings from after the member's return, when its instances were starting. */
+function reachesPastOutage(point: UsagePoint, { lead, problems }: HostedUsage): boolean {
+  if (point.stepMs === MINUTE_MS || endOf(point) <= lead.toMs) return false;
+  const rest = { fromMs: lead.toMs, toMs: endOf(point) };
+  const outages = problems.filter(isOutage);
+  return (
+    outages.length > 0 && !outages.some((each) => each.cause === 'member-down' && lastsThrough(each, rest))
+  );
+}
+
+type Course = { first: Figure; last: Figure; isNew: boolean };
+
+/** Returns the first and the last figure of each instance that was still running. */
+function coursesOf(figures: readonly Figure[], onsetMs: number): Course[] {
+  const [startMs, endMs] = [figures[0]?.point.atMs ?? 0, figures.at(-1)?.point.atMs ?? 0];
+  return [...Map.groupBy(figures, ({ point }) => instanceId(point)).values()].flatMap((own) => {
+    const [first, latest] = [own[0], own.at(-1)];
+    if (first === undefined || latest === undefined || endOf(latest.point) <= endMs - RECENT_MS) return [];
+    // After the onset, somebody may have freed the memory already.
+    const atOnset = Math.max(
+      0,
+      own.findLastIndex(({ point }) => point.atMs <= onsetMs),
+    );
+    const last = highest(own.slice(atOnset), ({ value }) => value) ?? latest;
+    return { first, last, isNew: first.point.atMs > startMs };
+  });
+}
+
+const highest = <T>(items: readonly T[], valueOf: (item: T) => number): T | undefined =>
+  items.toSorted((a, b) => valueOf(b) - valueOf(a))[0];
+
+function describe(
+  rank: TopInstance['rank'],
+  { last, first }: { last: Figure; first?: Figure },
+  basis: FigureBasis,
+  onsetMs: number,
+): TopInstance {
+  const { project, name } = last.point;
+  const isSummarized = [first, last].some(
+    (figure) => figure !== undefined && figure.point.stepMs > MINUTE_MS,
+  );
+  return {
+    project,
+    name,
+    rank,
+    ...(first && { first: first.value }),
+    last: last.value,
+    ...(isSummarized && { basis }),
+    atMs: Math.min(endOf(last.point), Math.floor(onsetMs)) - 1,
+  };
+}
+
+/** An instance that has appeared on the member has added all of its memory. */
+const growthOf = ({ first, last, isNew }: Course): number => last.value - (isNew ? 0 : first.value);
+
+/** `grown` is undefined if no instance grew notably. */
+function rankByMemory(
+  figures: readonly Figure[],
+  onsetMs: number,
+): Record<'grown' | 'largest', Course | undefined> {
+  const courses = coursesOf(figures, onsetMs);
+  const totalBytes = courses.reduce((sum, { last }) => sum + last.value, 0);
+  const minBytes = Math.max(MIN_GROWTH.bytes, MIN_GROWTH.share * totalBytes);
+  return {
+    grown: highest(
+      courses.filter((course) => growthOf(course) >= minBytes),
+      growthOf,
+    ),
+    largest: highest(courses, ({ last }) => last.value),
+  };
+}
+
+const isSameInstance = (one: Figure, other: Figure | undefined): boolean =>
+  other !== undefined && instanceId(one.point) === instanceId(other.point);
+
+/** Returns the instance whose memory grew most, or the largest if none grew. */
+export function topByMemory(usage: HostedUsage): TopInstance | undefined {
+  const onsetMs = usage.lead.toMs;
+  const points = pointsOf(usage).filter(({ memoryBytes }) => memoryBytes !== null);
+  const basis: FigureBasis = points.every((point) => peakOf(point) !== null) ? 'peak' : 'mean';
+  // A mean of the time before and after an outage could name the wrong instance.
+  if (basis === 'mean' && points.some((point) => reachesPastOutage(point, usage))) return undefined;
+  const all = points.map((point): Figure => {
+    const peak = basis === 'peak' && point.stepMs > MINUTE_MS ? peakOf(point) : null;
+    return { point, value: peak?.bytes ?? point.memoryBytes ?? 0 };
+  });
+  const known = all.filter(
+    ({ point }) => !reachesPastOutage(point, usage) || (peakOf(point)?.atMs ?? onsetMs) <= onsetMs,
+  );
+  // A peak after the outage hides what the instance used just before it, which can have been as much.
+  const [{ grown, largest }, atMost] = [rankByMemory(known, onsetMs), rankByMemory(all, onsetMs)];
+  if (grown !== undefined && isSameInstance(grown.last, atMost.grown?.last))
+    return describe('grew-most', grown.isNew ? { last: grown.last } : grown, basis, onsetMs);
+  if (largest !== undefined && isSameInstance(largest.last, atMost.largest?.last))
+    return describe('largest', { last: largest.last }, basis, onsetMs);
+  return undefined;
+}
+
+/** Returns the instance that used the most CPU at the onset. */
+export function topByCpu(usage: HostedUsage): TopInstance | undefined {
+  const onsetMs = usage.lead.toMs;
+  const all = pointsOf(usage).flatMap((point) =>
+    point.cpuCores === null ? [] : { point, value: point.cpuCores },
+  );
+  const busiestOf = (figures: readonly Figure[]): Figure | undefined =>
+    highest(coursesOf(figures, onsetMs), ({ last }) => last.value)?.last;
+  const last = busiestOf(all.filter(({ point }) => !reachesPastOutage(point, usage)));
+  if (last === undefined || last.value < MIN_CORES) return undefined;
+  // If another instance leads in the step of the outage, that may have been before or after it.
+  return isSameInstance(last, busiestOf(all)) ? describe('busiest', { last }, 'mean', onsetMs) : undefined;
+}
