@@ -52,6 +52,8 @@ import { WatchMenu } from './WatchMenu.tsx';
 type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
   usage: Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
+  /** True if `usage` is from before the member went down. */
+  isUsageLastKnown?: boolean;
   snapshot: ClusterSnapshot;
   briefing: readonly BriefingItem[];
   nowMs: number;
@@ -73,6 +75,7 @@ const METRICS_COLUMNS: ReadonlySet<InstanceColumn> = new Set(['name', 'member', 
 export function InstanceList({
   query,
   usage,
+  isUsageLastKnown = false,
   snapshot,
   briefing,
   nowMs,
@@ -217,7 +220,9 @@ export function InstanceList({
           </Button>
         </p>
       )}
-      {all.length > 0 && (metricsOnly || !isOutdated) && <UsageNote query={usage} className={NOTE} />}
+      {all.length > 0 && (metricsOnly || isUsageLastKnown || !isOutdated) && (
+        <UsageNote query={usage} isLastKnown={isUsageLastKnown} nowMs={nowMs} className={NOTE} />
+      )}
       {all.length > 0 && caveat !== '' && (
         <p role="status" className={NOTE}>
           {caveat}

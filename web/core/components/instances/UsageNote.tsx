@@ -1,7 +1,9 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { failureLabel } from '~domain/members/member-status.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
 import { useAt } from '../../url/at.tsx';
+import { Timestamp } from '../time/Timestamp.tsx';
 
 type UsageQuery = Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
 
@@ -26,7 +28,35 @@ export function whyNoUsage({ data, error }: UsageQuery, live: boolean): string |
   }
 }
 
-export function UsageNote({ query, className }: { query: UsageQuery; className: string }) {
+type UsageNoteProps = {
+  query: UsageQuery;
+  /** True if the usage is from before the member went down. */
+  isLastKnown?: boolean | undefined;
+  nowMs: number;
+  className: string;
+};
+
+/** Says why usage is missing, or what it is if it is not a current reading. */
+export function UsageNote({ query, isLastKnown = false, nowMs, className }: UsageNoteProps) {
   const message = whyNoUsage(query, useAt() === 'live');
-  return message !== null && <p className={className}>{message}</p>;
+  return message === null ? (
+    <UsageBasisNote query={query} isLastKnown={isLastKnown} nowMs={nowMs} className={className} />
+  ) : (
+    <p className={className}>{message}</p>
+  );
+}
+
+export function UsageBasisNote({ query, isLastKnown, nowMs, className }: UsageNoteProps) {
+  const [reading] = query.data?.value ?? [];
+  if (reading === undefined) return null;
+  const { observedAtMs, meanOverMs } = reading;
+  const means = meanOverMs === undefined ? null : `means over ${formatDuration(meanOverMs)}`;
+  if (!isLastKnown) return means !== null && <p className={className}>CPU and memory are {means}.</p>;
+  return (
+    <p className={className}>
+      CPU and memory are the last known {means ?? 'values'}, from about{' '}
+      <Timestamp atMs={observedAtMs} nowMs={nowMs} /> ({formatDuration(Math.max(0, nowMs - observedAtMs))}{' '}
+      ago).
+    </p>
+  );
 }

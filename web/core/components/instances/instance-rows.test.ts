@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
+import { asUnknown } from '~domain/instances/unknown-instances.ts';
 import { listFailing } from '~domain/testing/reasons.ts';
 import {
   MINUTE,
@@ -194,4 +195,21 @@ describe('sortByImportance', () => {
     ];
     expect(names(sortByImportance(rows))).toEqual(['c', 'b', 'a']);
   });
+});
+
+it.each([
+  ['Running', ['node-1'], 820],
+  ['Stopped', ['node-1'], undefined],
+  ['Running', [], undefined],
+])('an instance last seen %s keeps its usage only on an unreachable member, of %j', (status, away, bytes) => {
+  const unknown = asUnknown(instance('db', { status }), 1000);
+  const usage = {
+    ...unknown,
+    member: 'node-1',
+    observedAtMs: 0,
+    cpuCores: 1,
+    memoryBytes: 820,
+    memoryTotalBytes: null,
+  };
+  expect(toRows([unknown], [usage], { ...findings({}), away })[0]?.usage?.memoryBytes).toBe(bytes);
 });

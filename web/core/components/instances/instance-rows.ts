@@ -49,9 +49,14 @@ export const describeLastStatus = (status: string): string =>
 
 const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
 
-/** A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. */
-const usageApplies = ({ status, location }: Instance, usage: InstanceUsage): boolean =>
-  ['Running', 'Ready', 'Frozen'].includes(status) && usage.member === location;
+/**
+ * A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. On an unreachable
+ * member, the last known status counts.
+ */
+function usageApplies(instance: Instance, usage: InstanceUsage, isAway: boolean): boolean {
+  const { status } = (isAway ? instance.lastKnown : undefined) ?? instance;
+  return ['Running', 'Ready', 'Frozen'].includes(status) && usage.member === instance.location;
+}
 
 function withCurrentStatus(instance: Instance, findings: Findings): Instance {
   const { isSnapshotFresh, isListCurrent, unread, readAtMs } = findings;
@@ -113,7 +118,8 @@ export function toRows(
       isSnapshotFresh && lastKnown?.status === 'Stopped' && isNoFault && away.includes(location);
     const row: InstanceRow = {
       ...instance,
-      usage: usage !== undefined && usageApplies(instance, usage) ? usage : undefined,
+      usage:
+        usage !== undefined && usageApplies(instance, usage, away.includes(location)) ? usage : undefined,
       problem: problemByKey.get(key),
       quiet: quietByKey.get(key),
       down:

@@ -6,6 +6,7 @@ import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { InstanceList } from '../../../components/instances/InstanceList.tsx';
 import { INSTANCE_COLUMNS } from '../../../url/instances.ts';
 import { useMember } from '../member-context.tsx';
+import { useMemberUsage } from '../member-usage.ts';
 
 export const loadInstances = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(instancesQuery(cluster, member, at)),
@@ -17,11 +18,13 @@ const COLUMNS = INSTANCE_COLUMNS.filter((column) => column !== 'member');
 export function InstancesTab() {
   const { cluster, member, at, view, briefing, nowMs } = useMember();
   const query = useQuery(instancesQuery(cluster, member.server_name, at));
+  const usage = useMemberUsage();
   const hasUnknown = query.data?.value?.some(({ status }) => status === 'Unknown') === true;
   return (
     <InstanceList
       query={query}
-      usage={useQuery(usageQuery(cluster, member.server_name, at))}
+      usage={usage.query}
+      isUsageLastKnown={usage.isLastKnown}
       snapshot={view.snapshot}
       briefing={briefing}
       nowMs={nowMs}

@@ -7,11 +7,11 @@ import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { TextLink } from '../../../../ui/TextLink.tsx';
-import { usageQuery } from '../../../api/instance-queries.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
 import { findingsOf } from '../../../components/instances/findings.ts';
 import { sortByImportance, sortInstances, toRows } from '../../../components/instances/instance-rows.ts';
 import { InstanceTable } from '../../../components/instances/InstanceTable.tsx';
+import { UsageBasisNote } from '../../../components/instances/UsageNote.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import type { At } from '../../../url/at.tsx';
 import { OUTAGE_RANGE, chosenRange } from '../../../url/chart-range.ts';
@@ -21,6 +21,7 @@ import { useParam } from '../../../url/param.ts';
 import { pagePaths } from '../../../url/paths.ts';
 import { useHeldOrder, usePanelInUse } from '../../overview/held-order.ts';
 import { useMember } from '../member-context.tsx';
+import { useMemberUsage } from '../member-usage.ts';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 
 /** More rows would push the outages off a laptop's screen. */
@@ -33,7 +34,8 @@ export function InstancesPanel() {
   const { snapshot } = view;
   const name = member.server_name;
   const query = useQuery(instancesQuery(cluster, name, at));
-  const readings = useQuery(usageQuery(cluster, name, at)).data?.value ?? [];
+  const usage = useMemberUsage();
+  const readings = usage.query.data?.value ?? [];
   const [[sort, setSort], [range]] = [useParam(INSTANCE_SORT), useParam(OUTAGE_RANGE)];
   const { search } = useLocation();
   const display = useDisplay();
@@ -82,6 +84,13 @@ export function InstancesPanel() {
           />
         )}
       </div>
+      {rows.some((row) => row.usage !== undefined) && (
+        <UsageBasisNote
+          {...usage}
+          nowMs={nowMs}
+          className="border-t border-line px-5 py-1.5 text-sm text-soft"
+        />
+      )}
     </Panel>
   );
 }
