@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { firstSnapshot } from '../../core/cluster/state/snapshot.ts';
 import { entryReportedBy } from '../../core/domain/account/deliveries.ts';
+import { fromStoredValue } from '../../core/domain/resources/metrics.ts';
 import { availability } from '../../core/domain/summary/availability.ts';
 import { assess } from '../../core/domain/verdict/assess.ts';
 import { listResolvedIncidents, readIncident } from '../../core/history/read/incidents.ts';
@@ -125,6 +126,27 @@ describe('the lead-up in the demo', () => {
     await expect.poll(read, { timeout: 60_000 }).toHaveLength(40);
     const rows = await read();
     expect(rows.at(-1)?.max).toBeGreaterThan(1.1 * (rows[0]?.max ?? NaN));
+  });
+
+  test('of a host failure has instances that account for its memory', async () => {
+    const { fromMs, toMs } = await timeBefore(/^elm is/);
+    const read = async () => valueOf(await pastOf().usageOnMember('elm', fromMs, toMs));
+    await expect.poll(read, { timeout: 60_000 }).toHaveLength(16);
+    const points = await read();
+    const query = { fromMs, toMs, members: ['elm'], metrics: ['memoryUsed'], stepMs: 300_000 };
+    for (const { atMs, sum, count } of valueOf(await pastOf().samples(query))) {
+      const bytes = points.reduce((all, each) => all + (each.atMs === atMs ? (each.memoryBytes ?? 0) : 0), 0);
+      const share = bytes / fromStoredValue('memoryUsed', sum / count);
+      expect(share).toBeGreaterThan(0.7);
+      expect(share).toBeLessThan(1);
+    }
+    const render = valueOf(
+      await pastOf().instanceUsage({ project: 'batch', name: 'render-1' }, fromMs, toMs),
+    );
+    expect([render[0], render.at(-1)].map((each) => each?.memoryLimitBytes)).toEqual([
+      4 * 2 ** 30,
+      16 * 2 ** 30,
+    ]);
   });
 
   test('of a crash has rising memory', async () => {

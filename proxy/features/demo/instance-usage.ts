@@ -8,11 +8,23 @@ import { ok } from '../../core/util/result.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import { demoSeed } from '../../sim/demo.ts';
 import { seededUsage } from '../../sim/instances/usage.ts';
-import { type LeadUp, OVERLOAD, UNEXPECTED_STOP, isAbout, leadUpOf, progressIn } from './story.ts';
+import {
+  LARGE_INSTANCES,
+  OVERLOAD,
+  UNEXPECTED_STOP,
+  isAbout,
+  isIn,
+  leadUpOf,
+  overloadBytesOf,
+  progressIn,
+} from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
 /** The additional CPU use just before the unexpected stop. */
 const LEAK_CORES = 2;
+
+/** The usual peak of a step, relative to its mean. */
+const USUAL_PEAK = 1.02;
 
 const floorTo = (atMs: number, stepMs: number): number => atMs - (atMs % stepMs);
 
@@ -22,6 +34,7 @@ export function* usageBatches(
   past: DemoTimeline,
   endMs: number,
 ): Generator<UsageSample[], undefined> {
+  const story = { endMs, overloadBytes: overloadBytesOf(now.snapshot) };
   const batch = (fromMs: number, toMs: number, stepMs: number): UsageSample[] =>
     Array.from({ length: Math.ceil((toMs - fromMs) / stepMs) }, (_, index) => fromMs + index * stepMs)
       .filter((atMs) => atMs >= past.firstMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs))
@@ -29,7 +42,7 @@ export function* usageBatches(
         now.instances
           .map((instance) => past.instanceAt(instance, atMs))
           .filter(({ status }) => status === 'Running')
-          .map((instance) => ({ ...sampleOf(instance, atMs, stepMs, endMs), stepMs })),
+          .map((instance) => ({ ...sampleOf(instance, atMs, stepMs, story), stepMs })),
       );
   const minutesFromMs = floorTo(endMs - HOUR_MS, HOUR_MS);
   const hoursToMs = floorTo(endMs - DAY_MS, HOUR_MS);
@@ -55,31 +68,49 @@ function countersAt(instance: Instance, atMs: number): InstanceCounters {
     name: instance.name,
     cpuSeconds: (cpuCores * (atMs - startedAtMs)) / 1000,
     memoryTotalBytes: memoryLimitOf(instance),
-    memoryAvailableBytes: memoryLimitOf(instance) - memoryBytes,
+    memoryAvailableBytes: memoryLimitOf(instance) - (largeMemoryOf(instance) ?? memoryBytes),
     oomKills: 0,
   };
 }
 
+const largeMemoryOf = (instance: Instance): number | undefined =>
+  LARGE_INSTANCES.find((each) => isAbout(each, instance))?.memoryBytes;
+
 /** The simulator's limits are whole gibibytes. */
 const memoryLimitOf = ({ limits }: Instance): number => Number.parseInt(limits?.memory ?? '1', 10) * 2 ** 30;
 
-function sampleOf(instance: Instance, atMs: number, stepMs: number, endMs: number): UsageSample {
+function sampleOf(
+  instance: Instance,
+  atMs: number,
+  stepMs: number,
+  { endMs, overloadBytes }: { endMs: number; overloadBytes: number },
+): UsageSample {
   const { project, name, location } = instance;
   const usage = seededUsage(instance, demoSeed, atMs, atMs + stepMs);
   const memoryTotalBytes = memoryLimitOf(instance);
-  // The daily cycle is zero at the end, where the live values take over.
+  // The daily cycle is zero at the end, where the live values take over. A member's memory has none.
   const cycle = Math.sin((2 * Math.PI * (atMs - endMs)) / DAY_MS);
-  const usual = usage.memoryBytes * (1 + 0.1 * cycle);
-  const progressOf = (story: LeadUp): number =>
-    isAbout(story, instance) ? progressIn(leadUpOf(story, endMs), atMs) : 0;
-  const [leak, overload] = [progressOf(UNEXPECTED_STOP), progressOf(OVERLOAD)];
+  const usual = largeMemoryOf(instance) ?? usage.memoryBytes * (1 + 0.1 * cycle);
+  const rise = [
+    { story: UNEXPECTED_STOP, cores: LEAK_CORES, bytes: memoryTotalBytes - usual },
+    { story: OVERLOAD, cores: OVERLOAD.addedCores, bytes: overloadBytes },
+  ].find(({ story }) => isAbout(story, instance));
+  const period = rise && leadUpOf(rise.story, endMs);
+  // Rising usage is highest in the last minute of the step, or in the last one before the incident.
+  const lastMs = Math.min(atMs + stepMs, period && isIn(period, atMs) ? period.toMs : Infinity) - 1;
+  const peakAtMs = floorTo(lastMs, MINUTE_MS);
+  const [atStart = 0, atPeak = 0] = period ? [atMs, peakAtMs].map((ms) => progressIn(period, ms)) : [];
+  const progress = (atStart + atPeak) / 2;
+  const { cores = 0, bytes = 0 } = rise ?? {};
+  const memoryPeak = { bytes: Math.max(usual * USUAL_PEAK, usual + atPeak * bytes), atMs: peakAtMs };
   return {
     project,
     name,
     member: location,
     atMs,
-    cpuCores: usage.cpuCores * (1 + 0.4 * cycle) + leak * LEAK_CORES + overload * OVERLOAD.addedCores,
-    memoryBytes: usual + leak * (memoryTotalBytes - usual) + overload * OVERLOAD.addedBytes,
+    cpuCores: usage.cpuCores * (1 + 0.4 * cycle) + progress * cores,
+    memoryBytes: usual + progress * bytes,
     memoryTotalBytes,
+    ...(stepMs > MINUTE_MS && { memoryPeak }),
   };
 }

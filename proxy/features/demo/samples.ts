@@ -4,13 +4,11 @@ import { DAY_MS, HOUR_MS } from '../../core/domain/time.ts';
 import { MINUTE, QUARTER, RAW, floorTo } from '../../core/history/sql/samples/tiers.ts';
 import type { Sample } from '../../core/history/store.ts';
 import { type Random, seededRandom } from '../../sim/random.ts';
-import { OVERLOAD, leadUpOf, progressIn } from './story.ts';
+import { OVERLOAD, leadUpOf, overloadBytesOf, progressIn } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
 /** The response time just before the overloaded member hangs. */
 const PEAK_LATENCY_MS = 840;
-/** Just below the share that would open an incident of its own. */
-const PEAK_MEMORY_SHARE = 0.955;
 
 /**
  * The demo needs high-resolution samples only for the last hour and day, so it retains them no longer than
@@ -76,7 +74,7 @@ function timesBetween(fromMs: number, toMs: number, endMs: number): number[] {
 type Baseline = {
   load: number;
   memoryBytes: number;
-  totalBytes: number;
+  overloadBytes: number;
   freeBytes: number;
   processes: number;
   instances: number;
@@ -87,7 +85,7 @@ function baselineOf({ snapshot, detail }: DemoClusterState, name: string): Basel
   return {
     load: Math.max(0.3, vitals?.load?.[1] ?? 1),
     memoryBytes: vitals?.memory?.usedBytes ?? 0,
-    totalBytes: vitals?.memory?.totalBytes ?? 0,
+    overloadBytes: overloadBytesOf(snapshot),
     freeBytes: vitals?.memory?.freeBytes ?? 0,
     processes: detail(name)?.state.value?.sysinfo.processes ?? 0,
     instances: vitals?.instances ? totalInstances(vitals.instances) : 0,
@@ -101,7 +99,7 @@ function measuredAt(baseline: Baseline, atMs: number, overload: number, random: 
   const daylight = 1 + 0.5 * Math.sin((2 * Math.PI * (atMs % DAY_MS)) / DAY_MS - Math.PI / 2);
   const jitter = (value: number, spread: number): number => value * (1 + spread * (random() - 0.5));
   const load = baseline.load * daylight;
-  const addedBytes = overload * (PEAK_MEMORY_SHARE * baseline.totalBytes - baseline.memoryBytes);
+  const addedBytes = overload * baseline.overloadBytes;
   const moved = jitter(baseline.memoryBytes, 0.02) - baseline.memoryBytes + addedBytes;
   const addedLoad = overload * OVERLOAD.addedCores;
   return [

@@ -2,6 +2,7 @@
 
 import type { WatchRules } from '../../core/domain/instances/instance-watch.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
+import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
 
 export const STORY_MS = 30 * DAY_MS;
 /** All hosts and instances started this long ago, before the story. */
@@ -51,8 +52,10 @@ export function leadUpOf(story: LeadUp, endMs: number): DemoPeriod {
 export const progressIn = (period: DemoPeriod, atMs: number): number =>
   isIn(period, atMs) ? 1 - ((period.toMs - atMs) / (period.toMs - period.fromMs)) ** 2 : 0;
 
-export const isAbout = (story: LeadUp, { project, name }: { project: string; name: string }): boolean =>
-  project === story.project && name === story.name;
+export const isAbout = (
+  story: Pick<LeadUp, 'project' | 'name'>,
+  { project, name }: { project: string; name: string },
+): boolean => project === story.project && name === story.name;
 
 /** The instance runs out of memory and stays stopped for `minutes`. */
 export const UNEXPECTED_STOP = {
@@ -72,12 +75,25 @@ export const OVERLOAD = {
   project: 'batch',
   name: 'render-1',
   limits: { cpu: '8', memory: '16GiB' },
-  addedBytes: 9 * 2 ** 30,
+  /** Just below the share of the member's memory that would open an incident of its own. */
+  peakShare: 0.955,
   addedCores: 6,
   daysAgo: 0.4,
   minutes: 38,
   leadMinutes: 28,
 };
+
+/** The running instances of the overloaded member. The generated ones would be too small to account for its memory. */
+export const LARGE_INSTANCES = [
+  { project: OVERLOAD.project, name: OVERLOAD.name, limit: '4GiB', memoryBytes: 3174 * 2 ** 20 },
+  { project: 'default', name: 'registry-1', limit: '16GiB', memoryBytes: 15_000 * 2 ** 20 },
+];
+
+/** Returns what the instance adds to its own memory, and to that of its member. */
+export function overloadBytesOf({ members }: ClusterSnapshot): number {
+  const memory = members.find(({ server_name }) => server_name === OVERLOAD.member)?.vitals.memory;
+  return OVERLOAD.peakShare * (memory?.totalBytes ?? 0) - (memory?.usedBytes ?? 0);
+}
 
 /** The limits are set back soon after the member's return. */
 export const raisedLimitsOf = (endMs: number): DemoPeriod => ({
