@@ -199,6 +199,7 @@ describe('sortByImportance', () => {
 
 it.each([
   ['Running', ['node-1'], 820],
+  ['Error', ['node-1'], 820],
   ['Stopped', ['node-1'], undefined],
   ['Running', [], undefined],
 ])('an instance last seen %s keeps its usage only on an unreachable member, of %j', (status, away, bytes) => {

@@ -51,11 +51,12 @@ const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? qui
 
 /**
  * A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. On an unreachable
- * member, the last known status counts.
+ * member, any status but a known stop says nothing about the time of the reading.
  */
 function usageApplies(instance: Instance, usage: InstanceUsage, isAway: boolean): boolean {
-  const { status } = (isAway ? instance.lastKnown : undefined) ?? instance;
-  return ['Running', 'Ready', 'Frozen'].includes(status) && usage.member === instance.location;
+  if (usage.member !== instance.location) return false;
+  if (isAway) return (instance.lastKnown ?? instance).status !== 'Stopped';
+  return ['Running', 'Ready', 'Frozen'].includes(instance.status);
 }
 
 function withCurrentStatus(instance: Instance, findings: Findings): Instance {
