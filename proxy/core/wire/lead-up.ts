@@ -11,7 +11,7 @@ export type LeadUpRange = z.infer<typeof LeadUpRange>;
 const Column = z.array(z.nullable(z.number()));
 
 /** What figures are, once the single readings are no longer stored. */
-export const FigureBasis = z.enum(['peak', 'mean']);
+const FigureBasis = z.enum(['peak', 'mean']);
 export type FigureBasis = z.infer<typeof FigureBasis>;
 
 /** The instance that stands out on a member. Figures are in bytes, or in cores for `busiest`. */

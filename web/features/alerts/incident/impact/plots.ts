@@ -37,7 +37,7 @@ const MIN_TOPS: Readonly<Record<LeadUpChart['unit'], number>> = {
 /** With fewer values on the axis, a slope between two of them would suggest a course that was not measured. */
 const MIN_SMOOTH_VALUES = 30;
 
-export const isCoarse = (stepMs: number, { fromMs, toMs }: Bounds): boolean =>
+const isCoarse = (stepMs: number, { fromMs, toMs }: Bounds): boolean =>
   stepMs * MIN_SMOOTH_VALUES > toMs - fromMs;
 
 /** `label` is null if a value is a single reading, or close to one. `basis` is set if it applies to every line. */
