@@ -1,8 +1,9 @@
 /** Generates the demo's routine events: instance updates, backups and member evacuations. */
 
+import { differencesOf, storedSettingsOf } from '../../core/domain/edits/differences.ts';
 import { DAY_MS, MINUTE_MS } from '../../core/domain/time.ts';
 import type { NewOccurrence } from '../../core/history/store.ts';
-import type { LifecycleEvent } from '../../core/wire/event.ts';
+import type { Difference, LifecycleEvent } from '../../core/wire/event.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import type { Operation } from '../../core/wire/operation.ts';
 import { type Random, pick, seededRandom, seededUuid } from '../../sim/random.ts';
@@ -11,6 +12,7 @@ import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
 const UPDATES_A_DAY = 5;
 const BACKUPS_A_DAY = 4;
+const JOBS = 12;
 /** Backups fail when the pool is at least this full. */
 const FULL_POOL_FRACTION = 0.95;
 const REQUESTOR = { username: 'ops', protocol: 'unix', address: '@' };
@@ -26,7 +28,7 @@ type OperationSpec = {
 
 export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: number): NewOccurrence[] {
   const random = seededRandom(endMs);
-  const events = leadUpEvents(now, endMs).map(occurrenceOf);
+  const events = [...leadUpEdits(now, past, endMs), ...jobEvents(endMs)].map(occurrenceOf);
   const running = now.instances.filter(({ status }) => status === 'Running');
   /** Picks an instance that is known to run at `atMs` and one minute later. */
   const pickInstance = (atMs: number): Instance | undefined =>
@@ -44,7 +46,9 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
       const atMs = Math.round(dayMs + random() * DAY_MS);
       const instance = pickInstance(atMs);
       if (instance === undefined) continue;
-      events.push(occurrenceOf(eventOf('instance-updated', instance, atMs)));
+      events.push(
+        occurrenceOf(editOf(instance, atMs, REQUESTOR.username, [{ key: 'user.release', kind: 'changed' }])),
+      );
     }
     for (let count = 0; count < BACKUPS_A_DAY; count += 1) {
       const atMs = Math.round(dayMs + (0.1 + count * 0.01) * DAY_MS);
@@ -78,17 +82,47 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
   return events.filter(wasRecorded).toSorted((a, b) => a.atMs - b.atMs);
 }
 
-function leadUpEvents({ instances }: DemoClusterState, endMs: number): LifecycleEvent[] {
+const editOf = (
+  instance: Instance,
+  atMs: number,
+  username: string,
+  differences: Difference[],
+): LifecycleEvent => ({
+  ...eventOf('instance-updated', instance, atMs, { ...REQUESTOR, username }),
+  edit: { differences },
+});
+
+function leadUpEdits({ instances }: DemoClusterState, past: DemoTimeline, endMs: number): LifecycleEvent[] {
   const raised = raisedLimitsOf(endMs);
-  return [
-    { story: UNEXPECTED_STOP, atMs: leadUpOf(UNEXPECTED_STOP, endMs).fromMs, username: 'ben' },
-    { story: OVERLOAD, atMs: raised.fromMs, username: 'ana' },
-    { story: OVERLOAD, atMs: raised.toMs, username: 'ben' },
-  ].flatMap(({ story, atMs, username }) =>
-    instances
-      .filter((instance) => isAbout(story, instance))
-      .map((instance) => eventOf('instance-updated', instance, atMs, { ...REQUESTOR, username })),
-  );
+  const limitsChangedAt = (instance: Instance, atMs: number): Difference[] =>
+    differencesOf(
+      storedSettingsOf(past.instanceAt(instance, atMs - 1)),
+      storedSettingsOf(past.instanceAt(instance, atMs)),
+    );
+  return instances.flatMap((instance) => {
+    if (isAbout(UNEXPECTED_STOP, instance))
+      return editOf(instance, leadUpOf(UNEXPECTED_STOP, endMs).fromMs, 'ben', [
+        { key: 'environment.WORKERS', kind: 'changed' },
+      ]);
+    if (!isAbout(OVERLOAD, instance)) return [];
+    return [
+      editOf(instance, raised.fromMs, 'ana', limitsChangedAt(instance, raised.fromMs)),
+      editOf(instance, raised.toMs, 'ben', limitsChangedAt(instance, raised.toMs)),
+    ];
+  });
+}
+
+/** CI jobs come and go on the overloaded member, each too quickly to be listed. */
+function jobEvents(endMs: number): LifecycleEvent[] {
+  const { toMs } = leadUpOf(OVERLOAD, endMs);
+  return Array.from({ length: JOBS }, (_, index) => {
+    const job = { name: `job-${4101 + index}`, project: OVERLOAD.project, location: OVERLOAD.member };
+    const [atMs, requestor] = [toMs - (JOBS - index) * 3 * MINUTE_MS, { ...REQUESTOR, username: 'ci' }];
+    return [
+      eventOf('instance-created', job, atMs, requestor),
+      eventOf('instance-deleted', job, atMs + MINUTE_MS / 3, requestor),
+    ];
+  }).flat();
 }
 
 /** The events from which Rollcall concludes that an instance has stopped without a request. */
@@ -110,7 +144,7 @@ const occurrenceOf = (event: LifecycleEvent): NewOccurrence => ({
 
 function eventOf(
   action: string,
-  { name, project, location }: Instance,
+  { name, project, location }: Pick<Instance, 'name' | 'project' | 'location'>,
   atMs: number,
   requestor: LifecycleEvent['requestor'] = REQUESTOR,
 ): LifecycleEvent {
