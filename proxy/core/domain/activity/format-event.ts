@@ -77,13 +77,21 @@ const IN_INSTANCE_PHRASES = new Map<string, readonly [before: string, after: str
 /** Shortens certificate and image fingerprints as the LXD CLI does. Other names are unchanged. */
 const shortName = (name: string): string => (isFingerprint(name) ? shortFingerprint(name) : name);
 
-export function parseAction(action: string): { verb: string; noun: string } | null {
-  const [, type, verb] = /^([a-z-]{1,40})-([a-z]{1,20}ed|rebuilt|reset|shutdown|run)$/.exec(action) ?? [];
-  if (type === undefined || verb === undefined) return null;
-  return { verb: VERBS.get(verb) ?? verb, noun: NOUNS.get(type) ?? type.replaceAll('-', ' ') };
-}
-
 export const hasNoEffect = ({ edit }: LifecycleEvent): boolean => edit?.differences.length === 0;
+
+/** Some servers also report an edit of a network that they reject, and Rollcall cannot read its values. */
+const mayHaveNoEffect = (event: LifecycleEvent): boolean =>
+  hasNoEffect(event) || event.action === 'network-updated';
+
+export function parseAction(event: LifecycleEvent): { verb: string; noun: string } | null {
+  const [, type, verb] =
+    /^([a-z-]{1,40})-([a-z]{1,20}ed|rebuilt|reset|shutdown|run)$/.exec(event.action) ?? [];
+  if (type === undefined || verb === undefined) return null;
+  return {
+    verb: verb === 'updated' && mayHaveNoEffect(event) ? 'edited' : (VERBS.get(verb) ?? verb),
+    noun: NOUNS.get(type) ?? type.replaceAll('-', ' '),
+  };
+}
 
 /** The event's subject as the LXD CLI names it: `web-1`, `shop/db`, or `web-1/daily` for a snapshot. */
 export function nameOf(
@@ -118,14 +126,12 @@ export function describeEvents(
   const phrase = PHRASES.get(action);
   if (phrase !== undefined) return { before: phrase, name: '', after: times(count) };
   const inside = IN_INSTANCE_PHRASES.get(action);
-  const known = inside === undefined ? parseAction(action) : { noun: inside[0], verb: inside[1] };
+  const known = inside === undefined ? parseAction(first) : { noun: inside[0], verb: inside[1] };
   if (known === null) {
     const subject = count === 1 ? ` ${name}` : '';
     return { before: '', name: action.replaceAll('-', ' ') + subject, after: times(count) };
   }
-  const { noun } = known;
-  // The server also sends its event for an edit that it rejects, or that sets a value again.
-  const verb = action.endsWith('-updated') && hasNoEffect(first) ? 'edited' : known.verb;
+  const { verb, noun } = known;
   // Count distinct subjects, because an action can be repeated on the same one.
   const { size } = new Set(
     events.map((event) => (inside === undefined ? `${event.project} ${event.source}` : nameOf(event))),

@@ -23,7 +23,7 @@ const OBJECTS: ReadonlyMap<string, string> = new Map([
 function activeOf(group: EventGroup, actor: string, before: string, isOne: boolean): [string, string] | null {
   const [first] = group;
   const { action, location, movedTo } = first;
-  const verb = hasNoEffect(first) && action.endsWith('-updated') ? 'edited' : parseAction(action)?.verb;
+  const verb = parseAction(first)?.verb;
   if (verb === undefined) return null;
   const details = [
     action === MIGRATED && group.length === 1 && location !== null && `from ${location}`,

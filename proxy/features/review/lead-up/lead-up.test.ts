@@ -365,7 +365,7 @@ describe('the earlier changes', () => {
         ],
       },
       [
-        'ops changed network front',
+        'ops edited network front',
         'ops changed volume default_data',
         'ops changed storage pool local',
         'ops changed the server configuration',
