@@ -97,8 +97,9 @@ export function InstanceList({
     findingsOf({ ...snapshot, rings: { ...polls, instances: poll } }, briefing, part, nowMs),
   );
   const all = useMemo(
-    () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, findings)),
-    [metricsOnly, instances, readings, findings],
+    () =>
+      metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, findings, isUsageLastKnown),
+    [metricsOnly, instances, readings, findings, isUsageLastKnown],
   );
   const [scope, setScope] = useParam(AFFECTED);
   const inScope = useMemo(

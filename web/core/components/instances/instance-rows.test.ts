@@ -212,5 +212,6 @@ it.each([
     memoryBytes: 820,
     memoryTotalBytes: null,
   };
-  expect(toRows([unknown], [usage], { ...findings({}), away })[0]?.usage?.memoryBytes).toBe(bytes);
+  expect(toRows([unknown], [usage], { ...findings({}), away }, true)[0]?.usage?.memoryBytes).toBe(bytes);
+  expect(toRows([unknown], [usage], { ...findings({}), away })[0]?.usage).toBeUndefined();
 });

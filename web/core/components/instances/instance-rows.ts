@@ -51,11 +51,11 @@ const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? qui
 
 /**
  * A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. On an unreachable
- * member, any status but a known stop says nothing about the time of the reading.
+ * member, it applies only where the page says that it is the last known one.
  */
-function usageApplies(instance: Instance, usage: InstanceUsage, isAway: boolean): boolean {
+function usageApplies(instance: Instance, usage: InstanceUsage, isLastKnown: boolean): boolean {
   if (usage.member !== instance.location) return false;
-  if (isAway) return (instance.lastKnown ?? instance).status !== 'Stopped';
+  if (isLastKnown) return (instance.lastKnown ?? instance).status !== 'Stopped';
   return ['Running', 'Ready', 'Frozen'].includes(instance.status);
 }
 
@@ -94,6 +94,7 @@ export function toRows(
   instances: readonly Instance[],
   readings: readonly InstanceUsage[],
   findings: Findings,
+  isUsageLastKnown = false,
 ): InstanceRow[] {
   const { instanceProblems: problems = [], problems: records, briefing, away, isSnapshotFresh } = findings;
   const groupByKey = new Map(
@@ -120,7 +121,9 @@ export function toRows(
     const row: InstanceRow = {
       ...instance,
       usage:
-        usage !== undefined && usageApplies(instance, usage, away.includes(location)) ? usage : undefined,
+        usage !== undefined && usageApplies(instance, usage, isUsageLastKnown && away.includes(location))
+          ? usage
+          : undefined,
       problem: problemByKey.get(key),
       quiet: quietByKey.get(key),
       down:

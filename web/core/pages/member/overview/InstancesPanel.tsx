@@ -42,7 +42,7 @@ export function InstancesPanel() {
   const last = isDown(member, snapshot, nowMs) ? lastKnownRunning(member, snapshot) : null;
   const instances = query.data?.value;
   const findings = findingsOf(snapshot, briefing, query.data?.part, nowMs);
-  const rows = toRows(instances ?? [], readings, findings);
+  const rows = toRows(instances ?? [], readings, findings, usage.isLastKnown);
   const isShortened = sort.column === null && rows.length > MAX_ROWS;
   const first = (isShortened ? sortByImportance(rows) : sortInstances(rows, sort)).slice(0, MAX_ROWS);
   const table = useRef<HTMLDivElement>(null);

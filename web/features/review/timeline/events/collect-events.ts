@@ -86,14 +86,13 @@ const eventKey = ({ atMs, action, source, project }: LifecycleEvent): string =>
 
 function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEvent {
   const { before, name, after } = describeEvents([event], nearby);
+  const edit = describeEdit(event.edit);
   return createTimelineEvent({
     key: eventKey(event),
     kind: 'events',
     atMs: event.atMs,
     member: event.source.startsWith(MEMBERS_PATH) ? event.subject : (event.location ?? event.movedTo ?? null),
-    text: [[before, name, after].filter(Boolean).join(' '), describeEdit(event.edit)]
-      .filter(Boolean)
-      .join(': '),
+    text: [before, name, after, edit && `(${edit})`].filter(Boolean).join(' '),
     by: actorOf(event),
   });
 }
