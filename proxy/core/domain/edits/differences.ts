@@ -66,7 +66,7 @@ function describeDifference(difference: Difference): string {
 const MAX_DESCRIBED = 5;
 
 /** Returns a phrase such as `limits.memory 1GiB → 64MiB, disk data removed`. */
-export function describeDifferences({ differences, omitted = 0 }: Edit): string {
+function describeDifferences({ differences, omitted = 0 }: Edit): string {
   const more = Math.max(0, differences.length - MAX_DESCRIBED) + omitted;
   const described = differences.slice(0, MAX_DESCRIBED).map(describeDifference).join(', ');
   return more === 0 ? described : `${described} and ${more} more`;
