@@ -54,7 +54,9 @@ function Line({ cluster, problem, isPast }: SiteConcern & { isPast: boolean }) {
     >
       <StatusShape shape={shape} past={isPast} className="size-[1.1em]" />
       <FittingText
-        texts={[...sized, text, cluster.name].map((each) => (isPast ? `Last known: ${each}` : each))}
+        texts={[...sized, text, ...(standing.outage === undefined ? [title] : []), cluster.name].map((each) =>
+          isPast ? `Last known: ${each}` : each,
+        )}
         className="text-[1.2em] font-semibold"
       />
       {sinceMs !== null && !isPast && (
