@@ -16,7 +16,7 @@ import { LaneLegend, LaneRows } from './LaneRows.tsx';
 import { MomentLinks } from './MomentLinks.tsx';
 import { MissingPlot, PlotRow } from './PlotRow.tsx';
 import { nameOf, plotsOf } from './plots.ts';
-import { ProjectLinks } from './ProjectLinks.tsx';
+import { ProjectLinks, PROJECT, lanesOfProject } from './ProjectLinks.tsx';
 import { changesAt, figureAt, stateAt } from './readings.ts';
 import { SharedAxis } from './SharedAxis.tsx';
 import { useCourses } from './useCourses.ts';
@@ -53,7 +53,9 @@ export function ImpactPanel({
   const bounds = useMemo(() => ({ fromMs, toMs }), [fromMs, toMs]);
   const lanes = review?.lanes ?? NO_LANES;
   const span = rangeOf(incident, toMs);
-  const courses = useCourses(incident.cluster, lanes, loaded, span.toMs);
+  const [project] = useParam(PROJECT);
+  const listed = useMemo(() => (project === '' ? lanes : lanesOfProject(lanes, project)), [lanes, project]);
+  const courses = useCourses(incident.cluster, listed, loaded, span.toMs);
   const plots = useMemo(() => plotsOf(data?.charts ?? [], courses, bounds), [data, courses, bounds]);
   const changes = [
     ...(review?.earlierChanges ?? []),

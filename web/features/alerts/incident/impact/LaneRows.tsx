@@ -14,7 +14,7 @@ import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Rows } from '../Rows.tsx';
 import { AxisRow, type AxisView, Reading } from './AxisRow.tsx';
 import { SHAPE_LABELS, momentOf, previewOf } from './lane-course.ts';
-import { PROJECT, lanesOfProject } from './ProjectLinks.tsx';
+import { PROJECT } from './ProjectLinks.tsx';
 import { stateAt } from './readings.ts';
 import type { Course } from './useCourses.ts';
 
@@ -49,15 +49,14 @@ type LaneRowsProps = {
 export function LaneRows({ incident, review, courses, view: { bounds, widthPx, cursorMs } }: LaneRowsProps) {
   const display = useDisplay();
   const [project] = useParam(PROJECT);
-  const listed = project === '' ? courses : lanesOfProject(courses, project);
   const members = new Set(
     courses.flatMap(({ subject }) => (subject.kind === 'member' ? [subject.name] : [])),
   );
   return (
     <Rows
       label="Impact"
-      items={listed}
-      preview={project === '' ? previewOf(listed) : listed}
+      items={courses}
+      preview={project === '' ? previewOf(courses) : courses}
       footerClassName="leading-6"
     >
       {(course) => {

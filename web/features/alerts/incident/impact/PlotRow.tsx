@@ -11,7 +11,7 @@ import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { TextLink } from '../../../../ui/TextLink.tsx';
 import { ShortNamesContext, UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { AxisRow, type AxisView, Reading } from './AxisRow.tsx';
-import { PLOT_SIZE, type Plot, type PlotLine, describeSteps, pathsOf } from './plots.ts';
+import { PLOT_SIZE, type Plot, type PlotLine, describeSteps, linesWithInstance, pathsOf } from './plots.ts';
 import { figureAt } from './readings.ts';
 
 const NAME_REM = 8.5;
@@ -39,6 +39,7 @@ export function PlotRow({ cluster, plot, view: { bounds, cursorMs }, subjects, i
   // The title names only a single subject. Of several, just one may have data.
   const isShared = subjects.filter(({ kind }) => kind === lines[0]?.subject.kind).length !== 1;
   const { label: step, basis: drawnBasis } = describeSteps(plot, bounds);
+  const named = linesWithInstance(lines);
   const name = (
     <p className="text-soft">
       <UntrustedText text={title} />{' '}
@@ -77,7 +78,9 @@ export function PlotRow({ cluster, plot, view: { bounds, cursorMs }, subjects, i
                 suffix={isFirst ? ` before${isShared ? '' : ' the incident'}` : ''}
               />
             </Reading>
-            {line.topInstance && <TopInstanceNote cluster={cluster} top={line.topInstance} />}
+            {line.topInstance && named.includes(line) && (
+              <TopInstanceNote cluster={cluster} top={line.topInstance} />
+            )}
             <LimitNote line={line} />
           </div>
         ))}

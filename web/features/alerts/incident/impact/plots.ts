@@ -58,6 +58,18 @@ export function describeSteps(
     : { label: `${basis} ${per}`, basis };
 }
 
+/** With more members, their instances would push the log off the screen. The report names them all. */
+const MAX_NAMED_INSTANCES = 2;
+
+/** Returns the lines that name an instance: all of them, or else the one that ended highest. */
+export const linesWithInstance = (lines: readonly PlotLine[]): readonly PlotLine[] =>
+  lines.length <= MAX_NAMED_INSTANCES
+    ? lines
+    : lines
+        .filter(({ topInstance }) => topInstance !== undefined)
+        .toSorted((a, b) => (b.before?.last ?? 0) - (a.before?.last ?? 0))
+        .slice(0, 1);
+
 export function nameOf({ kind, name, project = 'default', member }: ProblemSubject): string {
   if (name === null) return 'Cluster';
   const isLocal = (kind === 'pool' || kind === 'network') && member !== null;
