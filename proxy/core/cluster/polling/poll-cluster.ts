@@ -2,9 +2,9 @@
 
 import type { MonitoringConfig } from '../../config/config.ts';
 import { requestorLabel } from '../../domain/activity/operator.ts';
-import { isEdit } from '../../domain/edits/attribution.ts';
+import { createRequestorFinder } from '../../domain/instances/event-requestors.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
-import { withRequestorOfOperation, indexOperations } from '../../domain/instances/instance-requests.ts';
+import { indexOperations } from '../../domain/instances/instance-requests.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
@@ -142,6 +142,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     (name) => snapshot().members.some(({ server_name }) => server_name === name),
     userNames.nameOf,
   );
+  const withRequestor = createRequestorFinder();
   const withUser = (event: LifecycleEvent): LifecycleEvent =>
     userNames.withName(deps.withOperator?.(event) ?? event);
 
@@ -231,10 +232,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       ],
     }),
     attribute: maintenance.attribute,
-    withAuthor: (event) =>
-      isEdit(event)
-        ? withUser(withRequestorOfOperation(event, indexOperations(operations.all())))
-        : userNames.withName(event),
+    withName: userNames.withName,
+    withAuthor: (event) => withUser(withRequestor(event, indexOperations(operations.all()))),
     onPublish(published, received) {
       deps.publish(published, received);
       availabilityPoll.onPublish(published, received);

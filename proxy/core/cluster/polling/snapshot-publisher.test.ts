@@ -19,6 +19,7 @@ it.each([
     observe: [],
     conclude: (snapshot) => snapshot,
     attribute: (event) => event,
+    withName: (event) => event,
     withAuthor: (event) => event,
     onPublish() {
       publishedAtMs.push(timers.nowMs() - NOW_MS);

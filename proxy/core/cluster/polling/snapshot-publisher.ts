@@ -50,7 +50,9 @@ export type SnapshotPublisherDeps = {
   conclude: Pass;
   /** Adds what the passes have learned to an event. */
   attribute(event: LifecycleEvent): LifecycleEvent;
-  /** Adds what is known of an event's user by now. */
+  /** Adds the user's name, which can have been looked up since the event arrived. */
+  withName(event: LifecycleEvent): LifecycleEvent;
+  /** Called once for each edit, oldest first. It also finds the user in the operation. */
   withAuthor(event: LifecycleEvent): LifecycleEvent;
   onPublish(snapshot: ObservedSnapshot, events: readonly LifecycleEvent[]): void;
   clock: Clock;
@@ -92,7 +94,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     if (signal.aborted) return;
     hasPublished = true;
     const startedAtMs = now();
-    pendingEvents = pendingEvents.map(deps.withAuthor);
+    pendingEvents = pendingEvents.map(deps.withName);
     current.set(
       deps.observe.reduce<ObservedSnapshot>((result, pass) => pass(result, pendingEvents), current.get()),
     );

@@ -7,8 +7,6 @@ import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Operation } from '../../wire/operation.ts';
 import { isFinal } from '../activity/operation.ts';
-import { SECOND_MS } from '../time.ts';
-import { instanceOf, MIGRATED } from './instance-events.ts';
 
 const SUCCESS = 200;
 
@@ -93,40 +91,3 @@ export function indexOperations(all: readonly Operation[]): OperationsOf {
       // The operation list of LXD 5.0 omits the project.
       .filter((operation) => (operation.project ?? project) === project);
 }
-
-/** The operations that name the requestor of an event which lacks one, depending on the server's version. */
-const OPERATION_BEHIND: ReadonlyMap<string, RegExp> = new Map([
-  ['instance-migrated', /migrating instance$/i],
-  ['instance-restored', /^Restoring (?:instance )?snapshot$/],
-  ['instance-updated', /^Updating (?:instance|container)$/],
-]);
-const SAME_COMMAND_MS = 10 * SECOND_MS;
-const SAME_MOMENT_MS = 2 * SECOND_MS;
-
-/** Returns the event with the requestor of its operation, unless the operations of several users fit. */
-export function withRequestorOfOperation(event: LifecycleEvent, operationsOf: OperationsOf): LifecycleEvent {
-  const [instance, description] = [instanceOf(event), OPERATION_BEHIND.get(event.action)];
-  if (!instance || !description || hasRequestor(event) || event.maintenanceOf !== undefined) return event;
-  const near = operationsOf(instance)
-    .filter(
-      (each) =>
-        description.test(each.description) &&
-        (each.createdAtMs ?? 0) <= event.atMs + SAME_MOMENT_MS &&
-        (!isFinal(each) || Math.abs((each.updatedAtMs ?? 0) - event.atMs) <= SAME_COMMAND_MS),
-    )
-    .toSorted((a, b) => (a.createdAtMs ?? 0) - (b.createdAtMs ?? 0));
-  // Of a move's operations, the user's is the oldest. The members start the others for each other.
-  const [operation, ...others] =
-    event.action === MIGRATED ? near.slice(0, 1) : lastingUntil(near, event.atMs);
-  const { requestor: username, requestorName } = operation ?? {};
-  if (!username || others.some(({ requestor }) => requestor !== username)) return event;
-  return {
-    ...event,
-    requestor: { username, protocol: '', address: '' },
-    ...(requestorName && { requestorName }),
-  };
-}
-
-/** An operation sends its event just before it ends, so those that ended earlier belong to other events. */
-const lastingUntil = (operations: readonly Operation[], atMs: number): Operation[] =>
-  operations.filter((each) => !isFinal(each) || (each.updatedAtMs ?? 0) >= atMs - SAME_MOMENT_MS);

@@ -6,11 +6,9 @@ import { hasNoEffect } from '../../../core/domain/activity/format-event.ts';
 import { actorOf, actorClause } from '../../../core/domain/activity/operator.ts';
 import { shortLives, creatorsOf } from '../../../core/domain/activity/short-lived.ts';
 import { describeMemberEdit } from '../../../core/domain/edits/member-config.ts';
+import { createRequestorFinder } from '../../../core/domain/instances/event-requestors.ts';
 import { foldMoves, instanceOf } from '../../../core/domain/instances/instance-events.ts';
-import {
-  indexOperations,
-  withRequestorOfOperation,
-} from '../../../core/domain/instances/instance-requests.ts';
+import { indexOperations } from '../../../core/domain/instances/instance-requests.ts';
 import { type WatchRules } from '../../../core/domain/instances/instance-watch.ts';
 import { isMaintenanceFailure, isMaintenanceStart } from '../../../core/domain/maintenance/maintenance.ts';
 import { nameList } from '../../../core/domain/problems/phrases.ts';
@@ -99,13 +97,13 @@ export async function readEarlierChanges(
     unwrap(history.occurrences({ ...query, toMs: actionsToMs, kinds: ['action'] })),
     readOperations(history, hour),
   ]);
-  const operationsOf = indexOperations(operations);
+  const [operationsOf, withRequestor] = [indexOperations(operations), createRequestorFinder()];
   const allEvents = [
     ...foldMoves(withoutCopyFreezes(withoutRejectedEdits(lifecycle.events))),
     ...rebuildsOf(operations),
   ]
-    .map((event) => withRequestorOfOperation(event, operationsOf))
-    .toSorted((a, b) => a.atMs - b.atMs);
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .map((event) => withRequestor(event, operationsOf));
   const actions = allActions.items
     .filter((each) => each.kind === 'action')
     .filter((each) => each.action.startedAtMs < onsetMs && concerns.action(each));
