@@ -156,6 +156,21 @@ describe("a profile's edit", () => {
     expect(lines()).toEqual(['ben web: no effect on any instance']);
   });
 
+  it.each(['before', 'after'])('has no share in a saved edit if it was rejected just %s it', (order) => {
+    const { edit, editProfile, read, wait, lines } = start(using('1GiB'));
+    if (order === 'before') editProfile('web', 'ben');
+    wait(1000);
+    edit('a', null);
+    editProfile('web', 'ana');
+    read(using('64MiB'));
+    if (order === 'after') editProfile('web', 'ben');
+    read(using('64MiB'));
+    expect(lines().toSorted()).toEqual([
+      'ana web: limits.memory 1GiB → 64MiB, in 2 instances',
+      'ben web: no effect on any instance',
+    ]);
+  });
+
   it("does not take an instance's own edit", () => {
     const { edit, editProfile, read, lines } = start({ a: { inherited: memory('1GiB') } });
     editProfile('web', 'ben');

@@ -83,6 +83,24 @@ function unionOf(steps: readonly Step[]): Difference[] {
   return [...alike.values()].toSorted((a, b) => b.length - a.length).flatMap((same) => same.slice(0, 1));
 }
 
+/** A saved edit of a profile updates its instances. Of several edits, one that is nearest to no update was rejected. */
+function rejectedAmong(
+  profiles: readonly ReceivedEdit[],
+  echoesOf: (profile: ReceivedEdit) => readonly ReceivedEdit[],
+): ReceivedEdit[] {
+  return [...Map.groupBy(profiles, profileIdOf).values()].flatMap(([first, ...others]) => {
+    if (first === undefined || others.length === 0) return [];
+    const distanceOf = (a: ReceivedEdit, b: ReceivedEdit): number =>
+      Math.abs(a.receivedAtMs - b.receivedAtMs);
+    const saved = new Set(
+      echoesOf(first).map((echo) =>
+        others.reduce((best, each) => (distanceOf(each, echo) < distanceOf(best, echo) ? each : best), first),
+      ),
+    );
+    return saved.size === 0 ? [] : [first, ...others].filter((each) => !saved.has(each));
+  });
+}
+
 function attributeProfiles(
   profiles: readonly ReceivedEdit[],
   stepsById: ReadonlyMap<string, readonly Step[]>,
@@ -158,12 +176,21 @@ export function attributeEdits(
   isComplete: boolean,
 ): LifecycleEvent[] {
   const stepsById = Map.groupBy(pairs.map(stepOf), ({ instance }) => instanceId(instance));
-  const profiles = received.filter(({ event }) => event.action === PROFILE_UPDATED);
-  const edits = attributeProfiles(profiles, stepsById, isComplete);
+
   const byInstance = Map.groupBy(received, ({ event }) => {
     const ref = instanceOf(event);
     return ref && instanceId(ref);
   });
+  const attempts = received.filter(({ event }) => event.action === PROFILE_UPDATED);
+  const rejected = rejectedAmong(attempts, ({ event }) =>
+    [...byInstance].flatMap(([id, events]) => {
+      const instance = id === null ? undefined : instanceNamed(id);
+      return instance && usesProfile(instance, event) ? events : [];
+    }),
+  );
+  const profiles = attempts.filter((each) => !rejected.includes(each));
+  const edits = attributeProfiles(profiles, stepsById, isComplete);
+  for (const each of rejected) edits.set(each, { differences: [], instances: 0 });
   for (const [id, events] of byInstance) {
     if (id === null) continue;
     const [instance, steps = []] = [instanceNamed(id), stepsById.get(id)];

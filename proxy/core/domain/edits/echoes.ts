@@ -2,6 +2,7 @@
 
 import type { LifecycleEvent } from '../../wire/event.ts';
 import { actorOf } from '../activity/operator.ts';
+import { jsonEqual } from '../members/same-listing.ts';
 import { MINUTE_MS } from '../time.ts';
 import { EVENT_LAG_MS, PROFILE_UPDATED } from './attribution.ts';
 
@@ -18,7 +19,7 @@ export function withoutEchoes<E extends LifecycleEvent>(events: readonly E[]): E
     profiles.some(
       (profile) =>
         Math.abs(profile.atMs - atMs) <= PROFILE_EDIT_MS &&
-        edit.differences.every(({ key }) => profile.edit?.differences.some((each) => each.key === key)),
+        edit.differences.every((own) => profile.edit?.differences.some((each) => jsonEqual(each, own))),
     );
   const isRepeated = (event: E): boolean => {
     const { action, source, project, location, atMs } = event;
