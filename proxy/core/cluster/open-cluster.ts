@@ -397,8 +397,12 @@ export async function openCluster(
       const { labels: _labels, monitoring: _monitoring, ...rest } = config;
       setConfig({ ...rest, ...(labels && { labels }), ...(options && { monitoring: options }) });
     },
-    stopRecording: recording.stop,
+    stopRecording() {
+      polling?.flush();
+      return recording.stop();
+    },
     async stop() {
+      polling?.flush();
       stopPolling();
       await recording.stop();
     },

@@ -113,6 +113,8 @@ export type ClusterPolling = {
   /** Retries immediately. Call it after the client certificate or pin has changed. */
   reconnect(): void;
   publish(): void;
+  /** Publishes the events that would be lost by a stop. */
+  flush(): void;
   stop(): void;
 };
 
@@ -367,6 +369,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
 
   return {
     publish: publisher.publish,
+    flush: publisher.flush,
     reconnect() {
       trustWatch.reset();
       scheduler.retryNow();

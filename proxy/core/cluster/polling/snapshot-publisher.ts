@@ -71,6 +71,8 @@ export type SnapshotPublisher = {
   publishWithin(ms: number): void;
   /** Publishes unless a snapshot has been published since the previous call. */
   publishIfIdle(): void;
+  /** Publishes the edits that are still waiting for a reading. Call it before the signal is aborted. */
+  flush(): void;
   stop(): void;
 };
 
@@ -154,6 +156,10 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     publishIfIdle() {
       if (!hasPublished) publish();
       hasPublished = false;
+    },
+    flush() {
+      edits.close();
+      while (!edits.isEmpty() && !signal.aborted) publish();
     },
     stop: () => cancelTimer(),
   };

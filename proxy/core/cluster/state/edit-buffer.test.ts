@@ -47,6 +47,7 @@ function start(first: Record<string, Spec>) {
   return {
     released,
     wait,
+    close: buffer.close,
     edit: (name: string, username: string | null) => send('instance-updated', `instances/${name}`, username),
     editProfile: (name: string, username: string) => send('profile-updated', `profiles/${name}`, username),
     read(specs: Record<string, Spec>) {
@@ -113,6 +114,25 @@ describe("an instance's edit", () => {
       expect(lines()).toEqual(['ben and ana db: limits.cpu unset → 2, limits.memory unset → 1GiB']);
     },
   );
+
+  it('does not wait for a script that keeps editing another instance', () => {
+    const { edit, read, released } = start({ db: {}, job: {} });
+    edit('db', 'ben');
+    read({ db: { own: memory('1GiB') } });
+    for (let count = 1; count < 8; count += 1) {
+      edit('job', 'ci');
+      read({ job: { own: memory(`${count}GiB`) } });
+    }
+    expect(released.map(({ subject }) => subject)).toEqual(['db']);
+  });
+
+  it('is released at once when polling ends', () => {
+    const { edit, close, wait, released } = start({ db: {} });
+    edit('db', 'ben');
+    close();
+    wait(100);
+    expect(released).toHaveLength(1);
+  });
 
   it('does not get a difference from long before its event', () => {
     const { edit, read, wait, lines } = start({ db: {} });

@@ -9,6 +9,7 @@ import {
   type ReadingPair,
   type ReceivedEdit,
   attributeEdits,
+  hasOnlyOwnDifferences,
   usesProfile,
 } from '../../domain/edits/attribution.ts';
 import type { Settings } from '../../domain/edits/differences.ts';
@@ -20,6 +21,8 @@ import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Instances } from './instances.ts';
 
+/** The group of the profiles' edits, and of the events that they can have caused. */
+const SHARED = '';
 const MAX_DELAY_MS = 30 * SECOND_MS;
 /** A view has room for the other events of the same snapshot too. */
 const MAX_RELEASED = MAX_EVENTS / 2;
@@ -28,6 +31,8 @@ export type EditBuffer = {
   add(event: LifecycleEvent, nowMs: number): void;
   /** Compares the readings, and returns the events that are ready. `withAuthor` adds what is known of their users. */
   release(nowMs: number, withAuthor: (event: LifecycleEvent) => LifecycleEvent): LifecycleEvent[];
+  /** Makes `release` stop waiting, because polling ends. */
+  close(): void;
   isEmpty(): boolean;
 };
 
@@ -43,6 +48,7 @@ export function createEditBuffer(instances: Pick<Instances, 'list' | 'readAtMs'>
   const ready: LifecycleEvent[] = [];
   /** When events were last released although more kept arriving. */
   let interruptedAtMs = -Infinity;
+  let isClosed = false;
 
   const compare = (nowMs: number): void => {
     const list = instances.list();
@@ -81,29 +87,62 @@ export function createEditBuffer(instances: Pick<Instances, 'list' | 'readAtMs'>
     );
   };
 
+  /** An instance's own edit does not wait for others, or a busy script would delay them all. */
+  const groupOf = (
+    { event, receivedAtMs }: Waiting,
+    pairsById: ReadonlyMap<string, ReadingPair[]>,
+    profiles: readonly LifecycleEvent[],
+  ): string => {
+    const ref = instanceOf(event);
+    if (ref === null) return SHARED;
+    const id = instanceId(ref);
+    const baseline = baselines.get(id);
+    if (baseline === undefined || baseline.sinceMs >= receivedAtMs) return id;
+    const mayBeEcho = profiles.some((profile) => usesProfile(baseline.instance, profile));
+    return !mayBeEcho && hasOnlyOwnDifferences(pairsById.get(id) ?? []) ? id : SHARED;
+  };
+
+  const settle = (nowMs: number, withAuthor: (event: LifecycleEvent) => LifecycleEvent): void => {
+    // The absolute value ends the wait if the clock was set back.
+    const isOlder = (atMs: number, ms: number): boolean => Math.abs(nowMs - atMs) >= ms;
+    const pairsById = Map.groupBy(pairs, ({ instance }) => instanceId(instance));
+    const profiles = waiting.flatMap(({ event }) => (instanceOf(event) === null ? event : []));
+    const groups = Map.groupBy(waiting, (each) => groupOf(each, pairsById, profiles));
+    const groupOfPair = ({ instance }: ReadingPair): string =>
+      groups.has(instanceId(instance)) ? instanceId(instance) : SHARED;
+    const mayWait = (each: Waiting): boolean =>
+      !isClosed && !isOlder(each.receivedAtMs, MAX_DELAY_MS) && awaitsReading(each);
+    const done = new Set<string>();
+    const released = new Set<Waiting>();
+    for (const [key, group] of groups) {
+      const isQuiet = group.every(({ receivedAtMs }) => isOlder(receivedAtMs, EVENT_LAG_MS));
+      const isSettled = isQuiet && !group.some(awaitsReading);
+      if (!isSettled && !isClosed && !group.some(({ receivedAtMs }) => isOlder(receivedAtMs, MAX_DELAY_MS)))
+        continue;
+      const isComplete =
+        isQuiet && group.every(({ receivedAtMs }) => receivedAtMs - interruptedAtMs > EVENT_LAG_MS);
+      const due = group.filter((each) => !mayWait(each));
+      const received = due.map((each) => ({ ...each, event: withAuthor(each.event), isRead: isRead(each) }));
+      const own = pairs.filter((pair) => groupOfPair(pair) === key);
+      ready.push(...attributeEdits(received, own, (id) => baselines.get(id)?.instance, isComplete));
+      for (const each of due) released.add(each);
+      done.add(key);
+      if (key === SHARED && !isSettled) interruptedAtMs = nowMs;
+    }
+    waiting = waiting.filter((each) => !released.has(each));
+    // A reading can arrive just before its event.
+    pairs = pairs.filter((pair) =>
+      groups.has(groupOfPair(pair)) ? !done.has(groupOfPair(pair)) : !isOlder(pair.seenAtMs, EVENT_LAG_MS),
+    );
+  };
+
   return {
     add: (event, nowMs) => void waiting.push({ event, receivedAtMs: nowMs }),
+    close: () => void (isClosed = true),
     isEmpty: () => waiting.length + ready.length === 0,
     release(nowMs, withAuthor) {
       compare(nowMs);
-      // The absolute value ends the wait if the clock was set back.
-      const isOlder = (atMs: number, ms: number): boolean => Math.abs(nowMs - atMs) >= ms;
-      const [first, last] = [waiting[0], waiting.at(-1)];
-      if (first && last) {
-        const isQuiet = isOlder(last.receivedAtMs, EVENT_LAG_MS);
-        const isSettled = isQuiet && !waiting.some(awaitsReading);
-        if (isSettled || isOlder(first.receivedAtMs, MAX_DELAY_MS)) {
-          const isComplete = isQuiet && first.receivedAtMs - interruptedAtMs > EVENT_LAG_MS;
-          const mayWait = (each: Waiting): boolean =>
-            !isOlder(each.receivedAtMs, MAX_DELAY_MS) && awaitsReading(each);
-          const received = waiting
-            .filter((each) => !mayWait(each))
-            .map((each) => ({ ...each, event: withAuthor(each.event), isRead: isRead(each) }));
-          ready.push(...attributeEdits(received, pairs, (id) => baselines.get(id)?.instance, isComplete));
-          [waiting, pairs] = [waiting.filter(mayWait), []];
-          if (!isSettled) interruptedAtMs = nowMs;
-        }
-      } else pairs = pairs.filter(({ seenAtMs }) => !isOlder(seenAtMs, EVENT_LAG_MS));
+      settle(nowMs, withAuthor);
       return ready.splice(0, MAX_RELEASED);
     },
   };

@@ -47,6 +47,12 @@ function stepOf(pair: ReadingPair): Step {
   return { ...pair, own: all.filter((each) => !isInherited(each)), inherited: all.filter(isInherited) };
 }
 
+/** Whether the readings differ, and no profile can be the reason. */
+export function hasOnlyOwnDifferences(pairs: readonly ReadingPair[]): boolean {
+  const steps = pairs.map(stepOf);
+  return steps.some(({ own }) => own.length > 0) && steps.every(({ inherited }) => inherited.length === 0);
+}
+
 /** An edit shows in the first reading after its event. Without one that differs, it showed just before the event. */
 const stepShowing = ({ receivedAtMs }: ReceivedEdit, steps: readonly Step[]): Step | undefined =>
   steps.find(({ readAtMs }) => readAtMs >= receivedAtMs) ??
