@@ -271,7 +271,7 @@ export function registerFieldDescriptions(): void {
     memoryBytes: 'The mean of each step.',
     memoryMaxBytes:
       'The highest reading of each step. Null where a version up to 1.6 has kept only the mean.',
-    memoryLimitBytes: '`limits.memory` at the end of each step. Null without a limit or a reading.',
+    memoryLimitBytes: 'The lowest `limits.memory` of each step. Null without a limit or a reading.',
   });
   describeFields(Series, {
     stepMs:
@@ -281,7 +281,7 @@ export function registerFieldDescriptions(): void {
   });
   describeFields(LeadUpLine, {
     peaks: 'The highest reading of each step. Set for memory, unless only the mean of a step was kept.',
-    limits: "An instance's `limits.memory` at the end of each step. Omitted if it had none.",
+    limits: "An instance's `limits.memory` over time. Omitted if it had none.",
     before:
       'The first and the last value before the incident. Null if there is none, or if the stored steps are too ' +
       'long to tell whether a rise came before it.',

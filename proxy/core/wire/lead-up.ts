@@ -24,6 +24,10 @@ export const TopInstance = z.extend(InstanceRef, {
 });
 export type TopInstance = z.infer<typeof TopInstance>;
 
+/** The time in which an instance had a memory limit. */
+export const LimitPeriod = z.object({ fromMs: z.number(), toMs: z.number(), bytes: z.number() });
+export type LimitPeriod = z.infer<typeof LimitPeriod>;
+
 /** Value `i` is the mean of the interval that starts at `fromMs + i * stepMs`. Gaps are null. */
 export const LeadUpLine = z.object({
   subject: ProblemSubject,
@@ -31,7 +35,7 @@ export const LeadUpLine = z.object({
   stepMs: z.number(),
   values: Column,
   peaks: z.exactOptional(Column),
-  limits: z.exactOptional(Column),
+  limits: z.exactOptional(z.array(LimitPeriod)),
   /** The first and the last value measured before the incident, or null. A long step can precede the range. */
   before: z.nullable(z.object({ first: z.number(), last: z.number() })),
   beforeBasis: z.exactOptional(FigureBasis),

@@ -143,7 +143,7 @@ describe('the lead-up in the demo', () => {
     const render = valueOf(
       await pastOf().instanceUsage({ project: 'batch', name: 'render-1' }, fromMs, toMs),
     );
-    expect([render[0], render.at(-1)].map((each) => each?.memoryLimitBytes)).toEqual([
+    expect([render[0], render.at(-1)].map((each) => each?.memoryLimits?.[0]?.bytes)).toEqual([
       4 * 2 ** 30,
       16 * 2 ** 30,
     ]);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { instance } from '../../domain/testing/snapshots.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { DAY_0, MIB, MINUTE, fact, usageSample } from '../testing/batches.ts';
-import { withMemoryLimits } from './memory-limits.ts';
+import { limitPeriodsOf, withMemoryLimits } from './memory-limits.ts';
 
 const limited = (minute: number, limits: NonNullable<Instance['limits']>) =>
   fact(
@@ -11,7 +11,7 @@ const limited = (minute: number, limits: NonNullable<Instance['limits']>) =>
     JSON.parse(JSON.stringify(instance('web-1', 'node-1', { limits }))),
   );
 
-test('each step has the limit at its end, and none without one', () => {
+test('a limit keeps its exact time within a step', () => {
   const points = [0, 1, 2, 3, 4].map((minute) => ({
     ...usageSample(DAY_0 + minute * MINUTE),
     stepMs: MINUTE,
@@ -22,11 +22,8 @@ test('each step has the limit at its end, and none without one', () => {
     limited(3, { memory: '10%' }),
     limited(4, { memory: '10%', softMemory: true }),
   ];
-  expect(withMemoryLimits(points, facts).map((point) => point.memoryLimitBytes)).toEqual([
-    undefined,
-    undefined,
-    64 * MIB,
-    1024 * MIB,
-    undefined,
+  expect(limitPeriodsOf(withMemoryLimits(points, facts))).toEqual([
+    { fromMs: DAY_0 + 2.5 * MINUTE, toMs: DAY_0 + 3 * MINUTE, bytes: 64 * MIB },
+    { fromMs: DAY_0 + 3 * MINUTE, toMs: DAY_0 + 4 * MINUTE, bytes: 1024 * MIB },
   ]);
 });

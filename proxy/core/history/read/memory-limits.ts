@@ -2,12 +2,13 @@
 
 import { memoryConfigOf, memoryNeedOf } from '../../domain/placement/memory.ts';
 import type { Instance } from '../../wire/instance.ts';
+import type { LimitPeriod } from '../../wire/lead-up.ts';
 import type { Fact, UsagePoint } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';
 import { readRow } from '../stored/read.ts';
 
-/** `memoryLimitBytes` is the limit at the end of the step. It is omitted if there was none, or it is unknown. */
-export type LimitedUsagePoint = UsagePoint & { memoryLimitBytes?: number };
+/** `memoryLimits` are the limits during the step. They omit the time without one, or with an unknown one. */
+export type LimitedUsagePoint = UsagePoint & { memoryLimits?: LimitPeriod[] };
 
 /** The total in the metrics cannot serve as the limit, because it is the host's memory if there is none. */
 function limitOf({ type, limits }: Instance, { memoryTotalBytes }: UsagePoint): number | null {
@@ -24,8 +25,25 @@ export function withMemoryLimits(points: readonly UsagePoint[], facts: readonly 
     .toSorted((a, b) => a.fromMs - b.fromMs)
     .map((fact) => ({ fromMs: fact.fromMs, instance: readRow(InstanceFact, fact, []) }));
   return points.map((point) => {
-    const instance = versions.findLast(({ fromMs }) => fromMs < point.atMs + point.stepMs)?.instance;
-    const memoryLimitBytes = instance === undefined ? null : limitOf(instance, point);
-    return memoryLimitBytes === null ? point : { ...point, memoryLimitBytes };
+    const memoryLimits = versions.flatMap(({ fromMs: sinceMs, instance }, index): LimitPeriod[] => {
+      const fromMs = Math.max(sinceMs, point.atMs);
+      const toMs = Math.min(versions[index + 1]?.fromMs ?? Infinity, point.atMs + point.stepMs);
+      const bytes = instance === undefined || fromMs >= toMs ? null : limitOf(instance, point);
+      return bytes === null ? [] : [{ fromMs, toMs, bytes }];
+    });
+    return memoryLimits.length === 0 ? point : { ...point, memoryLimits };
   });
+}
+
+/** Returns the limits of all points, oldest first, with equal neighbors joined. */
+export function limitPeriodsOf(points: readonly LimitedUsagePoint[]): LimitPeriod[] {
+  const periods: LimitPeriod[] = [];
+  for (const next of points
+    .flatMap(({ memoryLimits = [] }) => memoryLimits)
+    .toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const last = periods.at(-1);
+    if (last?.bytes === next.bytes && last.toMs >= next.fromMs) last.toMs = Math.max(last.toMs, next.toMs);
+    else periods.push({ ...next });
+  }
+  return periods;
 }

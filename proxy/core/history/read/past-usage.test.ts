@@ -19,10 +19,14 @@ test('a chart uses the coarsest stored step and weights its means by time', () =
   expect(instanceSeriesOf('week', DAY_0 + 10 * MINUTE, points).cpuCores.at(-1)).toBe(2);
 });
 
-test('a chart has the peak and the last limit of each step', () => {
+test('a chart has the peak and the lowest limit of each step', () => {
   const points = [
-    { ...point(0, 5, 1), memoryPeak: { bytes: 850 * MIB, atMs: DAY_0 }, memoryLimitBytes: 1024 * MIB },
-    { ...point(10, 1, 1), memoryLimitBytes: 512 * MIB },
+    {
+      ...point(0, 5, 1),
+      memoryPeak: { bytes: 850 * MIB, atMs: DAY_0 },
+      memoryLimits: [{ fromMs: DAY_0, toMs: DAY_0 + 1, bytes: 1024 * MIB }],
+    },
+    { ...point(10, 1, 1), memoryLimits: [{ fromMs: DAY_0, toMs: DAY_0 + 1, bytes: 512 * MIB }] },
   ];
   const { memoryBytes, memoryMaxBytes, memoryLimitBytes } = instanceSeriesOf(
     'week',

@@ -20,9 +20,12 @@ export const INSTANCE_RANGES = {
 export const peakOf = ({ atMs, stepMs, memoryBytes, memoryPeak }: UsagePoint): MemoryPeak | null =>
   memoryPeak ?? (stepMs === MINUTE_MS && memoryBytes !== null ? { bytes: memoryBytes, atMs } : null);
 
+const lowestLimitOf = ({ memoryLimits = [] }: LimitedUsagePoint): number =>
+  Math.min(...memoryLimits.map(({ bytes }) => bytes));
+
 type MemoryColumns = { means: (number | null)[]; peaks: (MemoryPeak | null)[]; limits: (number | null)[] };
 
-/** Returns an instance's memory in each step. The limit is the last one of the step. */
+/** Returns an instance's memory in each step. The limit is the lowest one, which a later repair must not hide. */
 export function memoryColumnsOf(steps: Steps, points: readonly LimitedUsagePoint[]): MemoryColumns {
   const read = points.filter(({ memoryBytes }) => memoryBytes !== null);
   return {
@@ -30,7 +33,9 @@ export function memoryColumnsOf(steps: Steps, points: readonly LimitedUsagePoint
     peaks: peaksOf(steps, read, (point) => peakOf(point)?.bytes ?? null).map(
       (point) => point && peakOf(point),
     ),
-    limits: peaksOf(steps, read, ({ atMs }) => atMs).map((last) => last?.memoryLimitBytes ?? null),
+    limits: peaksOf(steps, read, (point) => (point.memoryLimits ? -lowestLimitOf(point) : null)).map(
+      (point) => point && lowestLimitOf(point),
+    ),
   };
 }
 

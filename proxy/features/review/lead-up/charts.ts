@@ -200,7 +200,7 @@ async function readLine(
     stepMs,
     values,
     ...(peaks && hasAllPeaks(whole) && { peaks: peaks.values }),
-    ...(limits?.some((limit) => limit !== null) && { limits }),
+    ...(limits !== undefined && limits.length > 0 && { limits }),
     ...(await readFigures(read, whole, lead, problems)),
   };
 }

@@ -4,6 +4,7 @@ import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { MAX_MISSED_POLLS } from '../../../core/domain/freshness.ts';
 import { type Metric, fromStoredValue, poolOfMetric } from '../../../core/domain/resources/metrics.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../core/domain/time.ts';
+import { limitPeriodsOf } from '../../../core/history/read/memory-limits.ts';
 import { memoryColumnsOf } from '../../../core/history/read/past-usage.ts';
 import { coveringSteps, meansOf, peaksOf } from '../../../core/history/read/steps.ts';
 import { unwrap } from '../../../core/history/read/store-reads.ts';
@@ -11,7 +12,7 @@ import { RAW } from '../../../core/history/sql/samples/tiers.ts';
 import type { Steps } from '../../../core/history/store.ts';
 import type { Range } from '../../../core/http/request/range.ts';
 import type { InstanceRef } from '../../../core/wire/instance-problem.ts';
-import type { FigureBasis } from '../../../core/wire/lead-up.ts';
+import type { FigureBasis, LimitPeriod } from '../../../core/wire/lead-up.ts';
 import type { Series } from '../../../core/wire/series.ts';
 import type { Capacity } from './capacity.ts';
 
@@ -29,7 +30,7 @@ export type Track = Steps & {
   peaks?: { measured: Column; values: Column };
   /** Set for an instance's memory: the minute of each peak. */
   peakTimesMs?: Column;
-  limits?: Column;
+  limits?: LimitPeriod[];
 };
 
 const STEPS_MS = [10 * SECOND_MS, MINUTE_MS, 5 * MINUTE_MS, 15 * MINUTE_MS, HOUR_MS, 6 * HOUR_MS];
@@ -55,7 +56,7 @@ export async function readInstanceTrack(
     const measured = meansOf(steps, points, ({ cpuCores }) => cpuCores, DIGITS);
     return { ...steps, isSummarized, measured, values: measured };
   }
-  const { means, peaks, limits } = memoryColumnsOf(steps, points);
+  const { means, peaks } = memoryColumnsOf(steps, points);
   const highest = peaks.map((peak) => peak?.bytes ?? null);
   return {
     ...steps,
@@ -64,7 +65,7 @@ export async function readInstanceTrack(
     values: means,
     peaks: { measured: highest, values: highest },
     peakTimesMs: peaks.map((peak) => peak?.atMs ?? null),
-    limits,
+    limits: limitPeriodsOf(points),
   };
 }
 

@@ -170,7 +170,10 @@ const Drawing = memo(function Drawing({
           <g key={each.name}>
             <path d={area} className={lines.length === 1 ? 'fill-accent/10' : 'fill-accent/4'} />
             {each.limitSamples.length > 0 && (
-              <path d={pathsOf({ ...each, samples: each.limitSamples }, top, bounds).line} {...strokeOf()} />
+              <path
+                d={pathsOf({ samples: each.limitSamples, stepMs: Infinity }, top, bounds).line}
+                {...strokeOf()}
+              />
             )}
             <path d={line} {...strokeOf(each)} />
           </g>

@@ -58,7 +58,7 @@ it.each([
     fromMs: 0,
     stepMs: 300_000,
     values: [131],
-    limits: [2 ** 30],
+    limits: [{ fromMs: 0, toMs: 300_000, bytes: 2 ** 30 }],
     before: null,
     ...peaks,
   };

@@ -127,6 +127,15 @@ function samplesOf(
     .filter((each) => each.fromMs < each.toMs);
 }
 
+const limitsOf = ({ limits = [] }: LeadUpLine, bounds: Bounds): Sample[] =>
+  limits
+    .map(({ fromMs, toMs, bytes }) => ({
+      fromMs: Math.max(fromMs, bounds.fromMs),
+      toMs: Math.min(toMs, bounds.toMs),
+      value: bytes,
+    }))
+    .filter(({ fromMs, toMs }) => fromMs < toMs);
+
 export function plotsOf(charts: readonly LeadUpChart[], lanes: readonly Course[], bounds: Bounds): Plot[] {
   const subjects = charts.flatMap(({ lines }) => lines.map(({ subject }) => subject));
   const styleOf = (subject: ProblemSubject): number =>
@@ -140,7 +149,7 @@ export function plotsOf(charts: readonly LeadUpChart[], lanes: readonly Course[]
       style: styleOf(line.subject),
       samples: samplesOf(line, line.peaks ?? line.values, lanes, bounds),
       // The limits of several instances could not be told apart.
-      limitSamples: chart.lines.length === 1 ? samplesOf(line, line.limits ?? [], lanes, bounds) : [],
+      limitSamples: chart.lines.length === 1 ? limitsOf(line, bounds) : [],
     }));
     const values = lines.flatMap(({ samples, limitSamples }) =>
       [...samples, ...limitSamples].map(({ value }) => value),
