@@ -17,6 +17,8 @@ export type Concerns = {
   member(name: string | null): boolean;
   event(event: LifecycleEvent): boolean;
   action(action: ActionEvent): boolean;
+  /** Whether the event is about an instance that the incident names. */
+  isSubject(event: LifecycleEvent): boolean;
   /** Whether the instance is a subject of the incident, or is watched. */
   isImportant(instance: InstanceRef): boolean;
 };
@@ -93,6 +95,8 @@ export async function readConcerns(
     member,
     action: (event) =>
       event.member === null ? instances.some((each) => namesInstance(event, each)) : member(event.member),
+    isSubject: ({ project, subject }) =>
+      named.some((each) => each.name === subject && each.project === (project ?? 'default')),
     isImportant: (instance) => important.has(instanceKey(instance)),
     event(event) {
       const { action, source, subject, location, movedTo } = event;

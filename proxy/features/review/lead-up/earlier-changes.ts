@@ -130,9 +130,9 @@ export async function readEarlierChanges(
   );
   const rankOf = (group: EventGroup): Rank => {
     const [event] = group;
-    const hasImportant = group.some(isImportant);
-    // A job that is still running has been configured as well.
-    const isSetup = !hasImportant && created.has(entityOf(event));
+    // A job that is still running has been configured as well, and setup's defaults watch it.
+    const isSetup = group.every((each) => created.has(entityOf(each)) && !concerns.isSubject(each));
+    const hasImportant = !isSetup && group.some(isImportant);
     if (EDIT_EVENT.test(event.action) && !hasNoEffect(event) && !isSetup)
       return hasImportant ? 'edit' : 'other-edit';
     return actorOf(event) === null ? 'automatic' : hasImportant ? 'work' : 'other-work';
@@ -141,7 +141,7 @@ export async function readEarlierChanges(
     ...actions.filter(({ atMs }) => atMs < incident.startedAtMs).map(fromAction),
     ...changes
       .filter((change) => !isRepeated(change, changes, events))
-      .flatMap((change) => fromChange(change, events, onsetMs)),
+      .flatMap((change) => fromChange(change, changes, events, onsetMs)),
     ...groupEvents(unconfirmed).map((group): Candidate => {
       const parts = partsOfGroup(group);
       return {
@@ -258,6 +258,12 @@ const isSameMoment = (event: LifecycleEvent, change: Change): boolean =>
 const isEditBehind = (event: LifecycleEvent, change: Change): boolean =>
   EDITS.includes(change.kind) && !MAINTENANCE_EVENTS.has(event.action) && isSameMoment(event, change);
 
+/** Returns the time of the first poll that found a difference after the event, or else of the last one before it. */
+function firstShownAt(event: LifecycleEvent, changes: readonly Change[]): number | undefined {
+  const own = changes.filter((change) => isEditBehind(event, change));
+  return (own.find(({ atMs }) => atMs >= event.atMs) ?? own.at(-1))?.atMs;
+}
+
 function isRepeated(change: Change, changes: readonly Change[], events: readonly LifecycleEvent[]): boolean {
   const others = changes.filter((each) => each !== change && each.member === change.member);
   if (change.kind === 'daemon-restart')
@@ -277,10 +283,20 @@ const fromAction = ({ atMs, action }: ActionEvent): Candidate => ({
   ...(action.message !== null && { error: action.message }),
 });
 
-function fromChange(change: Change, events: readonly LifecycleEvent[], onsetMs: number): Candidate[] {
+function fromChange(
+  change: Change,
+  changes: readonly Change[],
+  events: readonly LifecycleEvent[],
+  onsetMs: number,
+): Candidate[] {
   const { atMs, kind, member, sinceMs } = change;
   // If the edits of several users share a poll, it is unknown who changed what.
-  const actors = new Set(events.flatMap((event) => (isEditBehind(event, change) && actorOf(event)) || []));
+  const actors = new Set(
+    events.flatMap(
+      (event) =>
+        (isEditBehind(event, change) && firstShownAt(event, changes) === atMs && actorOf(event)) || [],
+    ),
+  );
   const actor = actors.size === 0 ? null : nameList([...actors]);
   const isAutomatic = actor === null && (kind === 'roles' || kind === 'leader');
   // A daemon that shuts down hands over its role first, which is part of the outage.

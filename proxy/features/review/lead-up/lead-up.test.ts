@@ -337,6 +337,20 @@ describe('the earlier changes', () => {
       ['ops started a', 'c started', 'd started', 'e started', 'f started'],
     ],
     [
+      "give each of a member's edits its own author",
+      {
+        occurrences: ['ana', 'ben'].map((username, index) =>
+          event(-30 + 9 * index, 'cluster-member-updated', ownPath, {
+            requestor: { username, protocol: 'unix', address: '' },
+          }),
+        ),
+        changes: ['a', 'b'].map((key, index) =>
+          change(index + 1, at(-29 + 9 * index), { kind: 'config', before: '', after: `user.${key}=1` }),
+        ),
+      },
+      ['ana changed node-1: user.a added', 'ben changed node-1: user.b added'],
+    ],
+    [
       'omit a rejected edit of a profile',
       {
         occurrences: [
