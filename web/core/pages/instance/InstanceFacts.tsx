@@ -1,3 +1,4 @@
+import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
@@ -57,6 +58,9 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
     instance.ephemeral ? 'ephemeral' : '',
     instance.stateful ? 'with saved state' : '',
   ];
+  const meanNote = usage?.meanOverMs !== undefined && (
+    <span className="block text-sm text-faint">Mean over {formatDuration(usage.meanOverMs)}</span>
+  );
   return (
     <Panel title="Details" {...(instance.status === 'Unknown' && { count: 'last known' })}>
       <FactList>
@@ -74,9 +78,11 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
           <>
             <Fact label="CPU used">
               <UsageValue usage={usage} metric="cpu" nowMs={nowMs} />
+              {meanNote}
             </Fact>
             <Fact label="Memory used">
               <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
+              {meanNote}
             </Fact>
             <DisksFact usage={usage} nowMs={nowMs} />
           </>

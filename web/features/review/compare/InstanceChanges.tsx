@@ -99,7 +99,7 @@ function noteOf(comparison: InstanceComparison | undefined): string | null {
   if (comparison.state === 'partial')
     return 'Some changes may be missing, because a list was incomplete or Rollcall’s permissions changed.';
   return comparison.changes.length + comparison.edits.length === 0
-    ? 'No changes in status, location or configuration.'
+    ? 'No changes in status, location or limits, and no recorded edits.'
     : null;
 }
 

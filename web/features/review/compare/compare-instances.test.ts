@@ -138,7 +138,7 @@ it.each([
   [3, 'appeared'],
   [4, 'short-lived'],
 ])('lists %d new instances as %s, and never collapses a watched one', (count, kind) => {
-  const added = (name: string, watched: boolean) => web({ name, watched, createdAtMs: NOW_MS - 1 });
+  const added = (name: string, watch: boolean) => web({ name, watch, createdAtMs: NOW_MS - 1 });
   const jobs = Array.from({ length: count }, (_, index) => added(`job-${index}`, false));
   expect(changes(side([]), side([added('db', true), ...jobs]))).toEqual([
     'db appeared',

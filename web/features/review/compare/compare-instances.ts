@@ -93,7 +93,8 @@ const MIN_SHORT_LIVED = 4;
 function withShortLived(changes: InstanceChange[], beforeMs: number, afterMs: number): InstanceChange[] {
   const isShortLived = ({ before, after, latest }: InstanceChange): boolean =>
     (before === null || after === null) &&
-    !isImportant(latest) &&
+    // Setup's defaults watch every instance, so only its own settings show that it is meant to stay.
+    !isWatched(latest) &&
     latest.createdAtMs !== null &&
     (after === null ? beforeMs : afterMs) - latest.createdAtMs <= SHORT_LIFE_MS;
   if (changes.filter(isShortLived).length < MIN_SHORT_LIVED) return changes;

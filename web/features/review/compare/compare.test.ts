@@ -136,24 +136,32 @@ describe('member comparison', () => {
   });
 
   it('ignores the order of roles and groups, and compares config by key', () => {
-    const a = oneOf({ roles: ['database', 'event-hub'], groups: ['a', 'b'], config: { x: '1', y: '2' } });
-    const b = oneOf({ roles: ['event-hub', 'database'], groups: ['b', 'a'], config: { y: '3', z: '4' } });
+    const a = oneOf({
+      roles: ['database', 'event-hub'],
+      groups: ['a', 'b'],
+      config: { a: '1', 'scheduler.instance': 'all' },
+    });
+    const b = oneOf({
+      roles: ['event-hub', 'database'],
+      groups: ['b', 'a'],
+      config: { 'scheduler.instance': 'manual', z: '4' },
+    });
     expect(compare(a, b)).toEqual([
       {
         kind: 'fact',
-        path: ['members', 'node-1', 'config', 'x'],
+        path: ['members', 'node-1', 'config', 'a'],
         member: 'node-1',
-        label: 'config x',
-        before: '1',
+        label: 'config a',
+        before: 'value not shown',
         after: null,
       },
       {
         kind: 'fact',
-        path: ['members', 'node-1', 'config', 'y'],
+        path: ['members', 'node-1', 'config', 'scheduler.instance'],
         member: 'node-1',
-        label: 'config y',
-        before: '2',
-        after: '3',
+        label: 'config scheduler.instance',
+        before: 'all',
+        after: 'manual',
       },
       {
         kind: 'fact',
@@ -161,7 +169,7 @@ describe('member comparison', () => {
         member: 'node-1',
         label: 'config z',
         before: null,
-        after: '4',
+        after: 'value not shown',
       },
     ]);
   });

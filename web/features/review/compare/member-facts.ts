@@ -1,5 +1,6 @@
 /** Lists the values of a member that the comparison covers: its LXD fields, probe results and metrics. */
 
+import { isHarmlessKey } from '~domain/edits/harmless-keys.ts';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import {
   type ProbeStatus,
@@ -17,6 +18,11 @@ import { versionOf } from '../../../lib/status/member-version.ts';
 import { formatLoad, formatShare } from '../../../lib/text/units.ts';
 import { type Zone, formatFull } from '../../../lib/time/instant.ts';
 import { type Fact, type FactValue, measured, measuredShare, yesNo } from './difference.ts';
+
+function configValue(key: string, value: string | undefined): FactValue {
+  if (value === undefined) return { text: null };
+  return { text: isHarmlessKey(key) ? value : 'value not shown', data: value };
+}
 
 /** `config` is excluded here because it is compared key by key. */
 const LXD_FIELDS = Object.keys(LxdMember.shape).filter((name) => name !== 'config');
@@ -83,7 +89,7 @@ export function memberFacts(
     }),
     ...Object.keys({ ...member.config, ...other.config })
       .toSorted()
-      .map((key) => fact(['config', key], `config ${key}`, { text: config.get(key) ?? null })),
+      .map((key) => fact(['config', key], `config ${key}`, configValue(key, config.get(key)))),
     fact(
       ['vitals', 'uptimeS'],
       'host booted',
