@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SilenceScope } from '../../wire/incident.ts';
+import { NO_INSTANCES } from '../instances/instance.ts';
 import { MINUTE, offline, online, silent, snapshotOf, vitals } from '../testing/snapshots.ts';
 import { rankedFaults } from '../verdict/attention.ts';
 import { assessmentOf } from './assessment.ts';
@@ -20,13 +21,16 @@ it.each<[string, SilenceScope, string | null]>([
   expect(item?.standing).toMatchObject({ handling });
 });
 
-it('ranks a failed member before a newer full pool if instances cannot be read', () => {
-  const fullestPool = { name: 'local', usedBytes: 97, totalBytes: 100 };
-  const all = [...members, online('node-4', [], { vitals: vitals({ fullestPool, instances: null }) })];
-  const unread = all.map((each) => ({ ...each, vitals: { ...each.vitals, instances: null } }));
-  const faults = rankedFaults(assessmentOf(snapshotOf({ members: unread })).briefing);
-  expect(faults.map((each) => [each.members, each.standing.members])).toEqual([
-    [['node-2'], 1],
-    [['node-4'], 0],
-  ]);
-});
+it.each([null, NO_INSTANCES])(
+  'ranks a failed member before a newer full pool if the instances are %j',
+  (instances) => {
+    const fullestPool = { name: 'local', usedBytes: 97, totalBytes: 100 };
+    const all = [...members, online('node-4', [], { vitals: vitals({ fullestPool }) })];
+    const counted = all.map((each) => ({ ...each, vitals: { ...each.vitals, instances } }));
+    const faults = rankedFaults(assessmentOf(snapshotOf({ members: counted })).briefing);
+    expect(faults.map((each) => [each.members, each.standing.members])).toEqual([
+      [['node-2'], 1],
+      [['node-4'], 0],
+    ]);
+  },
+);

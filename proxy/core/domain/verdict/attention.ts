@@ -21,6 +21,8 @@ const compare = (a: ProblemSummary, b: ProblemSummary): number =>
   Number(isUnhandled(b)) - Number(isUnhandled(a)) ||
   sizeOf(b) - sizeOf(a) ||
   CLUSTER_RANK[seriousnessOf(b)] - CLUSTER_RANK[seriousnessOf(a)] ||
+  // An empty host that is down is more severe than a warning of the same level.
+  Math.sign(b.standing.members) - Math.sign(a.standing.members) ||
   (b.sinceMs ?? 0) - (a.sinceMs ?? 0);
 
 /**
