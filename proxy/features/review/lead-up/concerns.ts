@@ -1,7 +1,7 @@
 /** Decides which events and changes concern the subjects of an incident. */
 
 import { usesProfile } from '../../../core/domain/edits/attribution.ts';
-import { instanceKey } from '../../../core/domain/instances/instance-events.ts';
+import { instanceKey, instanceOf } from '../../../core/domain/instances/instance-events.ts';
 import { isWatched, type WatchRules } from '../../../core/domain/instances/instance-watch.ts';
 import { instanceLabel } from '../../../core/domain/instances/instance.ts';
 import { decodePathSegment } from '../../../core/domain/text/path-segment.ts';
@@ -19,8 +19,8 @@ export type Concerns = {
   action(action: ActionEvent): boolean;
   /** Whether the event is about an instance that the incident names. */
   isSubject(event: LifecycleEvent): boolean;
-  /** Whether the instance is a subject of the incident, or is watched. */
-  isImportant(instance: InstanceRef): boolean;
+  /** False for an event of an instance that is neither a subject of the incident nor watched. */
+  isImportant(event: LifecycleEvent): boolean;
 };
 
 /** Reads, commands, consoles and file transfers are no changes. */
@@ -97,7 +97,10 @@ export async function readConcerns(
       event.member === null ? instances.some((each) => namesInstance(event, each)) : member(event.member),
     isSubject: ({ project, subject }) =>
       named.some((each) => each.name === subject && each.project === (project ?? 'default')),
-    isImportant: (instance) => important.has(instanceKey(instance)),
+    isImportant(event) {
+      const instance = instanceOf(event);
+      return instance === null || important.has(instanceKey(instance));
+    },
     event(event) {
       const { action, source, subject, location, movedTo } = event;
       if (!CHANGE_EVENT.test(action) && !COPY_EVENT.test(action)) return false;

@@ -2,7 +2,6 @@
 
 import { describeAction } from '../../../core/domain/activity/action.ts';
 import { describeChange } from '../../../core/domain/activity/change.ts';
-import { hasNoEffect } from '../../../core/domain/activity/format-event.ts';
 import { actorOf, actorClause } from '../../../core/domain/activity/operator.ts';
 import { shortLives, creatorsOf } from '../../../core/domain/activity/short-lived.ts';
 import { describeMemberEdit } from '../../../core/domain/edits/member-config.ts';
@@ -13,7 +12,6 @@ import { type WatchRules } from '../../../core/domain/instances/instance-watch.t
 import { isMaintenanceFailure, isMaintenanceStart } from '../../../core/domain/maintenance/maintenance.ts';
 import { nameList } from '../../../core/domain/problems/phrases.ts';
 import { subjectsOf } from '../../../core/domain/summary/lead-up.ts';
-import { counted } from '../../../core/domain/summary/phrases.ts';
 import { leading } from '../../../core/domain/text/clause.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../core/domain/time.ts';
 import type { HistoryReader } from '../../../core/history/history.ts';
@@ -25,10 +23,9 @@ import type { Incident } from '../../../core/wire/incident.ts';
 import type { Operation } from '../../../core/wire/operation.ts';
 import type { EarlierChange, OtherChanges } from '../../../core/wire/review.ts';
 import type { ActionEvent } from '../actions.ts';
+import { type Candidate, chooseChanges, createRanking, describeRest } from './change-ranks.ts';
 import { namesInstance, readConcerns } from './concerns.ts';
 import {
-  type EventGroup,
-  entityOf,
   groupEvents,
   rebuildsOf,
   withoutCopyFreezes,
@@ -37,7 +34,6 @@ import {
 } from './event-groups.ts';
 import { partsOfGroup } from './event-text.ts';
 
-const MAX_CHANGES = 5;
 /** Scripts can run thousands of commands an hour, and each is an event. */
 const PAGES = { size: 1000, max: 10 };
 /** How long a poll can take to show what an event or an action did. */
@@ -64,21 +60,10 @@ const KINDS: readonly ChangeKind[] = [
   'reboot',
   'daemon-restart',
 ];
-/** Any other event is routine work, such as a start or a move. */
-const EDIT_EVENT =
-  /-(?:updated|rebuilt)$|^(?:instance|storage-volume)-restored$|^cluster-member-(?:added|removed|renamed)$|^(?:network|profile)-|^storage-(?:pool|volume)-(?:deleted|renamed)$/;
 const MAINTENANCE_EVENTS: ReadonlySet<string> = new Set([
   'cluster-member-evacuated',
   'cluster-member-restored',
 ]);
-
-/** If there are too many changes, the later ranks give way. What the servers did by themselves is `automatic`. */
-const RANKS = ['edit', 'other-edit', 'work', 'other-work', 'automatic'] as const;
-type Rank = (typeof RANKS)[number];
-
-/** `count` is the number of changes that the line stands for. */
-type Candidate = Pick<EarlierChange, 'atMs' | 'text'> &
-  Partial<EarlierChange> & { rank: Rank; count: number };
 
 export async function readEarlierChanges(
   history: HistoryReader,
@@ -110,11 +95,7 @@ export async function readEarlierChanges(
   const isPartOfWork = (event: LifecycleEvent): boolean =>
     instanceOf(event) !== null && event.maintenanceOf !== undefined && concerns.member(event.maintenanceOf);
   const own = allEvents.filter(concerns.event);
-  const isImportant = (event: LifecycleEvent): boolean => {
-    const instance = instanceOf(event);
-    return instance === null || concerns.isImportant(instance);
-  };
-  const shortLived = shortLives(own.filter((event) => !isImportant(event)));
+  const shortLived = shortLives(own.filter((event) => !concerns.isImportant(event)));
   const ofShortLived = new Set(shortLived.flat());
   const kept = withoutSideEffects(own).filter(
     (event) => !isPartOfWork(event) && !actions.some((action) => causedEvent(action, event)),
@@ -125,19 +106,8 @@ export async function readEarlierChanges(
     .filter(({ kind, member }) => MEMBERSHIP.includes(kind) || concerns.member(member))
     .filter((change) => !actions.some((action) => causedChange(action, change)));
   const unconfirmed = events.filter((event) => !changes.some((change) => isEditBehind(event, change)));
-  const created = new Set(
-    own.flatMap((event) => (event.action === 'instance-created' ? entityOf(event) : [])),
-  );
-  const rankOf = (group: EventGroup): Rank => {
-    const [event] = group;
-    // A job that is still running has been configured as well, and setup's defaults watch it.
-    const isSetup = group.every((each) => created.has(entityOf(each)) && !concerns.isSubject(each));
-    const hasImportant = !isSetup && group.some(isImportant);
-    if (EDIT_EVENT.test(event.action) && !hasNoEffect(event) && !isSetup)
-      return hasImportant ? 'edit' : 'other-edit';
-    return actorOf(event) === null ? 'automatic' : hasImportant ? 'work' : 'other-work';
-  };
-  const ranked = [
+  const rankOf = createRanking(own, concerns);
+  const { earlierChanges, omitted } = chooseChanges([
     ...actions.filter(({ atMs }) => atMs < incident.startedAtMs).map(fromAction),
     ...changes
       .filter((change) => !isRepeated(change, changes, events))
@@ -153,18 +123,8 @@ export async function readEarlierChanges(
         count: group.length,
       };
     }),
-  ].toSorted((a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank) || b.atMs - a.atMs);
-  const earlierChanges = ranked
-    .slice(0, MAX_CHANGES)
-    .toSorted((a, b) => a.atMs - b.atMs)
-    .map(({ rank: _rank, count: _count, ...entry }) => ({
-      witnessed: true,
-      visibleAtMs: entry.atMs,
-      level: null,
-      problems: [],
-      ...entry,
-    }));
-  const rest = describeRest(ranked.slice(MAX_CHANGES), kept.length - events.length, creatorsOf(shortLived));
+  ]);
+  const rest = describeRest(omitted, kept.length - events.length, creatorsOf(shortLived));
   if (rest === null && !lifecycle.isCut) return { earlierChanges };
   const { label = '', detail = null } = rest ?? {};
   return {
@@ -174,23 +134,6 @@ export async function readEarlierChanges(
       label: lifecycle.isCut ? 'more changes than Rollcall reads at once' : label,
       detail,
     },
-  };
-}
-
-/** `shortLived` counts the changes to short-lived instances. Returns null if every change is listed. */
-function describeRest(
-  omitted: readonly Candidate[],
-  shortLived: number,
-  creators: string | null,
-): Pick<OtherChanges, 'label' | 'detail'> | null {
-  const count = omitted.reduce((sum, each) => sum + each.count, shortLived);
-  if (count === 0) return null;
-  const edits = omitted.filter(({ rank }) => rank === 'edit' || rank === 'other-edit').length;
-  const deeds = creators === null ? 'were created and deleted' : `${creators} created and deleted`;
-  const jobs = `${shortLived === count ? 'all' : 'mostly'} to instances that ${deeds}`;
-  return {
-    label: counted(count, 'other change'),
-    detail: edits > 0 ? `including ${counted(edits, 'edit')}` : shortLived > count / 2 ? jobs : null,
   };
 }
 
