@@ -131,6 +131,9 @@ export function registerFieldDescriptions(): void {
     instances:
       'Groups of instances of one member: those that are down first, then the longest outages. A group has ' +
       'the times of the instance that was down longest.',
+    unawaited:
+      'How many more instances the members were running, which are not watched and need not come back. ' +
+      'While the state of the others is unknown, `instances` counts these too. Webhooks omit this field.',
     rebooted: 'The members whose hosts are known to have rebooted.',
     shutDown: 'The members that lost instances only by shutting down in order.',
     trigger: 'The key of the problem with which the incident began.',

@@ -78,6 +78,7 @@ export const Account = z.object({
   open: z.array(AccountProblem),
   ended: z.array(AccountProblem),
   instances: z.array(InstanceGroup),
+  unawaited: z.exactOptional(z.number()),
   rebooted: z.array(z.string()),
   shutDown: z.exactOptional(z.array(z.string())),
   trigger: z.nullable(z.string()),

@@ -666,3 +666,15 @@ it('records which instances of a workload are watched, and counts those that it 
     'unawaitedOmitted/default': 1,
   });
 });
+
+it('still counts the instances that it did not wait for when the workload is back', () => {
+  const s = begin({}, { watch: false });
+  powerOff(s);
+  boot(s);
+  start(s, 'web');
+  start(s, 'db');
+  expect(recordOf(s, 'workload/node-2')).toMatchObject({
+    params: { restarted: ['db'], 'unawaitedOmitted/default': 1 },
+    end: { outcome: 'recovered' },
+  });
+});

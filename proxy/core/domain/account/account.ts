@@ -21,7 +21,7 @@ import {
   isInstanceOutage,
   withoutFalseSurvivors,
 } from './instance-groups.ts';
-import { groupsOfUnlisted } from './losses.ts';
+import { groupsOfUnlisted, isRemoval } from './losses.ts';
 import { stepsOf } from './next-step.ts';
 import { compareSeriousness } from './seriousness.ts';
 import { spareVotersOf } from './spare-voters.ts';
@@ -87,13 +87,28 @@ function withUnawaited(
 ): InstanceGroup[] {
   return groups.map((group) => {
     const isWhole = groups.length === 1 && (group.state === 'unknown' || group.state === 'probably-running');
-    const running = situation?.memberNamed(group.member)?.vitals.instances?.lastKnown?.running ?? 0;
-    if (!isWhole || !isOpenSpan(group) || running <= group.count) return group;
     const recorded = omittedIn(workload, UNAWAITED);
+    const running =
+      situation?.memberNamed(group.member)?.vitals.instances?.lastKnown?.running ??
+      group.count + totalOf(recorded);
+    if (!isWhole || !isOpenSpan(group) || running <= group.count) return group;
     // The record and the member's counts can be from different readings.
     const unawaited = group.count + totalOf(recorded) <= running ? recorded : [];
     return { ...group, count: running, omitted: sumByProject([...(group.omitted ?? []), ...unawaited]) };
   });
+}
+
+/** Counts the instances that the ended workloads did not wait for. A member that fails twice has the same ones. */
+function countUnawaited(problems: readonly AccountProblem[]): number {
+  // The losses of a removed member already include them.
+  const removed = new Set(problems.filter(isRemoval).map(({ subject }) => subject.member));
+  const ended = problems.filter(
+    (each) => each.code === 'workload-down' && !isOpenSpan(each) && !removed.has(each.subject.member),
+  );
+  return [...Map.groupBy(ended, ({ subject }) => subject.member).values()].reduce(
+    (sum, own) => sum + Math.max(...own.map((each) => totalOf(omittedIn(each, UNAWAITED)))),
+    0,
+  );
 }
 
 /** The outage that was seen stands for the reboot behind it, unless it does not name the member. */
@@ -137,13 +152,10 @@ export function accountOf(
     ...[
       ...all.filter(({ code }) => code === 'workload-down'),
       ...own.filter(({ code }) => code === 'rebooted'),
-    ].flatMap((workload) =>
-      withUnawaited(
-        groupsOfWorkload(workload, { open, projects, affected }),
-        workload,
-        projects === null ? situation : null,
-      ),
-    ),
+    ].flatMap((workload) => {
+      const awaited = groupsOfWorkload(workload, { open, projects, affected });
+      return projects === null ? withUnawaited(awaited, workload, situation) : awaited;
+    }),
   ];
   const membersWith = (param: 'hostRebooted' | 'wereShutDown', value: boolean): Set<string> =>
     new Set(all.flatMap(({ params, subject }) => (params[param] === value && subject.member) || []));
@@ -158,10 +170,12 @@ export function accountOf(
     ...open.flatMap((each) => groupOfUnseen(each, recorded, projects)),
     ...groupsOfHistory(affected, all, recorded),
   ];
+  const unawaited = projects === null ? countUnawaited(all) : 0;
   const facts: Account = {
     open,
     ended: sorted.filter((each) => !isOpenSpan(each)),
     instances: [...groups, ...(projects === null ? groupsOfUnlisted(own, groups) : [])].toSorted(isDownFirst),
+    ...(unawaited > 0 && { unawaited }),
     rebooted: [...membersWith('hostRebooted', true)],
     ...(shutDown.length > 0 && { shutDown }),
     trigger: trigger?.key ?? null,

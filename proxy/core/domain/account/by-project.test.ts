@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { InstanceGroup } from '../../wire/account.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { affectedLists } from '../briefing/affected-instances.ts';
@@ -8,7 +8,11 @@ import { situationOf } from '../problems/situation.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { MINUTE, NOW_MS, offline, snapshotOf, vitals } from '../testing/snapshots.ts';
 import { type AccountSources, accountOf } from './account.ts';
+import { describeAccount } from './message.ts';
+import { pastTitleOf } from './past-title.ts';
 import { fromRecord } from './recorded.ts';
+import { incidentRowOf } from './table-row.ts';
+import { titleOf } from './title.ts';
 import { instanceList } from './topics.ts';
 
 const namesOf = (counts: Record<string, number>, prefix = 'app'): string[] =>
@@ -87,4 +91,36 @@ it('records and names a watched instance before the others', () => {
   const groups = groupsOf([pending('h3', names, params)]);
   expect(instanceList(groups)).toMatch(/^shop\/app-39, shop\/app-10, .+ and 20 others$/);
   expect(affectedLists(groups)[0]?.instances[0]).toMatchObject({ name: 'app-39' });
+});
+
+describe('a member that ran 12 instances that must come back, and 4 others', () => {
+  const [names, others] = [namesOf({ shop: 12 }), omittedParams(UNAWAITED, [{ project: 'ci', count: 4 }])];
+  const outageFrom = (fromMs: number): ProblemRecord[] => [
+    problemInterval('offline', 'h3', fromMs, fromMs + MINUTE),
+    problemInterval('workload-down', 'h3', fromMs, fromMs + MINUTE, {
+      params: { ...listParams('restarted', names), ...others },
+    }),
+  ];
+  const resolved = outageFrom(0).map(fromRecord);
+
+  it('has all 16 in the row of the open incident', () => {
+    const account = accountOf([fromRecord(pending('h3', names, others))]);
+    expect(incidentRowOf(account).otherInstances).toBe('16 in an unknown state');
+  });
+
+  it('accounts for all 16 after its return', () => {
+    const account = accountOf(resolved);
+    expect(titleOf(account)?.text).toBe('h3 and 12 instances are back');
+    expect(describeAccount(account, { situation: null, time: String })).toContain('4 other instances');
+    expect(pastTitleOf(account)?.text).toMatch(/12 instances were down .+, not counting 4 unwatched$/);
+    expect(incidentRowOf(account)).toMatchObject({ downCount: 12, otherInstances: '4 not watched' });
+  });
+
+  it('counts the others once if it fails twice', () => {
+    expect(accountOf([...resolved, ...outageFrom(2 * MINUTE).map(fromRecord)]).unawaited).toBe(4);
+  });
+
+  it('does not tell a team of the others', () => {
+    expect(accountOf(resolved, { projects: ['shop'] }).unawaited).toBeUndefined();
+  });
 });

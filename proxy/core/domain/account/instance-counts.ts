@@ -18,8 +18,10 @@ const OTHER_RESULTS = [
 ] as const;
 
 /** Returns phrases such as `3 kept running`. */
-export const describeOtherInstances = (account: Account): string[] =>
-  OTHER_RESULTS.flatMap(([state, label]) => {
+export const describeOtherInstances = (account: Account): string[] => [
+  ...OTHER_RESULTS.flatMap(([state, label]) => {
     const { total } = tally(groupsByResult(account, state));
     return total === 0 ? [] : `${total} ${label}`;
-  });
+  }),
+  ...(account.unawaited === undefined ? [] : [`${account.unawaited} not watched`]),
+];

@@ -22,7 +22,7 @@ import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown, revealsStartOf } 
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
 import { stepsOf } from './next-step.ts';
-import { actorClauses, endClauses, instanceResults, movedClause } from './outcome.ts';
+import { actorClauses, describeUnawaited, endClauses, instanceResults, movedClause } from './outcome.ts';
 import { isClusterOutage } from './seriousness.ts';
 import { NO_SPARE_VOTER } from './spare-voters.ts';
 import { describeLosses } from './summary-events.ts';
@@ -344,9 +344,11 @@ export function describeEnded(account: Account, { time, title }: MessageContext)
     each.endedAfterMs !== undefined && !isRetrospective(each);
   return paragraph(
     describeLosses(account, time),
-    ...[...instanceResults(account), ...endClauses(ends, account).slice(0, MAX_GROUPS)].map((each) =>
-      sentence(each),
-    ),
+    ...instanceResults(account).map((each) => sentence(each)),
+    describeUnawaited(account),
+    ...endClauses(ends, account)
+      .slice(0, MAX_GROUPS)
+      .map((each) => sentence(each)),
     describeUnseenReboot(account, time),
     ...actorClauses(account).map((each) => sentence(each)),
     others.some(isBound) ? 'Rollcall did not observe when it ended.' : '',

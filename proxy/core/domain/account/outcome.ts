@@ -7,6 +7,7 @@ import { type Predicate, did, instanceNameOf, textParam, was } from '../problems
 import { nameList } from '../problems/phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { POOL_USERS } from '../resources/pool-users.ts';
+import { counted } from '../summary/phrases.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan, longestFirst } from './account.ts';
 import { hasRebooted, isShutdown } from './hosts.ts';
@@ -107,6 +108,12 @@ export function otherResults(account: Account): Clause[] {
 export function keptClauses(account: Account): Clause[] {
   const kept = groupsByResult(account, 'kept-running');
   return kept.length === 0 ? [] : [instanceClause(kept, did('kept running'), MAX_KEPT_NAMES)];
+}
+
+/** The first message counted these too. */
+export function describeUnawaited({ unawaited = 0 }: Account): string {
+  if (unawaited === 0) return '';
+  return `Rollcall did not wait for ${counted(unawaited, 'other instance')}, which ${unawaited === 1 ? 'is' : 'are'} not watched.`;
 }
 
 /** Describes what became of the instances that are not down now. */

@@ -37,7 +37,10 @@ function afterHosts(
   lost: readonly InstanceGroup[],
   account: Account,
 ): Clause {
-  const impact = `${instanceClause(lost, was('down'), MAX_INSTANCE_NAMES).text} for ${formatLongest(lost)}`;
+  const { unawaited } = account;
+  const rest =
+    unawaited && tally(lost).total > MAX_INSTANCE_NAMES ? `, not counting ${unawaited} unwatched` : '';
+  const impact = `${instanceClause(lost, was('down'), MAX_INSTANCE_NAMES).text} for ${formatLongest(lost)}${rest}`;
   if (hosts.length === 0) {
     const gateway = clusterOutageOf(account.ended)?.params.gateway;
     return typeof gateway === 'string' && lost.every(({ member }) => member === gateway)

@@ -15,7 +15,14 @@ import { isHostOutage } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
 import { needsRestore } from './next-step.ts';
-import { actorClauses, groupsByResult, keptClauses, otherResults, returnClauses } from './outcome.ts';
+import {
+  actorClauses,
+  describeUnawaited,
+  groupsByResult,
+  keptClauses,
+  otherResults,
+  returnClauses,
+} from './outcome.ts';
 import { describeEvent, describeLosses, endOf, eventsOf, isLeftDown } from './summary-events.ts';
 import {
   type Alike,
@@ -163,6 +170,7 @@ export function summaryOf(account: Account, context: SummaryContext): string[] {
     describeImpact(account, events),
     describeLosses(account, time),
     describeEnd(account, events.slice(0, MAX_PARTS).flat(), context),
+    describeUnawaited(account),
     describeDoubts(account, context),
   ].filter((sentence) => sentence !== '');
 }

@@ -227,7 +227,11 @@ function backPart(hosts: Alike, account: Account): Part {
     return problemPart(hosts, isReboot ? ['rebooted and is back', 'rebooted and are back'] : is('back'));
   const failureDomain = failedDomainOf(hosts)?.name;
   const isOne = names.length === 1 || failureDomain !== undefined;
-  const instances = `${isOne ? 'its' : 'their'} ${total === 1 ? 'instance' : instanceCount(total)}`;
+  // "Its" would claim that the count is complete.
+  const instances =
+    account.unawaited === undefined
+      ? `${isOne ? 'its' : 'their'} ${total === 1 ? 'instance' : instanceCount(total)}`
+      : instanceCount(total);
   const rest = isReboot
     ? `rebooted and ${instances} ${total === 1 ? 'is' : 'are'} back`
     : `and ${instances} are back`;

@@ -94,11 +94,11 @@ export function workloadOf(
     Object.assign(params, listParams('stopping', [...stopping].map(qualifiedName), watched));
   const listed = [...LISTS, 'stopping'].flatMap((list) => namesIn({ params }, list));
   if (watched.size > 0) params[WATCHED] = listed.filter((name) => watched.has(name)).toSorted();
-  if (results.has('pending'))
-    Object.assign(
-      params,
-      omittedParams(UNAWAITED, oneEach(unawaited.filter((each) => resultOf(each) === 'pending'))),
-    );
+  // The count outlasts the wait, so that the resolution can account for every instance of the alert.
+  const others = unawaited.filter(
+    (each) => resultOf(each) === 'pending' || (!results.has('pending') && outageAtMs(each) === latestMs),
+  );
+  Object.assign(params, omittedParams(UNAWAITED, oneEach(others)));
   for (const list of ['restarted', 'healed'] as const) {
     const [first, ...later] = startsOf(results.get(list) ?? []).map(({ atMs }) =>
       Math.max(0, atMs - since.atMs),

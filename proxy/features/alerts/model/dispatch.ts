@@ -62,7 +62,7 @@ function withoutDomain(problem: AccountProblem): AccountProblem {
 }
 
 /** Receivers depend on the webhook's fields, so it omits those that only choose the wording. */
-const webhookAccount = (account: Account): Account => ({
+const webhookAccount = ({ unawaited: _unawaited, ...account }: Account): Account => ({
   ...account,
   open: account.open.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutDomain),
   ended: account.ended.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutDomain),

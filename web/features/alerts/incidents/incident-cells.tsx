@@ -53,6 +53,8 @@ export function Instances({ incident: { row, impact } }: CellProps) {
       <UntrustedText text={down.join(', ')} />
       <span className="text-faint">
         {more > 0 && ` +${more}`}
+        {/* A bare count would read as the total, which also includes these. */}
+        {more > 0 && otherInstances && ` · ${otherInstances}`}
         {downCount === 0 && (otherInstances || <span className="max-md:hidden">–</span>)}
       </span>
     </p>
