@@ -97,7 +97,10 @@ export const ReviewLane = z.object({
   /** Sums up the lane, such as `46 s, offline` or `kept running`. */
   label: z.string(),
   bars: z.array(ReviewBar),
-  /** Set if the subject was down: the longest time, such as `46 s` or `at least 2 min`. Null while it is down. */
+  /**
+   * Set if the subject was down: the longest time, such as `46 s` or `at least 2 min`. For an instance with several
+   * outages, it also has their total. Null while it is down.
+   */
   outage: z.exactOptional(z.nullable(z.string())),
 });
 export type ReviewLane = z.infer<typeof ReviewLane>;

@@ -124,3 +124,33 @@ it.each([
   ];
   expect(lanes({ problems, nowMs: 60_000 })).toMatchObject([{ label }]);
 });
+
+const DB_SUBJECT = { kind: 'instance', project: 'default', name: 'db', member: 'node-2' } as const;
+
+it('says that a user started an instance again, which did not cause its outage', () => {
+  const problems = [problemInterval('instance-stopped', DB_SUBJECT, 0, 18_000, { params: { by: 'ben' } })];
+  expect(lanes({ problems, nowMs: 60_000 })).toMatchObject([{ label: '18 s, started again by ben' }]);
+});
+
+it('adds up the outages of an instance that failed repeatedly', () => {
+  const problems = Array.from({ length: 16 }, (_, index) =>
+    problemInterval(
+      'instance-stopped',
+      DB_SUBJECT,
+      index * 60_000,
+      index * 60_000 + (index ? 20_000 : 24_000),
+    ),
+  );
+  expect(lanes({ problems, instances: [{ ...DB, effect: 'problem' }], nowMs: 1e6 })).toMatchObject([
+    { label: '5 min 24 s in 16 outages', outage: '5 min 24 s in 16 outages (longest: 24 s)' },
+  ]);
+});
+
+it("adds an instance's own outage to that with its host", () => {
+  const problems = [OUTAGE, problemInterval('instance-stopped', DB_SUBJECT, 50_000, 60_000)];
+  const interruptions = [restart('db', 36_000, 'node-2')];
+  const instances = [{ ...DB, outcome: 'restarted' } as const];
+  expect(lanes({ problems, instances, interruptions, nowMs: 1e5 })[1]?.outage).toBe(
+    '46 s in 2 outages (longest: 36 s)',
+  );
+});

@@ -25,9 +25,16 @@ import { UPGRADE_KEY, endOf, knownUntil, isMemberOutage } from '../../core/domai
 import { KINDS } from '../../core/domain/problems/registry.ts';
 import { isFromSensor } from '../../core/domain/problems/sensor-reading.ts';
 import { POOL_USERS } from '../../core/domain/resources/pool-users.ts';
+import { problemDowntime } from '../../core/domain/summary/downtime.ts';
 import { type EpisodeProblem, worstFirst } from '../../core/domain/summary/episodes.ts';
 import { impactLabel } from '../../core/domain/summary/incident-impact.ts';
-import { formatSpan } from '../../core/domain/summary/incident-span.ts';
+import {
+  type Length,
+  formatBounds,
+  formatSpan,
+  lengthOf as lengthOfSpan,
+  totalLength,
+} from '../../core/domain/summary/incident-span.ts';
 import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
 import { type TimeIndex, indexByTime } from '../../core/domain/time-index.ts';
@@ -157,7 +164,7 @@ function wordOf({ key, code, params, end }: ProblemRecord): string {
     return params.hasOneMember === true ? 'daemon down' : 'all daemons down';
   if (['offline', 'silent', 'evacuated-silent'].includes(code)) return failureWordOf({ code, params });
   if (!isInstanceOutage({ code }) || end?.outcome !== 'recovered') return KINDS[code].label;
-  if (typeof params.by === 'string') return `started by ${params.by}`;
+  if (typeof params.by === 'string') return `started again by ${params.by}`;
   return code === 'instance-not-restarted' ? '' : KINDS[code].label;
 }
 
@@ -257,6 +264,34 @@ function courseOfMember(
   return { label: `${outage}, ${label}`, bars, outage };
 }
 
+/** Returns the length of each outage of an instance, from its own problems and the restarts with its host. */
+function outageLengths(
+  problems: readonly ProblemRecord[],
+  restarts: readonly Interruption[],
+  { gaps, nowMs }: LaneSources,
+): Length[] {
+  return [
+    ...joinAdjacent(problems.filter(isInstanceOutage)).map((each) =>
+      problemDowntime([each], gaps, { fromMs: 0, toMs: nowMs }),
+    ),
+    // One with a diagnosis is among the problems.
+    ...restarts.flatMap(({ record, diagnosis }) => (diagnosis ? [] : lengthOfSpan(downtimeOf(record)))),
+  ];
+}
+
+/** The timeline adds up the outages of an instance, so the longest one alone would contradict it. */
+function withTotal(course: Course, lengths: readonly Length[]): Course {
+  if (lengths.length < 2 || typeof course.outage !== 'string') return course;
+  const longest = formatBounds({
+    minMs: Math.max(...lengths.map(({ minMs }) => minMs)),
+    maxMs: lengths.some(({ maxMs }) => maxMs === null)
+      ? null
+      : Math.max(...lengths.map(({ maxMs }) => maxMs ?? 0)),
+  });
+  const total = `${formatBounds(totalLength(lengths))} in ${lengths.length} outages`;
+  return { ...course, label: total, outage: `${total} (longest: ${longest})` };
+}
+
 const timeIn = ({ bars }: Pick<ReviewLane, 'bars'>, state: ReviewBar['state'], nowMs: number): number =>
   bars.reduce((sum, each) => sum + (each.state === state ? (each.toMs ?? nowMs) - each.fromMs : 0), 0);
 
@@ -282,7 +317,8 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
       return own.length > (problem.end === undefined ? 0 : 1) ? own : [problem];
     });
   const lanes = new Map<string, ReviewLane>();
-  for (const [key, own] of Map.groupBy(occurrences, ({ subject }) => laneKey(subject))) {
+  const bySubject = Map.groupBy(occurrences, ({ subject }) => laneKey(subject));
+  for (const [key, own] of bySubject) {
     const course = courseOfProblems(own, sources);
     if (own[0] && course) lanes.set(key, { subject: own[0].subject, ...course });
   }
@@ -310,9 +346,11 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
       ...storage.flatMap((each) => barsOf(each, 'degraded')),
     ];
     const own = lanes.get(key) ?? courseOfProblems(recorded.get(key) ?? [], sources);
-    const [restart, ...others] = (interrupted.get(`${member} ${qualifiedName(instance)}`) ?? [])
+    const restarts = (interrupted.get(`${member} ${qualifiedName(instance)}`) ?? []).filter((each) =>
+      courseOfRestart(each)?.bars.some(({ fromMs, toMs }) => problemsIn(fromMs, toMs ?? Infinity).length > 0),
+    );
+    const [restart, ...others] = restarts
       .flatMap((each) => courseOfRestart(each) ?? [])
-      .filter(({ bars }) => bars.some(({ fromMs, toMs }) => problemsIn(fromMs, toMs ?? Infinity).length > 0))
       .toSorted(byImpact(nowMs));
     const isDown = lost.has(member) && outcome === undefined && effect !== 'dependent';
     const course = own
@@ -320,7 +358,8 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
       : restart
         ? { ...restart, bars: [restart, ...others].flatMap(({ bars }) => bars) }
         : courseOfMember(instance, inherited, isDown, groups);
-    lanes.set(key, { ...course, subject });
+    const lengths = outageLengths(bySubject.get(key) ?? recorded.get(key) ?? [], restarts, sources);
+    lanes.set(key, { ...withTotal(course, lengths), subject });
     if (restart && !own) inferred.add(key);
   }
   const watched = watchedIn(groups);
