@@ -26,6 +26,7 @@ const TIMELINE: Rules = {
   availability: exactly('calendar'),
   by: NAMES,
   evidence: NAMES,
+  first: NAMES,
   member: NAMES,
   kind: NAMES,
   q: NAMES,

@@ -59,6 +59,10 @@ export const InstanceSpan = z.object({
 });
 export type InstanceSpan = z.infer<typeof InstanceSpan>;
 
+/** `lost` ended with the removal of the member. With `unknown`, the instance may or may not have been down. */
+export const OmittedOutage = z.extend(Span, { kind: z.enum(['down', 'lost', 'unknown']) });
+export type OmittedOutage = z.infer<typeof OmittedOutage>;
+
 /** Response to `GET /api/clusters/:cluster/instance-spans`. */
 export const InstanceSpans = z.object({
   fromMs: z.number(),
@@ -76,6 +80,10 @@ export const InstanceSpans = z.object({
   ),
   /** How many more instances were down in the range than `MAX_SPAN_INSTANCES`. */
   omitted: z.number(),
+  /** The outages of the omitted instances, so that totals can include them. Planned stops are left out. */
+  omittedOutages: z.exactOptional(
+    z.array(z.object({ project: z.string(), name: z.string(), outages: z.array(OmittedOutage) })),
+  ),
 });
 export type InstanceSpans = z.infer<typeof InstanceSpans>;
 

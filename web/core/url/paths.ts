@@ -33,7 +33,13 @@ export function memberTabOf(pathname: string): MemberTab {
 }
 
 /** What a timeline shows. A `period` is a fixed range, or a rolling one such as `24h`. */
-type TimelineLink = { period?: Bounds | string; selection?: Bounds | null; as?: 'table'; member?: string };
+type TimelineLink = {
+  period?: Bounds | string;
+  selection?: Bounds | null;
+  as?: 'table';
+  member?: string;
+  first?: string;
+};
 
 /**
  * Page links that preserve the selected time. Wall links carry the zone and theme instead, because a wall is
@@ -76,11 +82,10 @@ export type PagePaths = {
 const below = (name: string | undefined): string => (name === undefined ? '' : `/${segment(name)}`);
 const inCluster = (cluster: string): string => `/clusters${below(cluster)}`;
 
-const timelineQuery = ({ period, selection, as, member }: TimelineLink): Query => ({
+const timelineQuery = ({ period, selection, ...rest }: TimelineLink): Query => ({
   ...(typeof period === 'object' ? rangeParams(period) : { range: period }),
   sel: selection && `${timeParam(selection.fromMs)}..${timeParam(selection.toMs)}`,
-  as,
-  member,
+  ...rest,
 });
 
 export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {

@@ -4,8 +4,6 @@ import { hasFailed, isBackup } from '../../domain/activity/operation.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { foldMoves, instanceOf } from '../../domain/instances/instance-events.ts';
 import { instanceNamesOf } from '../../domain/instances/instance-requests.ts';
-import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
-import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { Result } from '../../util/result.ts';
 import type { RecordedEvent } from '../../wire/event.ts';
@@ -19,6 +17,7 @@ import type { InstanceReader } from '../history.ts';
 import type { Fact, HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '../store.ts';
 import type { UnreadableRow } from '../stored/read.ts';
 import { decodeFacts } from './decode.ts';
+import { downInstancesOf } from './down-instances.ts';
 import { type NamedPeriod, namedPeriods, readInstanceNames, readLastNames } from './instance-names.ts';
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
 import { lastSeenAt } from './last-seen.ts';
@@ -89,22 +88,6 @@ function eventOf(item: Occurrence): RecordedEvent | null {
     ...(requestorName !== undefined && { requestorName }),
     error,
   };
-}
-
-/** Omits the instances that only kept running or were stopped on request. Those with a problem come first. */
-function wereDown(
-  interruptions: readonly Interruption[],
-  lastNameOf: (ref: InstanceRef, atMs: number) => InstanceRef,
-): InstanceRef[] {
-  const down = interruptions
-    .filter(
-      ({ diagnosis, record: { state, by } }) =>
-        diagnosis !== undefined ||
-        (state.is === 'running' ? state.result !== 'keptRunning' : state.is !== 'idle' || by !== undefined),
-    )
-    .toSorted((a, b) => Number(!a.diagnosis) - Number(!b.diagnosis) || compareInstances(a.record, b.record));
-  const refs = down.map(({ record }) => lastNameOf(record, record.noticedAtMs));
-  return [...new Map(refs.map((ref) => [instanceId(ref), ref])).values()];
 }
 
 export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
@@ -208,6 +191,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     };
     return {
       gaps,
+      readability,
       async read(ref: InstanceRef) {
         const names = await readNames(ref, context, { fromMs, toMs: atMs + 1 });
         const periods = await Promise.all(names.map(readPeriod));
@@ -221,15 +205,16 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       read(async (unreadable) => {
         const reader = await spanReader(fromMs, toMs, unreadable);
         const states = weeklyFacts(store, cluster, ['instance-state'], { fromMs, toMs: toMs + 1, signal });
-        const refs =
-          instances ??
-          wereDown(
-            (await transitionsOf(states, unreadable)).interruptions,
-            await readLastNames(store, { cluster, fromMs, toMs: toMs + 1 }),
-          );
+        const { refs, ...rest } = instances
+          ? { refs: instances, omitted: 0 }
+          : downInstancesOf(
+              (await transitionsOf(states, unreadable)).interruptions,
+              reader.readability,
+              await readLastNames(store, { cluster, fromMs, toMs: toMs + 1 }),
+            );
         const found = [];
         // One at a time, so that other requests to the store are served in between.
-        for (const { project, name } of refs.slice(0, MAX_SPAN_INSTANCES)) {
+        for (const { project, name } of refs) {
           stopIfAborted(signal);
           const { spans, periods } = await reader.read({ project, name });
           const formerNames = periods
@@ -237,7 +222,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
             .map((each) => ({ ...each.ref, fromMs: each.fromMs, toMs: each.toMs }));
           found.push({ project, name, spans, ...(formerNames.length > 0 && { formerNames }) });
         }
-        return { fromMs, toMs, instances: found, omitted: refs.length - found.length };
+        return { fromMs, toMs, instances: found, ...rest };
       }),
     instance: (ref, range, atMs) =>
       read(async (unreadable) => {

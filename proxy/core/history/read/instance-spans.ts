@@ -30,7 +30,7 @@ const CompiledInstance = lazilyCompiled(InstanceFact);
 const CompiledPolls = lazilyCompiled(SlowPollsFact);
 
 /** Whether the instances of a member could be read from `atMs` on. A null member stands for the whole list. */
-type Readability = { atMs: number; member: string | null; isReadable: boolean; hasLeft?: boolean };
+export type Readability = { atMs: number; member: string | null; isReadable: boolean; hasLeft?: boolean };
 
 /** Parses the `rings` records and the member lanes, which all instances share. */
 export const readabilityOf = (facts: readonly Fact[], unreadable: UnreadableRow[]): Readability[] =>
@@ -70,7 +70,7 @@ function unrecordedDowntimes(facts: readonly Fact[]): Period[] {
 }
 
 /** Returns the outage of the host, if it ended with the removal of the member and the instance. */
-function lossOf(
+export function lossOf(
   { record: { by, state } }: Interruption,
   readability: readonly Readability[],
 ): (Period & { member: string })[] {

@@ -15,7 +15,10 @@ export type ObservedSpan = Omit<InstanceSpan, 'condition' | 'cause' | 'ending' |
 
 type Verdict = Pick<InstanceSpan, 'condition' | 'cause'>;
 
-function verdictOf({ record, diagnosis }: Interruption, { fromMs, status }: ObservedSpan): Verdict {
+export function verdictOf(
+  { record, diagnosis }: Interruption,
+  { fromMs, status }: Pick<ObservedSpan, 'fromMs' | 'status'>,
+): Verdict {
   const { by, evidence, state } = record;
   if (by?.kind === 'outage' && by.downSince)
     return {

@@ -1,18 +1,27 @@
 import { ShortLivedNote } from '../../../core/components/moment/ShortLivedNote.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { formatCount } from '../../../lib/text/units.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 import type { HistoryExtent } from './bounds.ts';
 import type { LoadedHistory } from './useTimelineHistory.ts';
 
 type HistoryNoteProps = {
   history: LoadedHistory;
+  /** How many of the instances that were down have no lane. */
+  omittedInstances: number;
   extent: HistoryExtent;
   bounds: Bounds;
   shortLivedFromMs: number | undefined;
 };
 
 /** Shows when the history starts and warns if the displayed data is incomplete. */
-export function HistoryNote({ history, extent, bounds, shortLivedFromMs }: HistoryNoteProps) {
+export function HistoryNote({
+  history,
+  omittedInstances,
+  extent,
+  bounds,
+  shortLivedFromMs,
+}: HistoryNoteProps) {
   const { cutAtMs, unreadable, pending, failure } = history;
   const { firstMs, nowMs } = extent;
   return (
@@ -36,6 +45,12 @@ export function HistoryNote({ history, extent, bounds, shortLivedFromMs }: Histo
         <p className="text-ink">
           This version of Rollcall cannot read {unreadable} {unreadable === 1 ? 'record' : 'records'} in this
           time range, so the timeline is incomplete.
+        </p>
+      )}
+      {omittedInstances > 0 && (
+        <p className="text-soft">
+          No lane for {formatCount(omittedInstances)} of the instances that were down. An incident lists all
+          of its own.
         </p>
       )}
       {cutAtMs !== null && cutAtMs > bounds.fromMs && (

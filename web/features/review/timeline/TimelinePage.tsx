@@ -200,7 +200,7 @@ export function TimelinePage() {
           <p className="min-h-6 text-soft md:text-lg">
             {isLoading
               ? 'Loading the outages…'
-              : levelTimes && keepUnits(describeImpact(timeline.lanes, levelTimes))}
+              : levelTimes && keepUnits(describeImpact(timeline.instanceTotals, levelTimes))}
           </p>
         </div>
         <PeriodTools view={view} bounds={bounds} extent={extent}>
@@ -246,6 +246,7 @@ export function TimelinePage() {
           {view.form === 'lanes' && <Legend timeline={timeline} bounds={bounds} />}
           <HistoryNote
             history={loaded}
+            omittedInstances={timeline.instanceTotals.omitted}
             extent={extent}
             bounds={bounds}
             shortLivedFromMs={snapshot.recording.shortLivedFromMs}

@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import { CLUSTER } from '~domain/problems/kind.ts';
 import { problemInterval } from '~domain/testing/problem-intervals.ts';
 import { statusHistoryOf } from '~domain/testing/status-history.ts';
+import type { InstanceSpans, OmittedOutage } from '~wire/instance-history.ts';
+import { type InstanceTotals, instanceTotalsOf } from './instance-totals.ts';
 import type { SubjectLane } from './lanes/subject-lanes.ts';
 import { countIncidents, describeImpact, headlineTimesOf } from './range-headline.ts';
 
@@ -13,9 +15,12 @@ const timesOf = (unknown: number, critical = 0, unrecordedMs = 0) => ({
   cutOffMs: 0,
 });
 
-const downFor = (minMs: number, maxMs: number): SubjectLane => ({
+const totalsOf = (lanes: SubjectLane[], omitted: InstanceSpans['omittedOutages'] = []): InstanceTotals =>
+  instanceTotalsOf(lanes, omitted, BOUNDS);
+
+const downFor = (minMs: number, maxMs: number, name = `db-${minMs}`): SubjectLane => ({
   key: '',
-  name: 'db',
+  name,
   subject: { kind: 'instance', name: 'db', member: 'a' },
   states: [],
   downtime: { minMs, maxMs },
@@ -35,29 +40,33 @@ it('counts the incidents that overlap the range, and claims no total for a list 
 
 it('keeps the bounds of the longest downtime, and states a gap of a minute or more', () => {
   const lanes = [downFor(30_000, 30_000), downFor(2000, 47_000), downFor(0, 0)];
-  expect(describeImpact(lanes, timesOf(60_000))).toBe(
+  expect(describeImpact(totalsOf(lanes), timesOf(60_000))).toBe(
     "2 instances were down, the longest for 30 s to 47 s in total. The cluster's status is unknown for 1 min.",
   );
-  expect(describeImpact([], timesOf(59_000))).toBe('');
+  expect(describeImpact(totalsOf([]), timesOf(59_000))).toBe('');
 });
 
 it('counts a lost instance as lost, and not as down', () => {
   const lanes = [{ ...downFor(41_000, 41_000), isLost: true }, downFor(30_000, 30_000)];
-  expect(describeImpact(lanes, timesOf(0))).toBe('1 instance was lost. 1 instance was down for 30 s.');
+  expect(describeImpact(totalsOf(lanes), timesOf(0))).toBe(
+    '1 instance was lost. 1 instance was down for 30 s.',
+  );
 });
 
 it('gives the critical time as a lower bound if data is missing', () => {
-  expect(describeImpact([], timesOf(0, 30_000))).toBe('The cluster was critical for 30 s.');
-  expect(describeImpact([], timesOf(200, 30_000))).toBe('The cluster was critical for at least 30 s.');
-  expect(describeImpact([], timesOf(0, 30_000, 120_000))).toBe(
+  expect(describeImpact(totalsOf([]), timesOf(0, 30_000))).toBe('The cluster was critical for 30 s.');
+  expect(describeImpact(totalsOf([]), timesOf(200, 30_000))).toBe(
+    'The cluster was critical for at least 30 s.',
+  );
+  expect(describeImpact(totalsOf([]), timesOf(0, 30_000, 120_000))).toBe(
     'The cluster was critical for at least 30 s. There is no data for 2 min.',
   );
 });
 
 it('does not repeat the time without contact as unknown', () => {
   const cutOff = "Rollcall's host could not reach the cluster for 2 min.";
-  expect(describeImpact([], { ...timesOf(125_000), cutOffMs: 120_000 })).toBe(cutOff);
-  expect(describeImpact([], { ...timesOf(180_000), cutOffMs: 120_000 })).toBe(
+  expect(describeImpact(totalsOf([]), { ...timesOf(125_000), cutOffMs: 120_000 })).toBe(cutOff);
+  expect(describeImpact(totalsOf([]), { ...timesOf(180_000), cutOffMs: 120_000 })).toBe(
     `${cutOff} The cluster's status is unknown for 1 min.`,
   );
 });
@@ -72,5 +81,21 @@ it.each([
     levels: [{ fromMs: 0, level: 'ok' }],
     problems: [problemInterval(code, CLUSTER, 90_000, 148_000, { level: 'critical' })],
   });
-  expect(describeImpact([], headlineTimesOf(history, BOUNDS))).toBe(sentence);
+  expect(describeImpact(totalsOf([]), headlineTimesOf(history, BOUNDS))).toBe(sentence);
+});
+
+it.each<[OmittedOutage['kind'], number, string]>([
+  ['down', 150_000, '326 instances were down, the longest for 50 s in total.'],
+  ['down', 90_000, '100 instances were down, the longest for 30 s in total.'],
+  ['unknown', 150_000, 'At least 100 instances were down, the longest for 30 s in total.'],
+  ['lost', 150_000, '226 instances were lost. 100 instances were down, the longest for 30 s in total.'],
+])('accounts for 226 instances without a lane that were %s until %i', (kind, endedAtMs, expected) => {
+  const lanes = Array.from({ length: 100 }, (_, index) => downFor(30_000, 30_000, `db-${index}`));
+  const outages = [{ kind, startedAtMs: 80_000, witnessed: true, endedAtMs }];
+  const omitted = Array.from({ length: 226 }, (_, index) => ({
+    project: 'shop',
+    name: `web-${index}`,
+    outages,
+  }));
+  expect(describeImpact(totalsOf(lanes, omitted), timesOf(0))).toBe(expected);
 });

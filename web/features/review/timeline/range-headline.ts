@@ -14,8 +14,9 @@ import { MINUTE_MS } from '~domain/time.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { Level } from '~wire/verdict.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
-import type { TimelineData } from './timeline-data.ts';
+import type { InstanceTotals } from './instance-totals.ts';
 
 type Incidents = readonly Pick<IncidentSummary, 'startedAtMs' | 'endedAtMs'>[];
 
@@ -41,12 +42,10 @@ export function headlineTimesOf(history: StatusHistory, { fromMs, toMs }: Bounds
   };
 }
 
-export function describeImpact(lanes: TimelineData['lanes'], times: HeadlineTimes): string {
-  const lost = lanes.filter(({ isLost }) => isLost).length;
-  const downtimes = lanes.flatMap(
-    ({ subject, downtime, isLost }) =>
-      (subject.kind === 'instance' && !isLost && downtime?.maxMs !== 0 && downtime) || [],
-  );
+export function describeImpact({ down, isLowerBound }: InstanceTotals, times: HeadlineTimes): string {
+  const lost = down.filter(({ isLost }) => isLost).length;
+  const downtimes = down.flatMap(({ downtime, isLost }) => (!isLost && downtime) || []);
+  const count = `${isLowerBound ? 'At least ' : ''}${formatCount(downtimes.length)}`;
   const { levels, unrecordedMs, cutOffMs } = times;
   const unknownMs = levels.unknown - cutOffMs;
   const longest = formatBounds({
@@ -57,8 +56,8 @@ export function describeImpact(lanes: TimelineData['lanes'], times: HeadlineTime
   });
   return [
     lost > 0 && `${lost} ${lost === 1 ? 'instance was' : 'instances were'} lost.`,
-    downtimes.length === 1 && `1 instance was down for ${longest}.`,
-    downtimes.length > 1 && `${downtimes.length} instances were down, the longest for ${longest} in total.`,
+    downtimes.length === 1 && `${count} instance was down for ${longest}.`,
+    downtimes.length > 1 && `${count} instances were down, the longest for ${longest} in total.`,
     describeCriticalTime(times),
     cutOffMs > 0 && `Rollcall's host could not reach the cluster for ${formatPreciseDuration(cutOffMs)}.`,
     unknownMs >= MINUTE_MS && `The cluster's status is unknown for ${formatPreciseDuration(unknownMs)}.`,

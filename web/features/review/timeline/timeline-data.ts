@@ -32,6 +32,7 @@ import { collectEvents } from './events/collect-events.ts';
 import type { EventSources } from './events/event-sources.ts';
 import type { TimelineEvent } from './events/timeline-event.ts';
 import { matchesEvent, matchesMember } from './filter.ts';
+import { type InstanceTotals, instanceTotalsOf } from './instance-totals.ts';
 import { HEAD_ROWS, type HeadRow } from './lanes/geometry.ts';
 import { confirmedLeaders } from './lanes/leaders.ts';
 import {
@@ -159,6 +160,8 @@ export type TimelineData = {
   rows: readonly { name: string; lane: Lane; ended: Lane }[];
   /** A cursor's row counts `headRows` first, then these. */
   lanes: readonly SubjectLane[];
+  /** Covers the whole cluster, like the rest of the headline. */
+  instanceTotals: InstanceTotals;
   renames: TimelineHistory['renames'];
   headRows: readonly HeadRow[];
   /** Whether events and the leader's line are drawn. */
@@ -251,7 +254,8 @@ export function buildTimelineData(
       ),
     }),
   );
-  const down = instanceLanes(instances, bounds, live ? untilMs(stale) : null, history.renames).filter(
+  const allDown = instanceLanes(instances, bounds, live ? untilMs(stale) : null, history.renames);
+  const down = allDown.filter(
     ({ name, subject }) => matchesMember(filter, `${subject.member} ${name}`) && hasWords(name, filter.text),
   );
   // Only the current number of instances is known, and a filter hides lanes.
@@ -268,6 +272,7 @@ export function buildTimelineData(
           )
         : []),
     ]),
+    instanceTotals: instanceTotalsOf([...others, ...allDown], instances?.omittedOutages, elapsed),
     renames: history.renames,
     headRows: headRowsOf(filter, history, showsTicks),
     showsTicks,

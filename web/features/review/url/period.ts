@@ -58,11 +58,17 @@ export const LANES = enumParam('lanes', LANE_CHOICES);
 /** `?ticks=on` also draws the events and the changes of the leader. */
 const TICKS = enumParam('ticks', ['off', 'on'] as const);
 
-/** The members whose server status and probe are shown. A member's name cannot contain a slash. */
-const EVIDENCE: Param<readonly string[]> = {
-  read: (params) => params.get('evidence')?.split('/') ?? [],
-  write: (members) => ({ evidence: members.join('/') }),
-};
+/** A member's name cannot contain a slash. */
+const membersParam = (name: string): Param<readonly string[]> => ({
+  read: (params) => params.get(name)?.split('/') ?? [],
+  write: (members) => ({ [name]: members.join('/') }),
+});
+
+/** The members whose server status and probe are shown. */
+const EVIDENCE = membersParam('evidence');
+
+/** The members whose lanes come first, such as those of an incident. */
+const FIRST = membersParam('first');
 
 export type TimelineView = ReturnType<typeof useTimelineView>;
 
@@ -80,6 +86,7 @@ export function useTimelineView(defaultPeriod?: Period) {
   const [ticks, setTicks] = useParam(TICKS, FILTER_OPTIONS);
   const [filter, , setFilter] = useParam(TIMELINE_FILTER, FILTER_OPTIONS);
   const [expanded, , setExpanded] = useParam(EVIDENCE, FILTER_OPTIONS);
+  const [first] = useParam(FIRST);
   const [, setAt] = useParam(AT, REPLACE_OPTIONS);
   return {
     period,
@@ -89,6 +96,7 @@ export function useTimelineView(defaultPeriod?: Period) {
     ticks,
     setTicks,
     filter,
+    first,
     expanded,
     toggleEvidence: (member: string) =>
       setExpanded((all) => (all.includes(member) ? all.filter((each) => each !== member) : [...all, member])),

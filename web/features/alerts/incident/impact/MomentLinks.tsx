@@ -5,6 +5,9 @@ import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { TextLink } from '../../../../ui/TextLink.tsx';
 import { rangeOf } from '../incident-range.ts';
 
+/** More would not fit on the timeline's screen, and would only make the link long. */
+const MAX_FIRST_MEMBERS = 16;
+
 /** `moments` is undefined until the review has loaded. */
 type MomentLinksProps = { incident: Incident; moments: IncidentMoments | undefined; bounds: Bounds };
 
@@ -34,6 +37,8 @@ export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
     fromMs: Math.min(bounds.fromMs, selection.fromMs),
     toMs: Math.max(bounds.toMs, selection.toMs),
   };
+  const members = new Set(incident.problems.flatMap(({ subject }) => subject.member ?? []));
+  const first = [...members].slice(0, MAX_FIRST_MEMBERS).join('/');
   return (
     <nav
       aria-label="The cluster at the time"
@@ -55,7 +60,7 @@ export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
           'Timeline',
           paths
             .at(isOpen ? 'live' : (duringAtMs ?? span.fromMs))
-            .timeline(cluster, { period: shown, selection }),
+            .timeline(cluster, { period: shown, selection, ...(first && { first }) }),
         )}
       </div>
     </nav>

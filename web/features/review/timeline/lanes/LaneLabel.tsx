@@ -13,6 +13,12 @@ type LaneLabelProps = { lane: SubjectLane; to: string; atMs: number; isLeader: b
 /** Names a lane. A member also has its state at `atMs`, on the button that expands its evidence. */
 export function LaneLabel({ lane, to, atMs, isLeader, view }: LaneLabelProps) {
   const { name, subject, evidence, states, hasLeft } = lane;
+  if (lane.isHeading)
+    return (
+      <span className="lane-name one-line text-sm font-semibold text-soft max-sm:pl-2">
+        <UntrustedText text={name} />
+      </span>
+    );
   if (evidence !== undefined)
     return <span className="one-line pl-11 text-sm text-soft max-sm:pl-6">{evidence}</span>;
   const { shape, label } = intervalAt(states, atMs)?.value ?? statusState(null);
@@ -44,8 +50,9 @@ export function LaneLabel({ lane, to, atMs, isLeader, view }: LaneLabelProps) {
           to={to}
           draggable={false}
           title={name}
+          aria-label={name}
           look="name"
-          className={`one-line max-w-full flex-auto ${isMember ? 'font-semibold' : ''}`}
+          className={`lane-name one-line max-w-full flex-auto ${isMember ? 'font-semibold' : ''}`}
         >
           <UntrustedText text={name} />
         </TextLink>

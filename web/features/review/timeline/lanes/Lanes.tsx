@@ -7,7 +7,9 @@ import type { At } from '../../../../core/url/at.tsx';
 import { usePaths } from '../../../../core/url/paths.ts';
 import { keepUnits } from '../../../../lib/text/keep-units.ts';
 import { type Bounds, toMs, toPx } from '../../../../lib/time/intervals.ts';
+import { ShortNamesContext } from '../../../../ui/UntrustedText.tsx';
 import { useSize } from '../../../../ui/useSize.ts';
+import { useStableValue } from '../../../../ui/useStableValue.ts';
 import { useVirtualRows } from '../../../../ui/useVirtualRows.ts';
 import type { TimelineView } from '../../url/period.ts';
 import { type HistoryExtent, periodBetween, boundsOf } from '../bounds.ts';
@@ -25,6 +27,7 @@ import { CursorValue } from './CursorValue.tsx';
 import { Gaps } from './Gaps.tsx';
 import { AXIS_PX, DOWNTIME_PX, HEAD_ROW_PX, headHeightPx, laneHeightPx } from './geometry.ts';
 import { HeadRows } from './HeadRows.tsx';
+import { labelLayoutOf } from './label-layout.ts';
 import { LaneLabel } from './LaneLabel.tsx';
 import { LastingWarnings } from './LastingWarnings.tsx';
 import { type SubjectLane, subjectAt } from './subject-lanes.ts';
@@ -46,9 +49,6 @@ type LanesProps = {
   notes(line: TimelineScale): ReactNode;
 };
 
-const LABEL_PX = { wide: 208, narrow: 120 } as const;
-const NARROW_PX = 640;
-
 /** Renders one virtualized lane per subject, below the cluster-wide rows. */
 export function Lanes({
   timeline,
@@ -68,7 +68,14 @@ export function Lanes({
   const [cursor, setCursor] = useState<Cursor | null>(null);
   /** Start of the keyboard selection in progress, or null if there is none. */
   const [anchorMs, setAnchorMs] = useState<number | null>(null);
-  const labelPx = (size?.widthPx ?? 0) < NARROW_PX ? LABEL_PX.narrow : LABEL_PX.wide;
+  const members = useStableValue(timeline.rows.map(({ name }) => name));
+  const others = useStableValue(
+    timeline.lanes.flatMap(({ subject, name }) => (subject.kind === 'member' ? [] : name)),
+  );
+  const { labelPx, shortNames } = useMemo(
+    () => labelLayoutOf(members, others, size?.widthPx ?? 0),
+    [members, others, size?.widthPx],
+  );
   const widthPx = Math.max(1, (size?.widthPx ?? 0) - labelPx);
   const content = useRef<HTMLDivElement>(null);
   const sliding = useSlide(content, view.period, committedBounds, widthPx, view.setPeriod);
@@ -239,13 +246,15 @@ export function Lanes({
                   style={{ width: labelPx }}
                   className="flex cursor-default items-center gap-1 px-2 max-sm:pl-0"
                 >
-                  <LaneLabel
-                    lane={row}
-                    to={pathOf(row)}
-                    atMs={lastMs}
-                    isLeader={leader === row.name}
-                    view={view}
-                  />
+                  <ShortNamesContext value={shortNames}>
+                    <LaneLabel
+                      lane={row}
+                      to={pathOf(row)}
+                      atMs={lastMs}
+                      isLeader={leader === row.name}
+                      view={view}
+                    />
+                  </ShortNamesContext>
                 </div>
                 <p
                   style={{ width: DOWNTIME_PX }}

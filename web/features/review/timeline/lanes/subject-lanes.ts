@@ -28,6 +28,8 @@ export type SubjectLane = {
   isNowOn?: string | null;
   /** Set if the lane shows one source of a member's state, or counts its other instances. */
   evidence?: string;
+  /** Set if the lane only names the member of the lanes below it. */
+  isHeading?: boolean;
   hasLeft?: boolean;
   states: LaneStates;
   /** The time in the visible range for which the subject was down. */
@@ -136,10 +138,31 @@ export function withoutRenamed(
   );
 }
 
-/** Lists each lane after those of its member. Lanes whose member is not shown come last. */
+/** With more lanes between them, the members of one outage would not fit on a screen together. */
+const MAX_NESTED_LANES = 20;
+
+/**
+ * Lists each lane after those of its member. Lanes whose member is not shown come last. Too many lanes of several
+ * members follow all members instead, under a heading for each.
+ */
 export function underMembers(members: readonly SubjectLane[], others: readonly SubjectLane[]): SubjectLane[] {
-  const groups = Map.groupBy([...members, ...others], ({ subject }) => subject.member);
-  return [...groups.values()].flat();
+  const groups = [...Map.groupBy([...members, ...others], ({ subject }) => subject.member)];
+  const hosts = new Set(others.map(({ subject }) => subject.member));
+  if (others.length <= MAX_NESTED_LANES || hosts.size === 1) return groups.flatMap(([, own]) => own);
+  const hosted = groups.flatMap(([name, own]): SubjectLane[] => {
+    const lanes = own.filter((lane) => !members.includes(lane));
+    if (name === null || lanes.length === 0) return lanes;
+    const subject = { kind: 'member', name, member: name } as const;
+    const heading = {
+      key: `on/${name}`,
+      name,
+      subject,
+      evidence: 'Instances and resources',
+      isHeading: true,
+    };
+    return [{ ...heading, states: [], events: [] }, ...lanes];
+  });
+  return [...members, ...hosted];
 }
 
 /** Returns a line that counts a member's other instances, for each member that has lanes of instances. */

@@ -34,10 +34,13 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
   );
   const history = useMemo(() => collapseWarnings(fullHistory, lastingKeys), [fullHistory, lastingKeys]);
 
+  const first = useStableValue(view.first);
   const allNames = useMemo(() => {
     const now = new Set(snapshot.members.map(({ server_name }) => server_name));
-    return [...new Set([...history.names, ...now])].toSorted(compareNatural);
-  }, [snapshot.members, history]);
+    return [...new Set([...history.names, ...now])].toSorted(
+      (a, b) => Number(first.includes(b)) - Number(first.includes(a)) || compareNatural(a, b),
+    );
+  }, [snapshot.members, history, first]);
   const namesInRange = allNames.filter((name) => wasMember(history.laneOf(name), bounds));
   const hasProblem = (name: string): boolean =>
     within(memberStates(history.laneOf(name), history.problemsOf(name), nowMs, kindLabel), bounds).some(
