@@ -37,6 +37,3 @@ export const Operation = z.object({
   requestorName: z.exactOptional(z.string()),
 });
 export type Operation = z.infer<typeof Operation>;
-
-/** Limits the size of a `ClusterView` during a burst of operations. The oldest operations are dropped. */
-export const MAX_OPERATIONS = 200;

@@ -22,6 +22,3 @@ export const Warning = z.object({
   lastSeenAtMs: z.nullable(z.number()),
 });
 export type Warning = z.infer<typeof Warning>;
-
-/** The maximum number of warnings in a `ClusterView`. The most severe and most recent ones are kept. */
-export const MAX_WARNINGS = 200;

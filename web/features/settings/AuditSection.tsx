@@ -144,7 +144,11 @@ export function AuditSection() {
     <DocLink page="access#the-audit-log">About the audit log</DocLink>
   );
   return (
-    <Panel title="Events" count={data === undefined ? '' : formatCount(filtered.length)} tools={tools}>
+    <Panel
+      title="Events"
+      count={data === undefined ? '' : `${formatCount(filtered.length)}${data.cutAtMs === null ? '' : '+'}`}
+      tools={tools}
+    >
       <Failure of={error} className="px-5 py-4" />
       {data !== undefined && filtered.length === 0 && (
         <EmptyState

@@ -3,6 +3,7 @@
  * frequency, to limit the load on the server.
  */
 
+import { MAX_WARNINGS } from '../../domain/activity/limits.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { instanceNamesOf, hasSucceeded, mayFreeze } from '../../domain/instances/instance-requests.ts';
@@ -25,7 +26,7 @@ import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
+import type { Warning } from '../../wire/warning.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import type { Operations } from '../state/operations.ts';
 import { failedAt, succeededAt, missingExtension } from '../state/part.ts';

@@ -5,13 +5,14 @@
 
 import * as z from 'zod/mini';
 import { verdictOf } from '../../domain/activity/diff.ts';
+import { MAX_WARNINGS } from '../../domain/activity/limits.ts';
 import { memberOfWarning } from '../../domain/activity/warning.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
 import type { InstanceRecord } from '../../domain/instances/interruption.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import type { HardwareResponse, MemberDetail } from '../../wire/detail.ts';
 import type { ClusterSnapshot, SlowPolls } from '../../wire/snapshot.ts';
-import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
+import type { Warning } from '../../wire/warning.ts';
 import { LEADER_LANE, VERDICT_LANE, instanceName, memberLane } from '../facts.ts';
 import type { Fact, Json, NewOccurrence } from '../store.ts';
 import { FrameFact, SlowPollsFact } from '../stored/cluster.ts';

@@ -3,11 +3,12 @@
  */
 
 import { memberOfAction, partsOfAction } from '../../domain/activity/action.ts';
+import { MAX_OPERATIONS } from '../../domain/activity/limits.ts';
 import { isFinal } from '../../domain/activity/operation.ts';
 import { actionOfRun } from '../../domain/maintenance/maintenance-history.ts';
 import type { Delta } from '../../wire/delta.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
-import { MAX_OPERATIONS, type Operation } from '../../wire/operation.ts';
+import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { NewOccurrence } from '../store.ts';
 

@@ -1,4 +1,5 @@
 import type { ComponentProps } from 'react';
+import { MAX_OPERATIONS, MAX_WARNINGS } from '~domain/activity/limits.ts';
 import { countRunningOperations, isFinal } from '~domain/activity/operation.ts';
 import { groupWarnings } from '~domain/activity/warning.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
@@ -29,7 +30,13 @@ export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSn
   const operations = snapshot.operations.filter(({ status_code }) => status_code !== 200);
   const running = countRunningOperations(operations);
   const ended = operations.filter(isFinal).length;
-  const counts = [running === 0 ? '' : `${running} running`, ended === 0 ? '' : `${ended} just ended`];
+  // A full list may have been cut.
+  const more = snapshot.operations.length < MAX_OPERATIONS ? '' : '+';
+  const moreWarnings = warnings.length < MAX_WARNINGS ? '' : '+';
+  const counts = [
+    running === 0 ? '' : `${running}${more} running`,
+    ended === 0 ? '' : `${ended}${more} just ended`,
+  ];
   const { low, other } = Object.groupBy(warnings, ({ severity }) => (severity === 'low' ? 'low' : 'other'));
   return (
     <>
@@ -39,14 +46,14 @@ export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSn
         </ListPanel>
       )}
       {other && (
-        <ListPanel title="Warnings" count={String(groupWarnings(other).length)}>
+        <ListPanel title="Warnings" count={groupWarnings(other).length + (low ? '' : moreWarnings)}>
           <WarningList warnings={other} members={members} {...shared} />
         </ListPanel>
       )}
       {low && (
         <details className="col-span-full rounded-md border border-line bg-surface">
           <summary className="px-5 py-2 text-soft">
-            Low-severity warnings: {groupWarnings(low).length}
+            Low-severity warnings: {groupWarnings(low).length + moreWarnings}
           </summary>
           <WarningList warnings={low} members={members} {...shared} />
         </details>

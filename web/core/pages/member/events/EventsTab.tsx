@@ -1,3 +1,4 @@
+import { MAX_OPERATIONS, MAX_WARNINGS } from '~domain/activity/limits.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { TextLink } from '../../../../ui/TextLink.tsx';
 import { ActivityFeed } from '../../../components/activity/ActivityFeed.tsx';
@@ -48,7 +49,10 @@ export function EventsTab() {
         </p>
       </Panel>
       <div className="flex min-w-0 flex-col gap-4">
-        <Panel title="Operations" count={countLabel(operations)}>
+        <Panel
+          title="Operations"
+          count={countLabel(operations, snapshot.operations.length >= MAX_OPERATIONS)}
+        >
           {operations.length > 0 ? (
             <OperationList
               operations={operations}
@@ -64,7 +68,7 @@ export function EventsTab() {
           )}
           {note('operations')}
         </Panel>
-        <Panel title="Warnings" count={countLabel(warnings)}>
+        <Panel title="Warnings" count={countLabel(warnings, snapshot.warnings.length >= MAX_WARNINGS)}>
           {warnings.length > 0 ? (
             <WarningList
               warnings={warnings}
@@ -83,4 +87,6 @@ export function EventsTab() {
   );
 }
 
-const countLabel = (items: readonly unknown[]): string => (items.length === 0 ? '' : String(items.length));
+/** `mayBeCut` is set if the cluster's list, of which these are a part, is full. */
+const countLabel = (items: readonly unknown[], mayBeCut: boolean): string =>
+  items.length === 0 ? '' : `${items.length}${mayBeCut ? '+' : ''}`;
