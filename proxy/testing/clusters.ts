@@ -112,6 +112,7 @@ const NO_PAST: HistoryReader = {
   changes: nothing,
   occurrences: nothing,
   samples: nothing,
+  digestOccurrences: nothing,
   sampleSteps: nothing,
   instanceUsage: nothing,
   usageOnMember: nothing,

@@ -91,6 +91,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
       ),
     changes: (query) => opened.value.changes({ cluster: 'prod', ...query }),
     occurrences: (query) => opened.value.occurrences({ cluster: 'prod', ...query }),
+    digestOccurrences: (query) => opened.value.digestOccurrences({ cluster: 'prod', ...query }),
     samples: (query) => opened.value.samples({ cluster: 'prod', ...query }),
     sampleSteps: (wanted) => opened.value.sampleSteps(wanted),
     instanceUsage: () => told([]),

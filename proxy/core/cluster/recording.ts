@@ -96,6 +96,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         (await flushUpTo(toMs)).transitions(fromMs, toMs, ...rest),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
       occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
+      digestOccurrences: async (query) => (await flushUpTo(query.toMs)).digestOccurrences(query),
       instanceUsage: async (instance, fromMs, toMs) =>
         (await flushUpTo(toMs)).instanceUsage(instance, fromMs, toMs),
       usageOnMember: async (member, fromMs, toMs) =>

@@ -26,7 +26,9 @@ import type {
   SampleRow,
   Page,
   ParsedRows,
+  DigestQuery,
   ListQuery,
+  OccurrenceDigest,
   Steps,
   UsagePoint,
 } from './store.ts';
@@ -94,12 +96,13 @@ export type HistoryReader = InstanceReader & {
   problems(fromMs: number, toMs: number, recordedByMs: number): ReadResult<ProblemRecord[]>;
   /** Returns every version of the problems in the range, including those that were recorded after it. */
   shownProblems(query: ShownProblemsQuery): ReadResult<ShownProblem[]>;
-  /** Returns the disruptions of members and the interruptions of instances, as they were recorded by `toMs`. */
+  /** Returns the disruptions of members and the interruptions of instances, as they were recorded by `toMs`. `names` selects records by name. */
   transitions(
     fromMs: number,
     toMs: number,
     kinds?: ('instance-state' | 'member')[],
     signal?: AbortSignal,
+    names?: readonly string[],
   ): ReadResult<Transitions>;
   changes(
     query: RangeQuery & { kinds?: readonly ChangeKind[] | undefined },
@@ -108,6 +111,7 @@ export type HistoryReader = InstanceReader & {
   occurrences(
     query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined; withEdits?: boolean },
   ): ReadResult<Page<Occurrence> & ParsedRows<Occurrence>>;
+  digestOccurrences(query: Omit<DigestQuery, 'cluster'>): ReadResult<OccurrenceDigest>;
   /** Returns the finest steps, from `wanted` up, in which `samples` still has the range. */
   sampleSteps(wanted: Steps): ReadResult<Steps>;
   /** With `namedAtMs`, each member's samples continue through its renames, under the name that it had at that time. */

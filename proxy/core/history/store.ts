@@ -151,6 +151,11 @@ export type Page<T> = { items: T[]; next: string | null };
 /** Rows that this version cannot parse are listed in `unreadable` instead of `items`. */
 export type ParsedRows<T> = { items: T[]; unreadable: UnreadableRow[] };
 
+export type DigestQuery = Pick<ListQuery, 'cluster' | 'fromMs' | 'toMs' | 'limit' | 'cursor'>;
+
+/** `items` are sorted newest first. `counts` cover the events that they omit. */
+export type OccurrenceDigest = ParsedRows<Occurrence> & { counts: EventCount[] };
+
 export type AuditQuery = Pick<ListQuery, 'fromMs' | 'toMs' | 'limit' | 'cursor'>;
 
 /**
@@ -248,14 +253,14 @@ export type HistoryStore = {
   at(cluster: string, kinds: readonly string[], atMs: number): StoreResult<Fact[]>;
   /**
    * Returns the history records that are valid at `fromMs` or start before `toMs`, including deletions within
-   * the range. They are sorted by kind, name and time. `name` selects only the entities with that name.
+   * the range. They are sorted by kind, name and time. `name` selects only the entities with that name, or one of several.
    */
   over(
     cluster: string,
     kinds: readonly string[],
     fromMs: number,
     toMs: number,
-    name?: string,
+    name?: string | readonly string[],
   ): StoreResult<Fact[]>;
   changes(
     query: ListQuery & { kinds?: readonly ChangeKind[] | undefined },
@@ -263,8 +268,11 @@ export type HistoryStore = {
   occurrences(
     query: ListQuery & { kinds?: readonly OccurrenceKind[] | undefined },
   ): StoreResult<Page<Occurrence> & ParsedRows<Occurrence>>;
-  /** Counts the events that `occurrences` would list on all pages from `cursor` on. */
-  countOccurrences(query: Omit<ListQuery, 'limit'>): StoreResult<EventCount[]>;
+  /**
+   * Accounts for every event that `occurrences` would list on all pages from `cursor` on. It lists all actions, and those of
+   * the newest `limit` events that a summary names or folds. It counts the others.
+   */
+  digestOccurrences(query: DigestQuery): StoreResult<OccurrenceDigest>;
   /** Returns the operations that had started by `atMs` and ended within the following day. */
   operationsUnderWay(cluster: string, atMs: number): StoreResult<ParsedRows<Occurrence>>;
   /**

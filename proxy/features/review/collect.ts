@@ -25,6 +25,8 @@ type ExportOptions = {
   /** The current state, for an open incident. */
   situation?: Situation | null;
   hasChart?: boolean;
+  /** False if the events are only summarized. */
+  listsEvents?: boolean;
   signal?: AbortSignal;
 };
 
@@ -34,7 +36,7 @@ export async function collectExportData(
   range: Range,
   nowMs: number,
   incident: IncidentResponse | null = null,
-  { situation = null, hasChart = true, signal }: ExportOptions = {},
+  { situation = null, hasChart = true, listsEvents = true, signal }: ExportOptions = {},
 ): Promise<Result<ExportData, StoreFailure>> {
   const { fromMs, toMs } = range;
   const read = await history.statusHistory(fromMs, toMs, nowMs, undefined, signal);
@@ -42,7 +44,7 @@ export async function collectExportData(
   const statusHistory = read.value;
   if (statusHistory === undefined) return err(NO_HISTORY);
   return catchStoreErrors(async () => {
-    const { cut, ...lists } = await readLists({ key, history }, store, { fromMs, toMs }, signal);
+    const { cut, ...lists } = await readLists(history, { fromMs, toMs }, listsEvents, signal);
     const notes = await unwrap(store.notes(key, fromMs, toMs, false));
     const start = await verdictAt(history, Math.min(fromMs, nowMs));
     const end = await verdictAt(history, Math.min(toMs, nowMs));
@@ -50,7 +52,9 @@ export async function collectExportData(
     const rangeHistory = { ...lists, statusHistory, notes, incidents };
     const findings = await investigate(history, statusHistory, range, nowMs, incident, incidents, situation);
     const interruptions =
-      hasChart && findings.instances.length > 0 ? await readInterruptions(history, range, nowMs, signal) : [];
+      hasChart && findings.instances.length > 0
+        ? await readInterruptions(history, findings.instances, range, nowMs, signal)
+        : [];
     stopIfAborted(signal);
     return { rangeHistory, cut, start, end, incident, findings, interruptions };
   });

@@ -8,6 +8,7 @@ import { withoutRepeats } from '../../core/domain/problems/repeats.ts';
 import type { Situation } from '../../core/domain/problems/situation.ts';
 import { type Episode, episodeOfIncident, episodesOf } from '../../core/domain/summary/episodes.ts';
 import { MINUTE_MS } from '../../core/domain/time.ts';
+import { instanceName } from '../../core/history/facts.ts';
 import type { HistoryReader } from '../../core/history/history.ts';
 import { distinctInstances, readMemberImpact, readProblemImpact } from '../../core/history/read/impact.ts';
 import { unwrap } from '../../core/history/read/store-reads.ts';
@@ -103,15 +104,18 @@ export async function investigate(
   };
 }
 
-/** Returns the recorded interruptions of instances in the range. They give each instance its own downtime. */
+/** Returns the recorded interruptions of the instances in the range. They give each instance its own downtime. */
 export async function readInterruptions(
   past: Past,
+  instances: readonly AffectedInstance[],
   range: Range,
   nowMs: number,
   signal: AbortSignal | undefined,
 ): Promise<Interruption[]> {
   const recordedByMs = Math.min(nowMs, range.toMs + RESTART_DETECTION_MS);
-  return (await unwrap(past.transitions(range.fromMs, recordedByMs, ['instance-state'], signal)))
+  // Every stop of a short-lived instance has a record too, and they can outnumber the others by far.
+  const names = instances.map(instanceName);
+  return (await unwrap(past.transitions(range.fromMs, recordedByMs, ['instance-state'], signal, names)))
     .interruptions;
 }
 

@@ -1,10 +1,10 @@
 /** Loads the changes and events of a range. The lists are capped, but they still yield complete totals. */
 
-import type { Cluster } from '../../core/cluster/cluster.ts';
 import { shapeOf } from '../../core/domain/members/member-status.ts';
 import type { RangeHistory } from '../../core/domain/summary/summary.ts';
+import type { HistoryReader } from '../../core/history/history.ts';
 import { stopIfAborted, unwrap } from '../../core/history/read/store-reads.ts';
-import type { HistoryStore, Page, StoreResult } from '../../core/history/store.ts';
+import type { OccurrenceDigest, Page, StoreResult } from '../../core/history/store.ts';
 import type { Range } from '../../core/http/request/range.ts';
 import { ChangeKind, type RecordedChange } from '../../core/wire/change.ts';
 
@@ -32,12 +32,13 @@ type Lists = Required<Pick<RangeHistory, 'changes' | 'occurrences' | 'unlisted'>
 
 /**
  * Returns the newest `MAX_ITEMS` changes and events, oldest first. Of the older ones, it loads the rare
- * kinds that a summary describes and lets the store count the rest. Call within `catchStoreErrors`.
+ * kinds that a summary describes and lets the store count the rest. Without `listsEvents`, the store also counts the
+ * routine ones among the newest events, which gives the same summary. Call within `catchStoreErrors`.
  */
 export async function readLists(
-  { key, history }: Pick<Cluster, 'key' | 'history'>,
-  store: HistoryStore,
+  history: HistoryReader,
   range: Range,
+  listsEvents: boolean,
   signal?: AbortSignal,
 ): Promise<Lists> {
   const query = { ...range, limit: PAGE_ITEMS };
@@ -48,28 +49,30 @@ export async function readLists(
       return read(cursor);
     };
   const changes = await readNewest(pages((cursor) => history.changes({ ...query, cursor })));
-  const events = await readNewest(pages((cursor) => history.occurrences({ ...query, cursor })));
   const olderChanges = await readRest(
     changes.next,
     isCounted,
     pages((cursor) => history.changes({ ...query, cursor, kinds: COUNTED_KINDS })),
   );
-  const olderActions = await readRest(
-    events.next,
-    () => true,
-    pages((cursor) => history.occurrences({ ...query, cursor, kinds: ['action'] })),
-  );
-  const counts =
-    events.next === null
-      ? []
-      : await unwrap(store.countOccurrences({ ...range, cluster: key, cursor: events.next }));
+  const listed = listsEvents
+    ? await readNewest(pages((cursor) => history.occurrences({ ...query, cursor })))
+    : undefined;
+  stopIfAborted(signal);
+  const rest =
+    listed?.next === null
+      ? NO_EVENTS
+      : await unwrap(
+          history.digestOccurrences({ ...range, cursor: listed?.next, limit: listsEvents ? 0 : MAX_ITEMS }),
+        );
   return {
     changes: [...changes.items, ...olderChanges].toReversed(),
-    occurrences: [...events.items, ...olderActions].toReversed(),
-    unlisted: counts.filter(({ category }) => category !== 'action'),
-    cut: changes.next !== null || events.next !== null,
+    occurrences: [...(listed?.items ?? []), ...rest.items].toReversed(),
+    unlisted: rest.counts,
+    cut: changes.next !== null || listed?.next !== null,
   };
 }
+
+const NO_EVENTS: OccurrenceDigest = { items: [], counts: [], unreadable: [] };
 
 type PageReader<T> = (cursor: string | undefined) => StoreResult<Page<T>>;
 

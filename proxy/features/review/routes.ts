@@ -103,7 +103,7 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
       },
     },
     async (request, reply) => {
-      const report = await loadReport(request, deps, { hasChart: true });
+      const report = await loadReport(request, deps, { hasChart: true, listsEvents: false });
       if (!report.ok) return reply.code(report.error.status).send(report.error.body);
       return reply.header('cache-control', 'no-store').send(await toReviewResponse(report.value));
     },
@@ -113,7 +113,11 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
 async function loadReport(
   request: FastifyRequest,
   deps: ExportRoutesDeps,
-  { hasChart, hasFigures = false }: { hasChart: boolean; hasFigures?: boolean },
+  {
+    hasChart,
+    hasFigures = false,
+    listsEvents = true,
+  }: { hasChart: boolean; hasFigures?: boolean; listsEvents?: boolean },
 ): Promise<Result<Report, Rejection>> {
   const { signal } = request;
   const { zone: named = deps.timeZone } = ScopeQuery.parse(request.query);
@@ -138,6 +142,7 @@ async function loadReport(
   const collected = await collectExportData(cluster.value, deps.store, range, nowMs, incident, {
     situation,
     hasChart,
+    listsEvents,
     signal,
   });
   if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });

@@ -1,4 +1,4 @@
-/** The categories in which a summary counts events. `history/sql/counts.ts` has the same rules in SQL. */
+/** The categories in which a summary counts events. `history/sql/digest.ts` has the same rules in SQL. */
 
 import type { Occurrence } from '../../wire/occurrence.ts';
 import { MIGRATED } from '../instances/instance-events.ts';
@@ -13,7 +13,8 @@ export type EventCategory =
   | 'warning-began'
   | 'warning-ended';
 
-export type EventCount = { category: EventCategory; count: number };
+/** A category can have several counts. `member` is set if the count is that of one member. */
+export type EventCount = { category: EventCategory; count: number; member?: string | null };
 
 const FAILURE = 400;
 const CANCELLED = 401;

@@ -55,12 +55,13 @@ export function eventLines(
     isNamed = false,
   ): SummaryEntry[] => {
     const listed = groups.get(category) ?? [];
-    const more = unlisted.find((each) => each.category === category)?.count ?? 0;
+    const counts = unlisted.filter((each) => each.category === category);
+    const more = counts.reduce((sum, each) => sum + each.count, 0);
     const count = listed.length + more;
     if (count === 0) return [];
     const names = isNamed ? formatNameList(uniqueOf(listed.map(nameOf))) : '';
     const details = more > 0 && names !== '' ? `, including ${names}` : colon(names);
-    const members = uniqueOf(listed.map(({ member }) => member));
+    const members = uniqueOf([...listed, ...counts].map(({ member = null }) => member));
     return [{ kind, text: label(count) + details, members, count, ms: null }];
   };
   return {

@@ -28,7 +28,7 @@ export type RangeHistory = {
   occurrences: readonly Occurrence[];
   notes: readonly Note[];
   incidents?: readonly IncidentSummary[] | undefined;
-  /** Counts of the events in the range that `occurrences` omits because there are too many. */
+  /** Counts of the events in the range that `occurrences` omits, because they are routine or too many. */
   unlisted?: readonly EventCount[];
 };
 

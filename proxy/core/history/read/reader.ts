@@ -269,6 +269,7 @@ export function createHistoryReader({
         return { ...page.value, items };
       });
     },
+    digestOccurrences: (query) => reportUnreadable(store.digestOccurrences({ cluster, ...query })),
     sampleSteps: (wanted) => store.sampleSteps(wanted),
     samples: ({ namedAtMs, ...query }) =>
       namedAtMs === undefined
@@ -337,9 +338,12 @@ export function createHistoryReader({
           unreadable,
         ),
       ),
-    transitions: (fromMs, toMs, kinds = ['instance-state', 'member'], signal) =>
+    transitions: (fromMs, toMs, kinds = ['instance-state', 'member'], signal, names) =>
       read(async (unreadable) =>
-        transitionsOf(weeklyFacts(store, cluster, kinds, { fromMs, toMs: toMs + 1, signal }), unreadable),
+        transitionsOf(
+          weeklyFacts(store, cluster, kinds, { fromMs, toMs: toMs + 1, signal }, names),
+          unreadable,
+        ),
       ),
     statusHistory: (fromMs, toMs, nowMs, member, signal) =>
       read(async (unreadable) => {

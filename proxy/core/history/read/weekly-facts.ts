@@ -15,10 +15,11 @@ export async function* weeklyFacts(
   cluster: string,
   kinds: readonly string[],
   { fromMs, toMs, signal }: FactRange,
+  names?: readonly string[],
 ): AsyncGenerator<Fact[]> {
   const read = (afterMs: number, beforeMs: number): Promise<Fact[]> => {
     stopIfAborted(signal);
-    return unwrap(store.over(cluster, kinds, afterMs, Math.min(toMs, beforeMs)));
+    return unwrap(store.over(cluster, kinds, afterMs, Math.min(toMs, beforeMs), names));
   };
   // A range can begin long before the history does.
   const recorded = toMs - fromMs > WEEK_MS ? await unwrap(store.last(cluster)) : null;

@@ -86,7 +86,7 @@ export async function factsAt(
   cluster: string,
   kinds: readonly string[],
   atMs: number,
-  name?: string,
+  names?: readonly string[],
 ): Promise<UnparsedFact[]> {
   if (kinds.length === 0) return [];
   const rows = await db
@@ -95,7 +95,7 @@ export async function factsAt(
     .select(['kind', 'name', 'from_ms as fromMs', 'value'])
     .where('cluster', '=', cluster)
     .where('kind', 'in', kinds)
-    .where(isNamed(name))
+    .where(isNamed(names))
     .where('first_ms', '<=', atMs)
     .where((eb) => eb.or([eb('gone_ms', 'is', null), eb('gone_ms', '>', atMs)]))
     .where(isLastBy(atMs))
@@ -104,8 +104,8 @@ export async function factsAt(
   return rows.toSorted(byKindNameTime);
 }
 
-const isNamed = (name: string | undefined): RawBuilder<SqlBool> =>
-  name === undefined ? sql`1 = 1` : sql`name = ${name}`;
+const isNamed = (names: readonly string[] | undefined): RawBuilder<SqlBool> =>
+  names === undefined ? sql`1 = 1` : sql`name in (${sql.join(names)})`;
 
 const isLastBy = (atMs: number): RawBuilder<SqlBool> =>
   sql`facts.from_ms = (select max(earlier.from_ms) from facts as earlier
@@ -117,23 +117,38 @@ export async function factsOver(
   kinds: readonly string[],
   fromMs: number,
   toMs: number,
-  name?: string,
+  name?: string | readonly string[],
 ): Promise<UnparsedFact[]> {
   if (kinds.length === 0) return [];
-  const initial = await factsAt(db, cluster, kinds, fromMs, name);
-  const rows = await db
+  const parts: UnparsedFact[][] = [];
+  for (const names of name === undefined ? [undefined] : slices([...new Set([name].flat())]))
+    parts.push(
+      await factsAt(db, cluster, kinds, fromMs, names),
+      await factsAfter(db, cluster, kinds, fromMs, toMs, names),
+    );
+  return parts.flat().toSorted(byKindNameTime);
+}
+
+function factsAfter(
+  db: Sql,
+  cluster: string,
+  kinds: readonly string[],
+  fromMs: number,
+  toMs: number,
+  names: readonly string[] | undefined,
+): Promise<UnparsedFact[]> {
+  return db
     .selectFrom('entities')
     .innerJoin('facts', 'facts.entity', 'entities.id')
     .select(['kind', 'name', 'from_ms as fromMs', 'value'])
     .where('cluster', '=', cluster)
     .where('kind', 'in', kinds)
-    .where(isNamed(name))
+    .where(isNamed(names))
     .where('last_ms', '>', fromMs)
     .where('first_ms', '<', toMs)
     .where('from_ms', '>', fromMs)
     .where('from_ms', '<', toMs)
     .execute();
-  return [...initial, ...rows].toSorted(byKindNameTime);
 }
 
 const toText = (value: Json): string | null => (value === null ? null : JSON.stringify(value));

@@ -105,7 +105,7 @@ export async function operationsUnderWay(
     .orderBy('at_ms')
     .orderBy('id')
     .execute();
-  return readRows('occurrence', StoredOccurrence, rows.map(withBody));
+  return readOccurrenceRows(rows);
 }
 
 /**
@@ -145,13 +145,16 @@ function pageOf<T extends { atMs: number; id: number }>(rows: T[], limit: number
   return { items, next: rows.length > limit && last !== undefined ? formatCursor(last) : null };
 }
 
-type OccurrenceRow = { id: number; at_ms: number; kind: string; member: string | null; body: string };
+export type OccurrenceRow = { id: number; at_ms: number; kind: string; member: string | null; body: string };
 
 function withBody({ id, at_ms, kind, member, body }: OccurrenceRow): { id: number; atMs: number } {
   const fields = parseJson(body);
   const columns = { id, atMs: at_ms, kind, member };
   return { ...(typeof fields === 'object' && fields), ...columns };
 }
+
+export const readOccurrenceRows = (rows: readonly OccurrenceRow[]): ParsedRows<Occurrence> =>
+  readRows('occurrence', StoredOccurrence, rows.map(withBody));
 
 function readRows<T>(kind: string, schema: z.ZodMiniType<T>, rows: readonly { id: number }[]): ParsedRows<T> {
   const unreadable: UnreadableRow[] = [];

@@ -8,7 +8,7 @@ import { err } from '../../util/result.ts';
 import type { Batch, HistoryStore, StoreFailure } from '../store.ts';
 import { type UnparsedOver, parseFact, parsing } from '../unparsed-facts.ts';
 import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';
-import { countOccurrences } from './counts.ts';
+import { digestOccurrences } from './digest.ts';
 import { factsAt, factsOver } from './facts.ts';
 import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';
 import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
@@ -78,7 +78,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
     unparsedOver,
     changes: (query) => run(() => listChanges(db, query)),
     occurrences: (query) => run(() => listOccurrences(db, query)),
-    countOccurrences: (query) => run(() => countOccurrences(db, query)),
+    digestOccurrences: (query) => reading((snapshot) => digestOccurrences(snapshot, query)),
     operationsUnderWay: (cluster, atMs) => run(() => operationsUnderWay(db, cluster, atMs)),
     samples: (query) => reading((snapshot) => readSamples(snapshot, query)),
     sampleSteps: (wanted) => reading((snapshot) => readSampleSteps(snapshot, wanted)),

@@ -111,7 +111,7 @@ export function openMemory(): MemoryStore {
             (fact) => kinds.includes(fact.kind) && fact.fromMs > fromMs && fact.fromMs < toMs,
           ),
         ]
-          .filter((fact) => name === undefined || fact.name === name)
+          .filter((fact) => name === undefined || [name].flat().includes(fact.name))
           .toSorted((a, b) => compare(a.kind, b.kind) || compare(a.name, b.name) || a.fromMs - b.fromMs),
       ),
     changes: (query) =>
@@ -128,10 +128,16 @@ export function openMemory(): MemoryStore {
           query,
         ),
       ),
-    countOccurrences(query) {
-      const { items } = page(of(query.cluster).occurrences, { ...query, limit: Infinity });
-      const groups = [...Map.groupBy(items, categoryOf)];
-      return stored(groups.map(([category, { length }]) => ({ category, count: length })));
+    digestOccurrences(query) {
+      const { items: all } = page(of(query.cluster).occurrences, { ...query, limit: Infinity });
+      const { items = [], others = [] } = Object.groupBy(all, ({ kind }, index) =>
+        index < query.limit || kind === 'action' ? 'items' : 'others',
+      );
+      const counts = [...Map.groupBy(others, categoryOf)].map(([category, { length }]) => ({
+        category,
+        count: length,
+      }));
+      return stored({ items, counts, unreadable: [] });
     },
     operationsUnderWay: (cluster, atMs) =>
       stored({

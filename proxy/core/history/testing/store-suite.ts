@@ -319,8 +319,36 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       await write(1, DAY_0 + 10, { occurrences: ended });
       const range = { cluster: 'prod', fromMs: DAY_0 + 2, toMs: DAY_0 + 10 };
       const { next } = valueOf(await store.occurrences({ ...range, limit: 1 }));
-      const counts = valueOf(await store.countOccurrences({ ...range, cursor: next ?? undefined }));
+      const { counts } = valueOf(
+        await store.digestOccurrences({ ...range, limit: 0, cursor: next ?? undefined }),
+      );
       expect(counts).toEqual([{ category: 'operation-ended', count: 2 }]);
+    });
+
+    test('lists the notable events among the newest, and counts the others', async () => {
+      const occurrences = [
+        warningBegan(DAY_0, 'Old'),
+        lifecycle(DAY_0, 'web-1'),
+        operationEnded(DAY_0 + 1, null),
+        operationEnded(DAY_0 + 2, DAY_0),
+        lifecycle(DAY_0 + 2, 'web-2', 'node-2'),
+        warningBegan(DAY_0 + 3, 'New'),
+      ];
+      await write(1, DAY_0 + 10, { occurrences });
+      const { items, counts } = valueOf(await store.digestOccurrences({ ...everything, limit: 2 }));
+      expect(items).toMatchObject([{ warning: { type: 'New' } }]);
+      expect(counts.flatMap(({ category, count }) => Array<string>(count).fill(category)).toSorted()).toEqual(
+        ['lifecycle', 'lifecycle', 'operation-ended', 'operation-ended', 'warning-began'],
+      );
+    });
+
+    test('reads the records of several names, and none for an empty list', async () => {
+      const names = Array.from({ length: 600 }, (_, index) => `node-${1000 + index}`);
+      await write(1, DAY_0, { facts: names.map((each) => fact(each, DAY_0, 1)) });
+      const read = async (wanted: string[]) =>
+        valueOf(await store.over('prod', ['member'], DAY_0, DAY_0 + 1, wanted)).map((each) => each.name);
+      expect(await read([...names.slice(1).toReversed(), 'node-1599'])).toEqual(names.slice(1));
+      expect(await read([])).toEqual([]);
     });
 
     test('finds the operations that were running at a given time', async () => {

@@ -13,7 +13,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     over: refuse,
     changes: refuse,
     occurrences: refuse,
-    countOccurrences: refuse,
+    digestOccurrences: refuse,
     operationsUnderWay: refuse,
     samples: refuse,
     sampleSteps: refuse,
