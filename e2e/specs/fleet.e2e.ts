@@ -52,11 +52,14 @@ test.describe('two clusters', () => {
       await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
       await expect(page).toHaveURL(/\/timeline$/);
       await expect(board.title).toHaveText('Timeline');
+      await page.getByText('All changes', { exact: true }).click();
       const lines = page.getByRole('list', { name: 'Activity, newest first' }).getByRole('listitem');
       await clusters.get('prod')?.control.kill('node-3');
       await clusters.get('lab')?.control.setDescription('node-1', 'a new one');
       await expect(lines.filter({ hasText: 'prod' }).filter({ hasText: 'Online → Offline' })).toHaveCount(1);
       await expect(lines.filter({ hasText: 'lab' }).filter({ hasText: 'a new one' })).toHaveCount(1);
+      const prod = page.getByRole('table', { name: 'Clusters' }).getByRole('row', { name: /^prod/ });
+      await expect(prod.getByRole('link', { name: '1', exact: true })).toBeVisible({ timeout: 40_000 });
       await expectAccessible(page, 'the timeline of all clusters');
 
       await page.getByRole('combobox', { name: 'Changes' }).selectOption('Status changed to Degraded');
@@ -66,9 +69,15 @@ test.describe('two clusters', () => {
       await expect(page).toHaveURL(/\/timeline\?level=degraded&cluster=lab$/);
       await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();
 
+      // A filter in the URL opens the log.
+      await page.reload();
+      await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();
+
       // A time before any changes were recorded.
       await page.goto(`/timeline?at=${new Date(Date.now() - 3_600_000).toISOString()}`);
       await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
+      await expect(page.getByText('No data in this range')).toBeVisible();
+      await page.getByText('All changes', { exact: true }).click();
       await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();
     },
   );

@@ -177,6 +177,8 @@ describe('the OpenAPI document', () => {
       'delete /api/clusters/{cluster}/members/{member}/problem': [200, 400, 401, 403, 404, 413, 415, 503],
       'delete /api/alerts/silences/{id}': [200, 400, 401, 403, 404, 503],
       'post /api/alerts/silences': [201, 400, 401, 403, 413, 415, 503],
+      '/api/incident-subjects': [200, 400, 401, 403, 503],
+      '/api/incident-totals': [200, 400, 401, 403, 503],
       '/api/incidents': [200, 304, 400, 401, 403, 503],
       '/api/incidents/{id}': [200, 304, 401, 403, 404, 503],
       '/api/incidents/{id}/earlier': [200, 304, 401, 403, 404, 503],

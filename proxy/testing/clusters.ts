@@ -106,6 +106,7 @@ const NO_PAST: HistoryReader = {
   series: nothing,
   trends: nothing,
   statusHistory: nothing,
+  levels: nothing,
   problems: nothing,
   shownProblems: nothing,
   transitions: nothing,

@@ -74,6 +74,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
     series: () => told(undefined),
     trends: (_members, atMs) =>
       told({ fromMs: atMs, stepMs: MINUTE, load: [], memory: [], fullestPool: [], runningInstances: [] }),
+    levels: (fromMs) => told([{ fromMs, level: 'ok' as const }]),
     problems: () => told([]),
     shownProblems: () => told([]),
     transitions: () => told({ interruptions: [], members: [] }),

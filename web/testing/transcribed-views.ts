@@ -170,7 +170,7 @@ export const VIEWS: Readonly<Record<string, readonly View[]>> = {
   ],
   'timeline-of-all': [
     ...always('/timeline', ['resolved', 'site']),
-    at('site', '/timeline', [enter('Cluster', 'edge-bremen')]),
+    at('site', '/timeline?cluster=edge-dresden', [enter('Cluster', 'edge-bremen')]),
   ],
   compare: [
     ...always(`${CLUSTER}/compare?from=:before&to=now`, ['healthy', 'no quorum', 'resolved', 'site']),

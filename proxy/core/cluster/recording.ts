@@ -89,6 +89,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       hasInstance: past.hasInstance,
       statusHistory: async (fromMs, toMs, ...rest) =>
         (await flushUpTo(toMs)).statusHistory(fromMs, toMs, ...rest),
+      levels: async (fromMs, toMs, signal) => (await flushUpTo(toMs)).levels(fromMs, toMs, signal),
       problems: async (fromMs, toMs, recordedByMs) =>
         (await flushUpTo(recordedByMs)).problems(fromMs, toMs, recordedByMs),
       shownProblems: async (query) => (await flushUpTo(query.toMs)).shownProblems(query),

@@ -89,6 +89,8 @@ export type HistoryReader = InstanceReader & {
     member?: string,
     signal?: AbortSignal,
   ): ReadResult<StatusHistory | undefined>;
+  /** Returns the cluster's status from `fromMs` on, which is unknown in data gaps and before the history. */
+  levels(fromMs: number, toMs: number, signal?: AbortSignal): ReadResult<StatusHistory['levels']>;
   /**
    * Returns the problems that overlap the range, as they were recorded by `recordedByMs`. Unlike with `statusHistory`,
    * the cost does not grow with the history after that time.

@@ -10,6 +10,7 @@ import { createImpactReader } from './impact/stored.ts';
 import { registerIncidents } from './incident-routes.ts';
 import { registerAlerts } from './routes.ts';
 import { resendOpenAlerts, send } from './send.ts';
+import { registerTotals } from './totals/routes.ts';
 
 export const alertsFeature: Feature = async (app, deps) => {
   const { config, peers, gauges } = deps;
@@ -33,6 +34,7 @@ export const alertsFeature: Feature = async (app, deps) => {
   const impactsOf = createImpactReader({ ...deps, derive, parse });
   registerAlerts(app, { ...deps, alerting, channels });
   registerIncidents(app, { ...deps, alerting, channels, incidents, derive, impactsOf, parse });
+  registerTotals(app, { ...deps, incidents, impactsOf, parse });
   gauges.push(...channelGauges(alerting, channels));
   const stopped = new AbortController();
   return {

@@ -11,6 +11,7 @@ import type { PastIncident } from '../../core/history/stored/incident-records.ts
 import { batch, change, fact } from '../../core/history/testing/batches.ts';
 import { ok } from '../../core/util/result.ts';
 import { AlertsResponse } from '../../core/wire/alerts.ts';
+import { IncidentTotals, RepeatedSubjects } from '../../core/wire/incident-totals.ts';
 import { IncidentResponse, IncidentsResponse } from '../../core/wire/incident.ts';
 import { EarlierIncidents } from '../../core/wire/lead-up.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
@@ -184,6 +185,52 @@ async function startWith(incidents: PastIncident[], pastCount = 0) {
   return { ...started, read, earlier };
 }
 
+describe('the totals of a range', () => {
+  const range = `from=${new Date(NOW_MS - 300 * HOUR_MS).toISOString()}`;
+
+  it('cover every incident, and count an instance once', async () => {
+    const { app } = await start(250);
+    const { clusters } = IncidentTotals.parse((await app.inject(`/api/incident-totals?${range}`)).json());
+    expect(clusters.map(({ cluster, incidents }) => [cluster, incidents.length])).toEqual([
+      ['prod', 126],
+      ['lab', 125],
+    ]);
+    expect(clusters[1]).toMatchObject({
+      length: { minMs: 125 * (HOUR_MS - 1), maxMs: 125 * (HOUR_MS - 1) },
+      longest: { minMs: HOUR_MS - 1 },
+      instances: { down: 55, isLowerBound: false },
+    });
+    expect(clusters[0]?.longest.maxMs).toBeNull();
+  });
+
+  it('list the subjects of several incidents, the most frequent first', async () => {
+    const { app } = await start(222);
+    const subjects = async (query: string) =>
+      RepeatedSubjects.parse((await app.inject(`/api/incident-subjects?${query}`)).json()).items;
+    const items = await subjects(range);
+    expect(items).toHaveLength(110);
+    expect(items.slice(0, 3)).toMatchObject([
+      { cluster: 'prod', subject: { name: 'db-0' }, incidents: 3, length: { minMs: 3 * (HOUR_MS - 1) } },
+      { cluster: 'lab', subject: { name: 'db-1' }, incidents: 3 },
+      { incidents: 2 },
+    ]);
+    expect(await subjects('')).toEqual([]);
+  });
+
+  it.each(['incident-totals', 'incident-subjects'])(
+    'of %s omit hidden clusters, and fail without the store',
+    async (route) => {
+      const { app, actAs, store } = await start(120);
+      actAs({ clusters: ['lab'] });
+      const { body } = await app.inject(`/api/${route}?${range}`);
+      expect([body.includes('"lab"'), body.includes('"prod"')]).toEqual([true, false]);
+      expect((await app.inject(`/api/${route}?cluster=prod`)).statusCode).toBe(400);
+      store.fail(STORE_DOWN);
+      expect((await app.inject(`/api/${route}`)).statusCode).toBe(503);
+    },
+  );
+});
+
 describe('GET /api/incidents/:id/earlier', () => {
   it('omits later incidents, other clusters and similar names', async () => {
     const { earlier } = await startWith([
@@ -195,7 +242,7 @@ describe('GET /api/incidents/:id/earlier', () => {
   });
 
   it('follows a renamed member, and not a new one with its old name', async () => {
-    const { earlier, store, ids } = await startWith([
+    const { app, earlier, store, ids } = await startWith([
       outageOf('h1', 0),
       outageOf('rack-7', 2),
       outageOf('h1', 6),
@@ -206,6 +253,9 @@ describe('GET /api/incidents/:id/earlier', () => {
     expect(await earlier('past-2')).toMatchObject([{ id: 'past-6' }]);
     expect(await earlier('past-0')).toEqual([]);
     expect(await ids('q=rack-7')).toEqual(['past-2', 'past-6', 'past-8']);
+    expect((await app.inject('/api/incident-subjects')).json().items).toMatchObject([
+      { subject: { name: 'rack-7' }, incidents: 2 },
+    ]);
   });
 
   it('follows a renamed instance', async () => {

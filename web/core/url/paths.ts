@@ -68,7 +68,8 @@ export type PagePaths = {
   wall(cluster?: string): string;
   /** The wall display setup page. */
   wallHelp: string;
-  incidents(filter?: { q?: string | null; cluster?: string }): string;
+  /** The filter can also have the result of `rangeParams`. */
+  incidents(filter?: { q?: string | null; cluster?: string } & Query): string;
   incident(id: string): string;
   channels: string;
   enrol: string;

@@ -47,6 +47,16 @@ export const totalLength = (lengths: readonly Length[]): Length =>
     { minMs: 0, maxMs: 0 },
   );
 
+/** Returns the bounds of the longest, which can come from two of the lengths. */
+export const longestOf = (lengths: readonly Length[]): Length =>
+  lengths.reduce<Length>(
+    (longest, { minMs, maxMs }) => ({
+      minMs: Math.max(longest.minMs, minMs),
+      maxMs: longest.maxMs === null || maxMs === null ? null : Math.max(longest.maxMs, maxMs),
+    }),
+    { minMs: 0, maxMs: 0 },
+  );
+
 /** Returns a phrase such as `2 min 10 s`, `21 s to 1 min`, `up to 59 s` or `at least 21 s`. */
 export function formatBounds({ minMs, maxMs }: Length, format: Format = formatPreciseDuration): string {
   if (maxMs === null) return minMs < SECOND_MS ? 'an unknown time' : `at least ${format(minMs)}`;

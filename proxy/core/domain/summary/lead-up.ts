@@ -2,6 +2,7 @@
 
 import type { Incident, IncidentSummary, Problem, ProblemSubject } from '../../wire/incident.ts';
 import type { LeadUpRange } from '../../wire/lead-up.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../time.ts';
 
 const MIN_LEAD_MS = 10 * MINUTE_MS;
@@ -9,6 +10,14 @@ const MIN_LEAD_MS = 10 * MINUTE_MS;
 /** An instance stays the same subject when it moves. A local pool or a network is one subject on each member. */
 export const subjectKey = ({ kind, name, project = 'default', member }: ProblemSubject): string =>
   JSON.stringify([kind, project, name, kind === 'pool' || kind === 'network' ? member : null]);
+
+export function subjectLabel(subject: ProblemSubject): string {
+  const { kind, name, member } = subject;
+  if (name === null) return 'the cluster';
+  const qualified = qualifiedName({ ...subject, name });
+  if (kind === 'member' || kind === 'instance') return qualified;
+  return `${kind} ${qualified}${member === null ? '' : ` on ${member}`}`;
+}
 
 /**
  * If Rollcall did not see a host fail, the problems of its instances have no cause, or one that is not in the incident.

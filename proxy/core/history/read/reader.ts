@@ -325,6 +325,8 @@ export function createHistoryReader({
         if (last !== null) gaps.push({ fromMs: 0, toMs: last.firstMs, cause: 'not-recorded' });
         return trendsOf({ ...range, capacities, samples, facts, gaps }, unreadable);
       }),
+    levels: (fromMs, toMs, signal) =>
+      read(async (unreadable) => (await readLanes(fromMs, toMs, now(), unreadable, signal)).levels),
     problems: (fromMs, toMs, recordedByMs) =>
       read(async (unreadable) => {
         const firstMs = (await unwrap(store.last(cluster)))?.firstMs ?? null;

@@ -2,7 +2,7 @@ import { queryOptions, useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { nameList } from '~domain/problems/phrases.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
-import { subjectKey, subjectsOf } from '~domain/summary/lead-up.ts';
+import { subjectKey, subjectLabel, subjectsOf } from '~domain/summary/lead-up.ts';
 import { SECOND_MS } from '~domain/time.ts';
 import type { Incident } from '~wire/incident.ts';
 import type { EarlierIncidents as EarlierResponse } from '~wire/lead-up.ts';
@@ -16,7 +16,7 @@ import { formatClock, formatDay, formatFull } from '../../../lib/time/instant.ts
 import { Panel } from '../../../ui/Panel.tsx';
 import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { fullListOf, labelOf } from './earlier-subjects.ts';
+import { fullListOf } from './earlier-subjects.ts';
 
 const RETRY_MS = 15 * SECOND_MS;
 
@@ -53,7 +53,7 @@ export function EarlierIncidents({ incident }: { incident: Incident }) {
   );
   return (
     <Panel
-      title={`Earlier incidents of ${nameList(subjects.map(labelOf))}`}
+      title={`Earlier incidents of ${nameList(subjects.map(subjectLabel))}`}
       tools={all}
       className="wrap-anywhere *:flex-nowrap"
     >

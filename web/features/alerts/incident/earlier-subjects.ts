@@ -1,15 +1,7 @@
-/** Names the subjects of earlier incidents, and the list that has more of them. */
+/** Names the list that has more of the earlier incidents. */
 
-import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { subjectLabel } from '~domain/summary/lead-up.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
-
-export function labelOf(subject: ProblemSubject): string {
-  const { kind, name, member } = subject;
-  if (name === null) return 'the cluster';
-  const qualified = qualifiedName({ ...subject, name });
-  if (kind === 'member' || kind === 'instance') return qualified;
-  return `${kind} ${qualified}${member === null ? '' : ` on ${member}`}`;
-}
 
 /** The list of incidents can search for only one member or instance. */
 export function fullListOf([subject, ...others]: readonly ProblemSubject[]): {
@@ -18,6 +10,6 @@ export function fullListOf([subject, ...others]: readonly ProblemSubject[]): {
 } {
   const isSearchable = subject?.kind === 'member' || subject?.kind === 'instance';
   return isSearchable && others.length === 0
-    ? { search: labelOf(subject), label: `All for this ${subject.kind}` }
+    ? { search: subjectLabel(subject), label: `All for this ${subject.kind}` }
     : { search: null, label: 'All in this cluster' };
 }

@@ -1,188 +1,108 @@
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
-import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
+import { DAY_MS } from '~domain/time.ts';
 import { CLUSTER_RANK } from '~domain/verdict/attention.ts';
-import type { ClusterChange } from '~wire/history.ts';
-import { Level } from '~wire/verdict.ts';
-import { useConnection, useNow } from '../../../core/api/live-context.tsx';
-import {
-  ActivityLine,
-  ActivityLines,
-  ChangeDescription,
-} from '../../../core/components/activity/ActivityList.tsx';
+import { useNow } from '../../../core/api/live-context.tsx';
 import { useLevelIcon } from '../../../core/components/frame/useLevelIcon.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { useClusters } from '../../../core/pages/fleet/useClusters.ts';
 import { useAt } from '../../../core/url/at.tsx';
-import { useFleetFilter } from '../../../core/url/fleet.ts';
-import { usePaths } from '../../../core/url/paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { formatCount } from '../../../lib/text/units.ts';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
-import { useThrottledValue } from '../../../ui/useThrottledValue.ts';
-import { allChangesQuery } from '../api/all-changes.ts';
+import { incidentTotalsQuery } from '../api/incident-totals.ts';
 import { boundsOf } from '../timeline/bounds.ts';
-import { PeriodTools } from '../timeline/toolbar/PeriodTools.tsx';
-import { useTimelineView } from '../url/period.ts';
-import { FleetFilterTools } from './FleetFilterTools.tsx';
+import { type Period, type Range, useTimelineView } from '../url/period.ts';
+import { ChangeLog } from './ChangeLog.tsx';
+import { ClusterTotalsTable } from './ClusterTotalsTable.tsx';
+import { FleetPeriodTools } from './FleetPeriodTools.tsx';
+import { RepeatedSubjectsPanel } from './RepeatedSubjectsPanel.tsx';
+import { countAllIncidents, describeTotals, firstDataOf } from './totals.ts';
 
-/** Initial and maximum number of changes to load. */
-const CHANGE_LIMITS = { first: 200, most: 1000 } as const;
+const DEFAULT_PERIOD: Period = { kind: 'last', range: '30d' };
 /** Stays within the default retention period and the longest range that the API accepts. */
 const MAX_RANGE_MS = 399 * DAY_MS;
-/** Minimum time between refetches, because a large fleet changes constantly. */
-const REFETCH_THROTTLE_MS = 3000;
 
-/** Lists the changes in all clusters up to the selected time. */
+const RANGE_PHRASES: Readonly<Record<Range, string>> = {
+  '15m': 'in the last 15 minutes',
+  '1h': 'in the last hour',
+  '6h': 'in the last 6 hours',
+  '24h': 'in the last 24 hours',
+  '7d': 'in the last 7 days',
+  '30d': 'in the last 30 days',
+  all: 'in the recorded history',
+};
+
+/** Sums up the incidents of all clusters up to the selected time. */
 export function FleetTimelinePage() {
-  const paths = usePaths();
   const at = useAt();
   const nowMs = useNow();
-  const connection = useConnection();
   // Always use the current cluster names and labels, even in a historical view.
-  const { clusters } = useClusters('live');
+  const { clusters, proxyLost } = useClusters('live');
   const levelStyle = LEVEL_STYLES[clusters[0]?.level ?? 'unknown'];
   usePageTitle(`${levelStyle.glyph} ${levelStyle.label}`, 'Timeline', 'All clusters');
   useLevelIcon(
     clusters.toSorted((a, b) => CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level])[0]?.level ?? 'unknown',
   );
-  const view = useTimelineView();
-  const [filter, setFilter] = useFleetFilter();
-  const [limit, setLimit] = useState<number>(CHANGE_LIMITS.first);
-
-  const memory = { firstMs: nowMs - MAX_RANGE_MS, nowMs };
-  const bounds = boundsOf(view.period, memory);
-  const isRolling = view.period.kind === 'last' && at === 'live';
-  const newest = useThrottledValue(
-    Math.max(0, ...clusters.map(({ lastChangeId = 0 }) => lastChangeId)),
-    nowMs,
-    REFETCH_THROTTLE_MS,
-  );
-  // Round the start of a rolling range down to the minute, so that the query key does not change every
-  // second.
-  const fromMs = isRolling ? Math.floor(bounds.fromMs / MINUTE_MS) * MINUTE_MS : bounds.fromMs;
-  const { data, error, isPlaceholderData, refetch } = useQuery({
-    ...allChangesQuery({
-      fromMs,
-      // The API excludes the end of the range.
-      toMs: isRolling ? null : bounds.toMs + 1,
-      newest: isRolling ? newest : null,
-      limit,
-      filter,
-    }),
-    placeholderData: (before) => before,
-  });
-  const changes = data?.changes ?? [];
-  const oldest = changes.at(-1);
+  const view = useTimelineView(DEFAULT_PERIOD);
+  const { period } = view;
+  const extent = { firstMs: nowMs - MAX_RANGE_MS, nowMs };
+  const bounds = boundsOf(period, extent);
+  const rolling = period.kind === 'last' && at === 'live' ? period.range : null;
+  const revision = clusters
+    .flatMap(({ incident }) => incident?.id ?? [])
+    .toSorted()
+    .join();
+  const scope = { cluster: null, bounds, isRolling: rolling !== null, revision };
+  const { data, error, refetch } = useQuery(incidentTotalsQuery(scope));
+  const totals = error === null ? data : undefined;
+  // The whole history begins with the first data of any cluster.
+  const firstMs = totals && period.kind === 'last' && period.range === 'all' ? firstDataOf(totals) : null;
+  const counted = totals && { fromMs: firstMs ?? totals.fromMs, toMs: totals.toMs };
   const names = new Map(clusters.map(({ key, name }) => [key, name]));
-  const until =
-    isRolling && connection.state !== 'lost' ? (
-      'now'
-    ) : (
-      <Timestamp
-        atMs={isRolling && connection.state === 'lost' ? (connection.sinceMs ?? nowMs) : bounds.toMs}
-        nowMs={nowMs}
-      />
-    );
-  const isFiltered = filter.level !== '' || filter.cluster !== '' || filter.label !== '';
-  const nextStep = isFiltered ? (
-    <Button onClick={() => setFilter({ ...filter, level: '', cluster: '', label: '' })}>Clear filters</Button>
-  ) : view.period.kind === 'last' && view.period.range === 'all' ? undefined : (
-    <Button onClick={() => view.setPeriod({ kind: 'last', range: 'all' })}>Show all history</Button>
-  );
+  const isCurrent = rolling !== null && !proxyLost;
   return (
-    <main className="flex flex-col gap-4 px-3 py-5 md:px-6 md:py-7">
-      <header className="flex flex-wrap items-end gap-x-6 gap-y-2">
-        <div className="min-w-0 flex-1">
-          <p className="text-sm text-soft">
-            <TextLink to={paths.home} look="name">
-              All clusters
-            </TextLink>
+    <main className="flex flex-col gap-3 px-3 py-4 md:px-6">
+      <header className="flex flex-wrap items-center gap-x-6 gap-y-2">
+        <div className="min-w-0 grow basis-80">
+          <h1 className="inline text-sm text-soft">Timeline</h1>
+          <span className="text-sm text-soft">
+            {' · '}
+            <Timestamp atMs={firstMs ?? bounds.fromMs} nowMs={nowMs} /> to{' '}
+            {isCurrent ? 'now' : <Timestamp atMs={(counted ?? bounds).toMs} nowMs={nowMs} />}
+          </span>
+          <p className="text-verdict font-medium tracking-[-0.012em]">
+            {totals ? countAllIncidents(totals) : 'Incidents'}{' '}
+            {isCurrent ? RANGE_PHRASES[rolling] : 'in this range'}
           </p>
-          <h1 className="text-verdict font-medium tracking-[-0.012em]">Timeline</h1>
+          <p className="min-h-6 text-soft md:text-lg">
+            {totals && counted && keepUnits(describeTotals(totals, counted))}
+          </p>
         </div>
-        <PeriodTools view={view} bounds={bounds} extent={memory} />
+        <FleetPeriodTools view={view} bounds={bounds} extent={extent} />
       </header>
-      <Panel
-        title="Changes"
-        count={data === undefined ? '' : `${formatCount(changes.length)}${data.next === null ? '' : '+'}`}
-        tools={
-          <>
-            <p className="text-sm text-soft">
-              <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to {until}
-            </p>
-            <FleetFilterTools clusters={clusters} filter={filter} onChange={setFilter} />
-          </>
-        }
-      >
+      <Panel title="Clusters">
+        {totals && counted && (
+          <ClusterTotalsTable totals={totals} bounds={counted} rolling={rolling} names={names} />
+        )}
         {error !== null && (
           <EmptyState
-            title="Could not load the changes"
+            title="Could not load the incidents"
             action={<Button onClick={() => void refetch()}>Retry</Button>}
           >
             {error.message}
           </EmptyState>
         )}
-        {data !== undefined && changes.length === 0 && error === null && (
-          <EmptyState
-            title={isPlaceholderData ? 'Loading…' : 'No changes were recorded in this time range.'}
-            action={isPlaceholderData ? undefined : nextStep}
-          />
-        )}
-        {changes.length > 0 && (
-          <ActivityLines className="max-h-[75dvh]">
-            {changes.map((change) => (
-              <ActivityLine key={change.id} atMs={change.atMs} nowMs={nowMs}>
-                <ClusterChangeRow change={change} name={names.get(change.cluster) ?? change.cluster} />
-              </ActivityLine>
-            ))}
-          </ActivityLines>
-        )}
-        {data !== undefined && data.next !== null && oldest !== undefined && (
-          <p className="border-t border-line px-5 py-2 text-soft">
-            More changes exist before <Timestamp atMs={oldest.atMs} nowMs={nowMs} />.{' '}
-            {limit < CHANGE_LIMITS.most && (
-              <Button
-                look="link"
-                onClick={() => setLimit(CHANGE_LIMITS.most)}
-                className="underline underline-offset-3"
-              >
-                Show more
-              </Button>
-            )}
-          </p>
-        )}
-        {data !== undefined && data.unreadable > 0 && (
-          <p className="border-t border-line px-5 py-2 text-soft">
-            {formatCount(data.unreadable)} more cannot be read by this version of Rollcall.
+        {error === null && totals === undefined && (
+          <p data-awaited role="status" className="px-5 py-4 text-soft">
+            Loading…
           </p>
         )}
       </Panel>
+      {error === null && <RepeatedSubjectsPanel scope={scope} names={names} />}
+      <ChangeLog clusters={clusters} view={view} bounds={bounds} isRolling={rolling !== null} nowMs={nowMs} />
     </main>
-  );
-}
-
-/** Shows a change with its cluster name and, for a verdict change, the icon of the new level. */
-function ClusterChangeRow({ change, name }: { change: ClusterChange; name: string }) {
-  const paths = usePaths();
-  const level = change.kind === 'verdict' ? Level.options.find((each) => each === change.after) : undefined;
-  return (
-    <div className="gap-4 md:flex">
-      <p className="flex min-w-0 shrink-0 items-center gap-2 self-start md:w-44 md:justify-between">
-        <TextLink to={paths.cluster(change.cluster)} look="name" className="one-line">
-          <UntrustedText text={name} />
-        </TextLink>
-        {level !== undefined && <StatusShape shape={LEVEL_STYLES[level].shape} className="size-3" />}
-      </p>
-      <div className="min-w-0 flex-1">
-        <ChangeDescription change={change} cluster={change.cluster} />
-      </div>
-    </div>
   );
 }

@@ -4,6 +4,7 @@ import { useZone } from '../../../../core/url/display.tsx';
 import { formatFull } from '../../../../lib/time/instant.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { notesRangeOf } from '../../../notes/notes-range.ts';
+import { RepeatedSubjectsPanel } from '../../fleet/RepeatedSubjectsPanel.tsx';
 import { NotesPanel } from '../notes/NotesPanel.tsx';
 import { CopyMenuItem } from '../toolbar/CopyMenuItem.tsx';
 import { AvailabilityPanel } from './AvailabilityPanel.tsx';
@@ -45,7 +46,7 @@ export function ReviewMenuItems(props: ReviewProps) {
 }
 
 /**
- * Shows the summary, notes and availability for the selection, or for the visible range if there is no
+ * Shows the repeated subjects, summary, notes and availability for the selection, or for the visible range if there is no
  * selection.
  */
 export function Review(props: ReviewProps) {
@@ -53,6 +54,9 @@ export function Review(props: ReviewProps) {
   const { range, lines, completeFromMs } = useReviewData(props);
   return (
     <>
+      <RepeatedSubjectsPanel
+        scope={{ cluster, bounds: range, isRolling: range.toMs >= nowMs && selection === null }}
+      />
       <div className="review-beside">
         <SummaryPanel
           cluster={cluster}

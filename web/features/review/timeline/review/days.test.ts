@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
-import { formatCalendarDay, lastDays, monthsOf } from './days.ts';
+import { formatCalendarDay, lastDays, lastMonth, monthsOf } from './days.ts';
 
 const lengthsH = (midnights: readonly number[]): number[] =>
   midnights.slice(1).map((atMs, index) => (atMs - (midnights[index] ?? 0)) / HOUR_MS);
@@ -69,4 +69,15 @@ test("day and month labels use the time zone's calendar", () => {
     'Sat 31 Oct 2026',
     'Sun 1 Nov 2026',
   ]);
+});
+
+test('lastMonth follows the zone across a new year', () => {
+  expect(lastMonth(at('2026-12-31T23:30Z'), 'Europe/Berlin')).toEqual({
+    fromMs: at('2026-11-30T23:00Z'),
+    toMs: at('2026-12-31T23:00Z'),
+  });
+  expect(lastMonth(at('2026-12-31T23:30Z'), 'utc')).toEqual({
+    fromMs: at('2026-11-01'),
+    toMs: at('2026-12-01'),
+  });
 });

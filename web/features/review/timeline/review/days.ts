@@ -22,6 +22,14 @@ export function lastDays(count: number, atMs: number, zone: Zone): number[] {
   return Array.from({ length: count + 1 }, (_, index) => startOf(last - count + 1 + index, zone));
 }
 
+/** Returns the calendar month before that of `atMs`. */
+export function lastMonth(atMs: number, zone: Zone): { fromMs: number; toMs: number } {
+  const today = new Date(clockOf(atMs, zone));
+  const start = (monthsAgo: number): number =>
+    startOf(Date.UTC(today.getUTCFullYear(), today.getUTCMonth() - monthsAgo) / DAY_MS, zone);
+  return { fromMs: start(1), toMs: start(0) };
+}
+
 const DAY_FORMAT = new Intl.DateTimeFormat('en-GB', {
   timeZone: 'UTC',
   weekday: 'short',

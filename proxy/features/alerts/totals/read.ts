@@ -1,0 +1,150 @@
+/** Derives the totals of one cluster from all of its incidents in a range. Call within `catchStoreErrors`. */
+
+import type { Cluster } from '../../../core/cluster/cluster.ts';
+import { followName } from '../../../core/domain/members/renames.ts';
+import type { IncidentImpact } from '../../../core/domain/summary/incident-impact.ts';
+import { lengthOf, longestOf } from '../../../core/domain/summary/incident-span.ts';
+import { subjectKey, subjectsOf } from '../../../core/domain/summary/lead-up.ts';
+import { readRenames } from '../../../core/history/read/member-names.ts';
+import type { RecordParser } from '../../../core/history/read/record-parser.ts';
+import { stopIfAborted, unwrap } from '../../../core/history/read/store-reads.ts';
+import type { HistoryStore } from '../../../core/history/store.ts';
+import { INCIDENT_KIND, PastIncident } from '../../../core/history/stored/incident-records.ts';
+import type { Range } from '../../../core/http/request/range.ts';
+import type { ClusterTotals, RepeatedSubject } from '../../../core/wire/incident-totals.ts';
+import type { Incident, IncidentSummary, ProblemSubject } from '../../../core/wire/incident.ts';
+import type { MemberRename } from '../../../core/wire/series.ts';
+import type { ImpactSources } from '../impact/search.ts';
+import { countInstances, coveredTime } from './sums.ts';
+
+export type TotalsSources = ImpactSources & {
+  store: Pick<HistoryStore, 'records' | 'changes'>;
+  parse: RecordParser;
+  now(): number;
+};
+
+const BATCH_SIZE = 100;
+
+/** Yields the same incidents as the list, newest first. */
+async function* batchesOf(
+  { incidents }: TotalsSources,
+  cluster: string,
+  range: Range,
+  signal: AbortSignal,
+): AsyncGenerator<IncidentSummary[]> {
+  if (range.fromMs >= range.toMs) return;
+  const query = { ...range, clusters: [cluster], severities: [], state: undefined, limit: BATCH_SIZE };
+  let cursor: string | undefined;
+  do {
+    stopIfAborted(signal);
+    const page = await unwrap(incidents.list({ ...query, cursor }));
+    yield page.items;
+    cursor = page.next ?? undefined;
+  } while (cursor !== undefined);
+}
+
+export async function readClusterTotals(
+  sources: TotalsSources,
+  { key, history }: Cluster,
+  range: Range,
+  signal: AbortSignal,
+): Promise<ClusterTotals> {
+  const { fromMs, toMs } = range;
+  const incidents: IncidentSummary[] = [];
+  const impacts: IncidentImpact[] = [];
+  for await (const batch of batchesOf(sources, key, range, signal))
+    for await (const [incident, impact] of sources.impactsOf(batch, signal)) {
+      incidents.push(incident);
+      impacts.push(impact);
+    }
+  const levels = fromMs < toMs ? await unwrap(history.levels(fromMs, toMs, signal)) : [];
+  return {
+    cluster: key,
+    incidents: incidents
+      .toSorted((a, b) => a.startedAtMs - b.startedAtMs)
+      .map(({ startedAtMs, endedAtMs, severity }) => ({
+        fromMs: Math.max(fromMs, startedAtMs),
+        toMs: Math.min(toMs, endedAtMs ?? toMs),
+        severity,
+      })),
+    length: coveredTime(incidents, range),
+    longest: longestOf(
+      incidents.map((each) => ({
+        ...lengthOf(each, sources.now()),
+        ...(each.endedAtMs === null && { maxMs: null }),
+      })),
+    ),
+    instances: countInstances(impacts),
+    levels: levels.map((each, index) => ({
+      fromMs: each.fromMs,
+      toMs: levels[index + 1]?.fromMs ?? toMs,
+      level: each.level,
+    })),
+  };
+}
+
+/** Only the full records have the subjects. The store lacks those that are open or not written yet. */
+async function readFull(sources: TotalsSources, batch: readonly IncidentSummary[]): Promise<Incident[]> {
+  const ids = batch.flatMap(({ id, endedAtMs }) => (endedAtMs === null ? [] : id));
+  // Without a limit, the rows are sorted by time, for which SQLite scans all incidents.
+  const rows = await unwrap(sources.store.records({ kinds: [INCIDENT_KIND], id: ids, limit: BATCH_SIZE }));
+  const stored = new Map<string, Incident>(sources.parse(PastIncident, rows).map((each) => [each.id, each]));
+  const found: Incident[] = [];
+  for (const { id } of batch) {
+    const incident = stored.get(id) ?? (await unwrap(sources.incidents.get(id)));
+    if (incident !== null) found.push(incident);
+  }
+  return found;
+}
+
+/** Returns null for a removed member whose name another one has taken. */
+function underLastName(
+  subject: ProblemSubject,
+  renames: readonly MemberRename[],
+  period: Range,
+): ProblemSubject | null {
+  if (subject.member === null || subject.kind === 'instance') return subject;
+  const member = followName(renames, subject.member, period);
+  return member === null
+    ? null
+    : { ...subject, member, name: subject.kind === 'member' ? member : subject.name };
+}
+
+export async function readRepeatedSubjects(
+  sources: TotalsSources,
+  { key: cluster }: Cluster,
+  range: Range,
+  signal: AbortSignal,
+): Promise<RepeatedSubject[]> {
+  const nowMs = sources.now();
+  const renames = await readRenames(sources.store, { cluster, fromMs: 0, toMs: nowMs + 1 });
+  const found = new Map<
+    string,
+    { subject: ProblemSubject; incidents: number; problems: Incident['problems'] }
+  >();
+  for await (const batch of batchesOf(sources, cluster, range, signal))
+    for (const incident of await readFull(sources, batch)) {
+      const period = { fromMs: incident.startedAtMs, toMs: Math.ceil(incident.endedAtMs ?? nowMs) };
+      const problemsOf = Map.groupBy(incident.problems, ({ subject }) => subjectKey(subject));
+      // A member that is renamed during an incident has two names in it.
+      const counted = new Set<string>();
+      for (const recorded of subjectsOf(incident)) {
+        const subject = underLastName(recorded, renames, period);
+        if (subject === null) continue;
+        const key = subjectKey(subject);
+        const entry = found.get(key) ?? { subject, incidents: 0, problems: [] };
+        if (!counted.has(key)) entry.incidents += 1;
+        entry.problems.push(...(problemsOf.get(subjectKey(recorded)) ?? []));
+        found.set(key, entry);
+        counted.add(key);
+      }
+    }
+  return [...found.values()]
+    .filter(({ incidents }) => incidents > 1)
+    .map(({ subject, incidents, problems }) => ({
+      cluster,
+      subject,
+      incidents,
+      length: coveredTime(problems, range),
+    }));
+}

@@ -1,0 +1,53 @@
+/** Queries the totals of the incidents in a range. */
+
+import { queryOptions } from '@tanstack/react-query';
+import { MINUTE_MS, SECOND_MS } from '~domain/time.ts';
+import type { IncidentTotals, RepeatedSubjects } from '~wire/incident-totals.ts';
+import { request } from '../../../core/api/client.ts';
+import { INCIDENTS_KEY } from '../../../core/api/queries.ts';
+import { withBasePath } from '../../../core/url/base-path.ts';
+import type { Bounds } from '../../../lib/time/intervals.ts';
+import { rangeParams, urlOf } from '../../../lib/url.ts';
+
+export type TotalsScope = {
+  /** Null for all clusters. */
+  cluster: string | null;
+  bounds: Bounds;
+  /** Whether the range ends at the present and moves with it. */
+  isRolling: boolean;
+  /** A new value reloads the totals. */
+  revision?: string;
+};
+
+const REFETCH_MS = 30 * SECOND_MS;
+/** The first request after an upgrade reads what each incident affected from the history. */
+const TIMEOUT_MS = MINUTE_MS;
+
+function totalsQuery<T extends Bounds>(path: string, { cluster, bounds, isRolling, revision }: TotalsScope) {
+  // Whole minutes keep the key from changing every second.
+  const range = isRolling
+    ? { fromMs: Math.floor(bounds.fromMs / MINUTE_MS) * MINUTE_MS, toMs: null }
+    : bounds;
+  const url = urlOf(withBasePath(path), { cluster, ...rangeParams(range) });
+  const series = `${path} ${cluster} ${range.toMs}`;
+  return queryOptions({
+    queryKey: [...INCIDENTS_KEY, series, range.fromMs, revision],
+    queryFn: ({ signal }) => request<T>(url, { signal, timeoutMs: TIMEOUT_MS }),
+    // The totals of another range must not appear under this one's heading.
+    placeholderData: (previous, query) =>
+      previous !== undefined &&
+      query?.queryKey.includes(series) &&
+      Math.abs(previous.fromMs - range.fromMs) <= MINUTE_MS
+        ? previous
+        : undefined,
+    refetchInterval: ({ state }) => (isRolling || state.status === 'error') && REFETCH_MS,
+    staleTime: 0,
+    gcTime: 0,
+  });
+}
+
+export const incidentTotalsQuery = (scope: TotalsScope) =>
+  totalsQuery<IncidentTotals>('/api/incident-totals', scope);
+
+export const repeatedSubjectsQuery = (scope: TotalsScope) =>
+  totalsQuery<RepeatedSubjects>('/api/incident-subjects', scope);

@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import { HOUR_MS, MINUTE_MS } from '~domain/time.ts';
+import type { ClusterTotals } from '~wire/incident-totals.ts';
+import { renderLinks, renderText } from '../../../testing/render-component.tsx';
+import { ClusterTotalsTable } from './ClusterTotalsTable.tsx';
+import { countAllIncidents, describeInstances, describeTotals } from './totals.ts';
+
+const RANGE = { fromMs: Date.UTC(2027, 0, 1), toMs: Date.UTC(2027, 0, 2) };
+const NONE = { minMs: 0, maxMs: 0 };
+const QUIET: ClusterTotals = {
+  cluster: 'lab',
+  incidents: [],
+  length: NONE,
+  longest: NONE,
+  instances: { down: 0, unknown: 0, isLowerBound: false },
+  levels: [{ ...RANGE, level: 'ok' }],
+};
+const UNRECORDED: ClusterTotals = { ...QUIET, cluster: 'new', levels: [{ ...RANGE, level: 'unknown' }] };
+const FAILED: ClusterTotals = {
+  ...QUIET,
+  cluster: 'prod',
+  incidents: [0, HOUR_MS].map((ms) => ({
+    fromMs: RANGE.fromMs + ms,
+    toMs: RANGE.fromMs + ms + MINUTE_MS,
+    severity: 'degraded',
+  })),
+  length: { minMs: 2 * MINUTE_MS, maxMs: 2 * MINUTE_MS },
+  longest: { minMs: MINUTE_MS, maxMs: MINUTE_MS },
+  instances: { down: 326, unknown: 0, isLowerBound: false },
+};
+
+const headlineOf = (...clusters: ClusterTotals[]): string[] => [
+  countAllIncidents({ ...RANGE, clusters }),
+  describeTotals({ ...RANGE, clusters }, RANGE),
+];
+const tableOf = (...clusters: ClusterTotals[]) => (
+  <ClusterTotalsTable totals={{ ...RANGE, clusters }} bounds={RANGE} rolling={null} names={new Map()} />
+);
+
+it('adds up the clusters', () => {
+  expect(headlineOf(FAILED, QUIET, FAILED)).toEqual([
+    '4 incidents',
+    'The longest took 1 min. 652 instances were down.',
+  ]);
+});
+
+it('does not present time without data as free of incidents', () => {
+  expect(headlineOf(QUIET)).toEqual(['No incidents', '']);
+  expect(headlineOf(QUIET, UNRECORDED)).toEqual(['No incidents', 'Part of this time has no data.']);
+  expect(headlineOf(UNRECORDED)).toEqual(['No data', '']);
+  expect(renderText(tableOf(QUIET, UNRECORDED))).toMatch(/No datalab\s0new\sunknown(1\sd|24\sh)$/);
+  expect(renderText(tableOf(QUIET))).not.toContain('No data');
+});
+
+it('marks an incomplete count of instances', () => {
+  expect(describeInstances({ down: 3, unknown: 5, isLowerBound: true })).toBe('at least 3, and 5 unknown');
+  expect(describeInstances({ down: 0, unknown: 0, isLowerBound: true })).toBe('unknown');
+});
+
+it('links to the same range', () => {
+  expect(renderLinks(tableOf(FAILED))).toEqual([
+    '/clusters/prod/timeline?from=2027-01-01T00:00:00Z&to=2027-01-02T00:00:00Z',
+    '/incidents?cluster=prod&from=2027-01-01T00:00:00Z&to=2027-01-02T00:00:00Z',
+  ]);
+});

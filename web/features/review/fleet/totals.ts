@@ -1,0 +1,64 @@
+/** Words the totals of all clusters. */
+
+import { formatBounds, longestOf } from '~domain/summary/incident-span.ts';
+import { counted } from '~domain/summary/phrases.ts';
+import { MINUTE_MS } from '~domain/time.ts';
+import type { ClusterTotals, IncidentTotals } from '~wire/incident-totals.ts';
+import { formatCount } from '../../../lib/text/units.ts';
+import type { Bounds } from '../../../lib/time/intervals.ts';
+
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+
+/** Returns 0 for less than a minute, which every restart of Rollcall causes. */
+export function timeWithoutData({ levels }: ClusterTotals, { fromMs }: Bounds): number {
+  const unknown = levels.filter(({ level }) => level === 'unknown');
+  const totalMs = sum(unknown.map((each) => Math.max(0, each.toMs - Math.max(fromMs, each.fromMs))));
+  return totalMs < MINUTE_MS ? 0 : totalMs;
+}
+
+/** Returns the time of the first incident or known status, or null if there is none. */
+export function firstDataOf({ clusters }: IncidentTotals): number | null {
+  const starts = clusters
+    .flatMap(({ incidents, levels }) => [
+      incidents[0]?.fromMs ?? [],
+      levels.find(({ level }) => level !== 'unknown')?.fromMs ?? [],
+    ])
+    .flat();
+  return starts.length === 0 ? null : Math.min(...starts);
+}
+
+export function countAllIncidents(totals: IncidentTotals): string {
+  if (firstDataOf(totals) === null) return 'No data';
+  const count = sum(totals.clusters.map(({ incidents }) => incidents.length));
+  return count === 0 ? 'No incidents' : counted(count, 'incident');
+}
+
+export function describeTotals(totals: IncidentTotals, bounds: Bounds): string {
+  const { clusters } = totals;
+  const count = sum(clusters.map(({ incidents }) => incidents.length));
+  if (count === 0) {
+    const hasGap = clusters.some((each) => timeWithoutData(each, bounds) > 0);
+    return hasGap && firstDataOf(totals) !== null ? 'Part of this time has no data.' : '';
+  }
+  const longest = formatBounds(longestOf(clusters.map((each) => each.longest)));
+  const down = sum(clusters.map(({ instances }) => instances.down));
+  const bound = clusters.some(({ instances }) => instances.isLowerBound) ? 'At least ' : '';
+  return [
+    `${count === 1 ? 'It' : 'The longest'} took ${longest}.`,
+    ...(down === 0 ? [] : [`${bound}${counted(down, 'instance')} ${down === 1 ? 'was' : 'were'} down.`]),
+  ].join(' ');
+}
+
+/** Returns null rather than 0, because Rollcall may not be permitted to read instances. */
+export function describeInstances({
+  down,
+  unknown,
+  isLowerBound,
+}: ClusterTotals['instances']): string | null {
+  const parts = [
+    ...(down > 0 ? [`${isLowerBound ? 'at least ' : ''}${formatCount(down)}`] : []),
+    ...(unknown > 0 ? [`${formatCount(unknown)} unknown`] : []),
+  ];
+  if (parts.length > 0) return parts.join(', and ');
+  return isLowerBound ? 'unknown' : null;
+}
