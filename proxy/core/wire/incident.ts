@@ -172,7 +172,12 @@ export type ListedIncident = z.infer<typeof ListedIncident>;
  * Response to `GET /api/incidents`: open incidents first, then newest first. `next` is the cursor of the next
  * page.
  */
-export const IncidentsResponse = z.object({ items: z.array(ListedIncident), next: z.nullable(z.string()) });
+export const IncidentsResponse = z.object({
+  items: z.array(ListedIncident),
+  next: z.nullable(z.string()),
+  /** The number of incidents on this page and all later ones. It is included on request. */
+  total: z.exactOptional(z.number()),
+});
 export type IncidentsResponse = z.infer<typeof IncidentsResponse>;
 
 /** Response to `GET /api/clusters/:cluster/last-incident`. The time is null if no incident has been resolved. */

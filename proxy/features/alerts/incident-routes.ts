@@ -39,6 +39,7 @@ const ListQuery = z.object({
   state: z.optional(z.enum(['open', 'resolved'])),
   q: SingleParam,
   impact: z.optional(z.enum(['true', 'false'])),
+  total: z.optional(z.enum(['true', 'false'])),
   from: SingleParam,
   to: SingleParam,
   limit: SingleParam,
@@ -60,6 +61,19 @@ export function registerIncidents(
   ): StoreResult<IncidentsResponse> => {
     if (q.trim() !== '') return searchIncidents(deps, query, q.trim(), signal);
     return impact === 'true' ? listWithImpact(deps, query) : incidents.list(query);
+  };
+
+  const listWithTotal: typeof list = async (query, params, signal) => {
+    const page = await list(query, params, signal);
+    if (!page.ok) return page;
+    const { items, next } = page.value;
+    if (next === null) return ok({ items, next, total: items.length });
+    const rest = await list(
+      { ...query, cursor: next, limit: Infinity },
+      { ...params, impact: 'false' },
+      signal,
+    );
+    return rest.ok ? ok({ items, next, total: items.length + rest.value.items.length }) : rest;
   };
 
   /** Returns null if the incident does not exist or the user cannot see its cluster. */
@@ -94,7 +108,7 @@ export function registerIncidents(
         tags: ['alerts'],
         summary: 'List incidents: open ones first, then newest first',
         description:
-          'The `from` and `to` parameters (RFC 3339) select the incidents that overlap the range. `severity` is the highest severity that an incident reached. `q` is part of the name of an affected member or instance. `q` and `impact=true` add `impact` and `row` to each incident. Pass `next` as `cursor` to get the next page.',
+          'The `from` and `to` parameters (RFC 3339) select the incidents that overlap the range. `severity` is the highest severity that an incident reached. `q` is part of the name of an affected member or instance. `q` and `impact=true` add `impact` and `row` to each incident. Pass `next` as `cursor` to get the next page. `total=true` adds the number of incidents on this page and all later ones.',
         querystring: ListQuery,
         response: { 200: IncidentsResponse, 304: z.null(), 400: ApiError, 503: ApiError },
       },
@@ -104,7 +118,11 @@ export function registerIncidents(
       const params = ListQuery.parse(request.query);
       const query = parseListQuery(params, visible);
       if (!query.ok) return reply.code(400).send(query.error);
-      const page = await list(query.value, params, request.signal);
+      const page = await (params.total === 'true' ? listWithTotal : list)(
+        query.value,
+        params,
+        request.signal,
+      );
       return page.ok ? sendWithEtag(request, reply, jsonBody(page.value)) : sendReadError(reply, page.error);
     },
   );

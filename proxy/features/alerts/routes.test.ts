@@ -127,6 +127,7 @@ describe('GET /api/incidents', () => {
   ])('returns every incident once when paging with %s', async (query, stored, expected) => {
     const { list } = await start(stored);
     let page = await list(query);
+    expect((await list(`${query}&total=true`)).total).toBe(expected);
     const seen = page.items.map(({ id }) => id);
     while (page.next !== null) {
       page = await list(`${query}&cursor=${page.next}`);

@@ -39,7 +39,12 @@ const incidentsPath = (query: Query): string => urlOf(withBasePath('/api/inciden
 
 function listPath({ state, q, cluster, severity, ...range }: IncidentSelection, cursor: string | null) {
   const filter = { state, q, cluster, severity, ...rangeParams(range) };
-  return incidentsPath({ limit: PAGE_SIZE, impact: 'true', ...filter, cursor });
+  return incidentsPath({
+    limit: PAGE_SIZE,
+    impact: 'true',
+    ...filter,
+    ...(cursor === null ? { total: 'true' } : { cursor }),
+  });
 }
 
 export const incidentsQuery = (selection: IncidentSelection) =>

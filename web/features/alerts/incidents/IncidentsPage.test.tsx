@@ -43,10 +43,11 @@ type Scene = Partial<AlertsResponse> & {
   /** An error if the store is down. */
   resolved?: ListedIncident[] | Error;
   next?: string;
+  total?: number;
 };
 
 function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
-  const { open = [], resolved = [], next = null, channels = [], silences = [] } = scene;
+  const { open = [], resolved = [], next = null, total = 0, channels = [], silences = [] } = scene;
   const client = new QueryClient({ defaultOptions: { queries: { retryOnMount: false } } });
   client.setQueryData(alertsQuery().queryKey, { alerts: [], channels, silences });
   const all = { q: null, cluster: null, severity: null, fromMs: null, toMs: null };
@@ -58,7 +59,8 @@ function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
       .getQueryCache()
       .build(client, { queryKey: keyOf('resolved') })
       .setState({ status: 'error', error: resolved });
-  else client.setQueryData(keyOf('resolved'), { pages: [{ items: resolved, next }], pageParams: [null] });
+  else
+    client.setQueryData(keyOf('resolved'), { pages: [{ items: resolved, next, total }], pageParams: [null] });
   return renderHtml(node, { ...scene, client, url: '/incidents#channels' });
 }
 
@@ -117,6 +119,13 @@ describe('the incident list', () => {
 
   it('does not call the history empty while the store is down', () => {
     expect(textOf({ resolved: new Error('The store is down.') })).not.toContain('No incidents');
+  });
+
+  it('counts the resolved incidents that are not loaded yet', () => {
+    const resolved = [{ ...OPEN, id: 'a2', endedAtMs: NOW_MS, currentSeverity: null }];
+    expect(textOf({ open: [OPEN], resolved, next: 'more', total: 402 })).toContain(
+      '1 incident is open402 more were resolved',
+    );
   });
 
   it('lists an incident once if it was resolved between the two responses', () => {

@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useLocation } from 'react-router';
 import { counted } from '~domain/summary/phrases.ts';
 import { isChannelFailing } from '~features/alerts/rules/channel-state.ts';
+import type { IncidentsResponse } from '~wire/incident.ts';
 import { alertsQuery } from '../../../core/api/alerts.ts';
 import { incidentsQuery } from '../../../core/api/incidents.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
@@ -24,6 +25,12 @@ import { IncidentList } from './IncidentList.tsx';
 import { SilencesPanel } from './SilencesPanel.tsx';
 import { useStaleness } from './useStaleness.tsx';
 
+/** Counts the incidents on the pages that are not loaded. The first page has the total. */
+function unloadedOf(pages: readonly IncidentsResponse[] = []): number {
+  const loaded = pages.reduce((sum, { items }) => sum + items.length, 0);
+  return Math.max(0, (pages[0]?.total ?? 0) - loaded);
+}
+
 export function IncidentsPage() {
   usePageTitle('Incidents');
   const clusters = useQuery(clustersQuery()).data?.clusters ?? [];
@@ -44,8 +51,9 @@ export function IncidentsPage() {
   const filtered = isFiltered(filter);
   const { hash } = useLocation();
   const showsAlerting = hash === '#silences' || hash === '#channels';
-  const open = incidents.filter(({ endedAtMs }) => endedAtMs === null).length;
-  const resolved = `${resolvedQuery.hasNextPage ? 'At least ' : ''}${formatCount(incidents.length - open)}`;
+  const listedOpen = incidents.filter(({ endedAtMs }) => endedAtMs === null).length;
+  const open = listedOpen + unloadedOf(openQuery.data?.pages);
+  const resolved = incidents.length - listedOpen + unloadedOf(resolvedQuery.data?.pages);
   const isNarrowed = (filter.q ?? filter.cluster ?? filter.severity ?? filter.toMs) !== null;
   const noun = `${isNarrowed ? 'matching ' : ''}incident`;
   return (
@@ -59,8 +67,8 @@ export function IncidentsPage() {
               : `${open === 0 ? `No ${noun}` : counted(open, noun)} ${open > 1 ? 'are' : 'is'} open`}
           </p>
           <p className="min-h-6 text-soft md:text-lg">
-            {incidents.length > open &&
-              `${resolved}${open > 0 ? ' more' : ''} ${incidents.length - open === 1 ? 'was' : 'were'} resolved${range === null ? '' : ` in the ${range.label.toLowerCase()}`}.`}
+            {resolved > 0 &&
+              `${formatCount(resolved)}${open > 0 ? ' more' : ''} ${resolved === 1 ? 'was' : 'were'} resolved${range === null ? '' : ` in the ${range.label.toLowerCase()}`}.`}
           </p>
         </div>
         <AlertingLinks isOpen={showsAlerting} />
