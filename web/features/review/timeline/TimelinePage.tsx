@@ -19,6 +19,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { useStableValue } from '../../../ui/useStableValue.ts';
+import { incidentTotalsQuery } from '../api/incident-totals.ts';
 import { useTimelineView } from '../url/period.ts';
 import { extentOf, presetAt, presetIncluding } from './bounds.ts';
 import { HistoryNote } from './HistoryNote.tsx';
@@ -177,6 +178,15 @@ export function TimelinePage() {
       </div>
     </>
   );
+  // The lanes have only the latest incidents of a busy range.
+  const totals = useQuery({
+    ...incidentTotalsQuery({ cluster, bounds, isRolling: view.period.kind === 'last' }),
+    enabled: !isLoading && !loaded.hasAllIncidents,
+  });
+  const allIncidents = totals.data?.clusters[0]?.incidents.map(({ fromMs, toMs }) => ({
+    startedAtMs: fromMs,
+    endedAtMs: toMs,
+  }));
   return (
     <main className="review-board" data-options={showsOptions}>
       <TrackTextures />
@@ -192,7 +202,11 @@ export function TimelinePage() {
           <p className="text-verdict font-medium tracking-[-0.012em]">
             {isLoading
               ? 'Incidents'
-              : countIncidents(sources.incidents ?? [], loaded.hasAllIncidents, bounds)}{' '}
+              : countIncidents(
+                  allIncidents ?? sources.incidents ?? [],
+                  loaded.hasAllIncidents || allIncidents !== undefined,
+                  bounds,
+                )}{' '}
             {view.period.kind === 'last'
               ? `in the last ${keepUnits(formatDuration(bounds.toMs - Math.max(bounds.fromMs, extent.firstMs)))}`
               : 'in this range'}
