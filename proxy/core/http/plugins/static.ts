@@ -16,6 +16,7 @@ import type { Installation } from '../../wire/installation.ts';
 import { escapeHtml, fallbackHtml } from '../page/fallback-html.ts';
 import { FALLBACK_PLACEHOLDER, streamPage, gzipped, replayable } from '../page/html-stream.ts';
 import { createRenderer } from '../page/rendered-pages.ts';
+import { acceptsGzip } from '../request/compress.ts';
 import { apiError, isLxdPath, isPagePath, sendError } from './errors.ts';
 import { PAGE_HEADERS, policyWith, withNonce } from './headers.ts';
 
@@ -118,7 +119,7 @@ export async function registerStatic(
       const rendered = reply.statusCode === 404 ? null : await render(request);
       if (rendered !== null) {
         void reply.headers(rendered.headers).header('vary', 'accept-encoding');
-        return ACCEPTS_GZIP.test(request.headers['accept-encoding'] ?? '')
+        return acceptsGzip(request)
           ? reply.header('content-encoding', 'gzip').send(Readable.from(rendered.compressed()))
           : reply.send(Readable.from(rendered.text()));
       }
@@ -163,8 +164,6 @@ const withDefaultZone = (timeZone: string, html: string): string =>
 
 const inlineContents = (html: string, element: RegExp): string[] =>
   [...html.matchAll(element)].map(([, text = '']) => text);
-
-const ACCEPTS_GZIP = /\bgzip\b(?!;q=0)/;
 
 const pathOf = (url: string): string => url.split('?', 1)[0] ?? '';
 

@@ -11,6 +11,7 @@ import { INSTANCE_RANGES } from '../../history/read/past-usage.ts';
 import type { StoreResult } from '../../history/store.ts';
 import { apiError, unknownMember } from '../../http/plugins/errors.ts';
 import { ClusterParams } from '../../http/request/cluster.ts';
+import { compressResponse } from '../../http/request/compress.ts';
 import { sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
 import { SingleParam, quoted, rejectUnknownParams } from '../../http/request/query.ts';
 import { ok } from '../../util/result.ts';
@@ -172,12 +173,15 @@ export function registerInstanceDetails(
   );
   app.get(
     '/api/clusters/:cluster/instance-usage',
-    routeOptions(
-      'List the CPU and memory usage of running instances',
-      ClusterParams,
-      UsageQuery,
-      InstanceUsageResponse,
-    ),
+    {
+      ...routeOptions(
+        'List the CPU and memory usage of running instances',
+        ClusterParams,
+        UsageQuery,
+        InstanceUsageResponse,
+      ),
+      onSend: compressResponse,
+    },
     (request, reply) => {
       const { member } = UsageQuery.parse(request.query);
       return sendLiveOrHistorical<InstanceUsageResponse>(request, reply, deps, {

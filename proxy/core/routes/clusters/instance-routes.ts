@@ -7,6 +7,7 @@ import { instanceId } from '../../domain/instances/instance.ts';
 import { MAX_USER_TERMS, isUserKey } from '../../domain/instances/user-filter.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
+import { compressResponse } from '../../http/request/compress.ts';
 import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
 import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
 import { rejectUnknownParams } from '../../http/request/query.ts';
@@ -46,6 +47,7 @@ export function registerInstances(
         response: { 200: InstancesResponse, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
       },
       preValidation: rejectUnknownParams(AtQuery),
+      onSend: compressResponse,
     },
     (request, reply) =>
       sendLiveOrHistorical(

@@ -7,6 +7,7 @@ import { parseQualifiedName } from '../../domain/instances/instance-name.ts';
 import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
+import { compressResponse } from '../../http/request/compress.ts';
 import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
 import { LIST_RESPONSES, sendReadError } from '../../http/request/list.ts';
 import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '../../http/request/query.ts';
@@ -37,6 +38,7 @@ export function registerInstanceSpans(
         response: { 200: InstanceSpans, ...LIST_RESPONSES },
       },
       preValidation: rejectUnknownParams(SpansQuery),
+      onSend: compressResponse,
     },
     async (request, reply) => {
       const cluster = resolveCluster(request, deps.clusters);

@@ -1,10 +1,11 @@
+import { gunzipSync } from 'node:zlib';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type * as z from 'zod/mini';
 import { makeApp } from '../../../testing/app.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
 import { type MemberDetails, createMemberDetails } from '../../cluster/state/member-details.ts';
-import { NOW_MS, member, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { NOW_MS, instance, member, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { ApiError } from '../../wire/api.ts';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
 import { Hardware } from '../../wire/hardware.ts';
@@ -96,3 +97,38 @@ it.each([`${base}/series?range=year`, '/api/clusters/prod/trails?member=a&member
     expect(ApiError.parse(answer.json()).code).toBe('bad-request');
   },
 );
+
+describe('compression', () => {
+  const LISTS = ['/api/clusters/prod/instances', `${base}/instances`];
+  const get = (url: string, encodings: string, headers = {}) =>
+    app.inject({ url, headers: { 'accept-encoding': encodings, ...headers } });
+  beforeEach(() => {
+    members.instances.replace(Array.from({ length: 50 }, (_, index) => instance(`web-${index}`, 'node-1')));
+  });
+
+  it.each(LISTS)('sends the same %s with gzip, and revalidates it', async (url) => {
+    const { headers, rawPayload } = await get(url, 'br, gzip;q=0.5');
+    expect(headers).toMatchObject({
+      'content-encoding': 'gzip',
+      vary: expect.stringContaining('accept-encoding'),
+    });
+    expect(gunzipSync(rawPayload).toString()).toBe((await app.inject(url)).body);
+    const again = await get(url, 'gzip', { 'if-none-match': headers.etag });
+    expect([again.statusCode, again.body, again.headers.etag]).toEqual([304, '', headers.etag]);
+  });
+
+  it.each(['identity', 'br', 'gzip;q=0', 'gzip; q=0.0'])(
+    'is off for Accept-Encoding: %s',
+    async (encodings) => {
+      const response = await get(`${base}/instances`, encodings);
+      expect(response.headers['content-encoding']).toBeUndefined();
+      expect(InstancesResponse.parse(response.json()).value).toHaveLength(50);
+    },
+  );
+
+  it.each(['/api/clusters/prod', '/api/openapi.json'])('is off for other routes, such as %s', async (url) => {
+    const response = await get(url, 'gzip');
+    expect(response.body.length).toBeGreaterThan(1024);
+    expect(response.headers['content-encoding']).toBeUndefined();
+  });
+});

@@ -9,6 +9,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import { unknownMember } from '../../http/plugins/errors.ts';
+import { compressResponse } from '../../http/request/compress.ts';
 import {
   AtQuery,
   type LiveOrHistoricalReaders,
@@ -89,7 +90,13 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
   );
   app.get(
     `${base}/instances`,
-    options('List the instances on a member, without their configuration and devices', InstancesResponse),
+    {
+      ...options(
+        'List the instances on a member, without their configuration and devices',
+        InstancesResponse,
+      ),
+      onSend: compressResponse,
+    },
     (request, reply) =>
       respond(request, reply, {
         live(cluster, member) {
