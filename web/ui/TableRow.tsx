@@ -19,6 +19,8 @@ export type TableColumn<Row> = {
   besideNameRem?: number;
   /** How much of its minimum width the column gives up before the table scrolls sideways. */
   spareRem?: number;
+  /** How much narrower its names may become, if the table then no longer scrolls sideways. */
+  nameSpareRem?: number;
   cell(row: Row, nowMs: number): ReactNode;
 };
 

@@ -28,16 +28,28 @@ export function fitNameColumns<Row>(
   tableRem: number,
 ): RowColumn<Row>[] {
   const sized = columns.map((column) => {
-    const { nameOf, besideNameRem = 0, isHead, track } = column;
+    const { nameOf, besideNameRem = 0, nameSpareRem = 0, isHead, track } = column;
     const names = nameOf === undefined ? [] : [...new Set(rows.map(nameOf))];
     const wantedRem = names.reduce((widest, name) => Math.max(widest, textWidthRem(name)), 0);
     const nameRem = Math.min(
       wantedRem,
       Math.max(MIN_NAME_REM, tableRem * (isHead ? HEAD_SHARE : OTHER_SHARE)),
     );
-    return { column, names, wantedRem, nameRem, minRem: Math.max(minRemOf(track), nameRem + besideNameRem) };
+    const minRem = Math.max(minRemOf(track), nameRem + besideNameRem);
+    const yieldRem = Math.max(0, Math.min(nameSpareRem, nameRem - MIN_NAME_REM, minRem - minRemOf(track)));
+    return { column, names, wantedRem, nameRem, minRem, yieldRem };
   });
   let freeRem = sized.reduce((rest, { minRem }) => rest - minRem - GAP_REM, tableRem - PADDING_REM + GAP_REM);
+  const lackingRem = columns.reduce((rest, { spareRem = 0 }) => rest - spareRem, -freeRem);
+  const allYieldRem = sized.reduce((sum, { yieldRem }) => sum + yieldRem, 0);
+  if (lackingRem > 0 && lackingRem <= allYieldRem) {
+    for (const each of sized) {
+      const cutRem = (lackingRem * each.yieldRem) / allYieldRem;
+      each.nameRem -= cutRem;
+      each.minRem -= cutRem;
+    }
+    freeRem += lackingRem;
+  }
   return sized.map(({ column, names, wantedRem, nameRem, minRem }) => {
     if (column.spareRem !== undefined && freeRem < 0) {
       const cutRem = Math.min(column.spareRem, -freeRem);

@@ -10,6 +10,8 @@ import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { PartState } from '~wire/snapshot.ts';
+import { USUAL_WIDTH_REM } from '../../../ui/LongTable.tsx';
+import { minWidthRem } from '../../../ui/name-columns.ts';
 import { instanceMatchesQuery } from '../../api/instance-queries.ts';
 import { INSTANCE_COLUMNS } from '../../url/instances.ts';
 import { InstanceList } from './InstanceList.tsx';
@@ -251,4 +253,28 @@ it('does not filter a current list by the last known status', () => {
   const lastKnown = { status: 'Running', atMs: NOW_MS - MINUTE };
   const instances = [instance('a', 'away', { status: 'Unknown', lastKnown })];
   expect(render({ instances, usage, search: '?status=Running' }).names).toEqual([]);
+});
+
+it.each([
+  ['', 'Running3Stopped1'],
+  ['?q=node-2', 'Running1Stopped1'],
+  ['?q=node-2&status=Stopped', 'Running1Stopped1'],
+  ['?q=node-1', 'Running2Stopped0'],
+  ['?q=user.team=ops', 'Running–Stopped–'],
+])('counts the statuses among the rows that the other filters of "%s" leave', (search, expected) => {
+  const instances = [
+    ...three.slice(0, 2),
+    instance('c', 'node-2'),
+    instance('d', 'node-2', { status: 'Stopped' }),
+  ];
+  expect(render({ instances, usage, search }).html.replaceAll(/<[^>]+>/g, '')).toContain(expected);
+});
+
+it('fits long names and the details of a status in the table', () => {
+  const lastKnown = { status: 'Running', atMs: NOW_MS - MINUTE };
+  const differs = { project: 'logistics-warehouse', addresses: ['10.0.0.1'], status: 'Unknown', lastKnown };
+  const instances = [instance('label-printer-gateway-01', 'fra1-prod-r1-compute-01', differs), ...three];
+  const tracks = /--tracks:([^"]+)/.exec(render({ instances, usage }).html)?.[1]?.split(' ') ?? [];
+  expect(tracks).toHaveLength(8);
+  expect(minWidthRem(tracks.map((track) => ({ track })))).toBeLessThan(USUAL_WIDTH_REM + 0.1);
 });

@@ -37,6 +37,7 @@ import {
   kindOf,
   pluralize,
   rowFromUsage,
+  shownStatus,
   sortInstances,
   statusesOf,
   toRows,
@@ -106,7 +107,7 @@ export function InstanceList({
     () => (scope ? affectedRows(all, findings.briefing, scope) : all),
     [all, findings, scope],
   );
-  const { rows, isSettled, caveat } = useInstanceFilter(cluster.key, inScope, filter);
+  const { rows, textMatches, isSettled, caveat } = useInstanceFilter(cluster.key, inScope, filter);
   const shown = useMemo(() => sortInstances(rows, sort), [rows, sort]);
   const count =
     shown.length === all.length || !isSettled
@@ -147,7 +148,12 @@ export function InstanceList({
   const coverage = describeReducedCoverage(polls, nowMs) ?? describeLongInterval(polls);
   const tools = (
     <>
-      <InstanceFilters all={all} filter={filter} onFilter={setFilter} />
+      <InstanceFilters
+        all={all}
+        counted={isSettled ? textMatches : null}
+        filter={filter}
+        onFilter={setFilter}
+      />
       {/* The summary and the selection share one fixed-size slot, so that selecting never moves the table. */}
       <div
         className={`flex h-7 items-center gap-2 text-sm md:ml-auto md:justify-end ${maySelect ? 'w-88 max-w-full' : 'max-md:hidden'}`}
@@ -278,16 +284,25 @@ const TRAITS = new Map([
   [UNWATCHED, 'Unwatched'],
 ]);
 
-type InstanceFiltersProps = { all: readonly InstanceRow[]; filter: Filter; onFilter(filter: Filter): void };
+const countOf = (status: string, rows: readonly InstanceRow[]): number =>
+  rows.filter((row) => (TRAITS.has(status) ? statusesOf(row).includes(status) : shownStatus(row) === status))
+    .length;
 
-function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
-  const counts = new Map(countStatuses(all));
-  const absent = filter.statuses.filter((status) => !TRAITS.has(status) && !counts.has(status));
-  for (const status of absent) counts.set(status, 0);
-  for (const trait of TRAITS.keys()) {
-    const { length } = all.filter((row) => statusesOf(row).includes(trait));
-    if (length > 0 || filter.statuses.includes(trait)) counts.set(trait, length);
-  }
+type InstanceFiltersProps = {
+  all: readonly InstanceRow[];
+  /** The rows that the other filters leave. Null while they are not known. */
+  counted: readonly InstanceRow[] | null;
+  filter: Filter;
+  onFilter(filter: Filter): void;
+};
+
+/** The buttons come from all rows, so that they keep their places while the user types. */
+function InstanceFilters({ all, counted, filter, onFilter }: InstanceFiltersProps) {
+  const statuses = new Set([
+    ...countStatuses(all).map(([status]) => status),
+    ...filter.statuses.filter((status) => !TRAITS.has(status)),
+    ...[...TRAITS.keys()].filter((trait) => filter.statuses.includes(trait) || countOf(trait, all) > 0),
+  ]);
   return (
     <>
       <TextFilter
@@ -297,7 +312,7 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
         onChange={(text) => onFilter({ ...filter, text })}
       />
       <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
-        {[...counts].map(([status, count]) => (
+        {[...statuses].map((status) => (
           <Button
             look="tool"
             key={status}
@@ -305,7 +320,7 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
             onClick={() => onFilter(toggleStatus(filter, status))}
             className="max-w-56"
           >
-            <FilterLabel status={status} count={count} all={all} />
+            <FilterLabel status={status} rows={counted} />
           </Button>
         ))}
       </div>
@@ -313,14 +328,15 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
   );
 }
 
-type FilterLabelProps = { status: string; count: number; all: readonly InstanceRow[] };
+type FilterLabelProps = { status: string; rows: readonly InstanceRow[] | null };
 
 /** Rows that match only by their last known status are counted apart, so that they do not look current. */
-function FilterLabel({ status, count, all }: FilterLabelProps) {
-  const lastKnown = all.filter(({ lastStatuses }) => lastStatuses?.includes(status)).length;
+function FilterLabel({ status, rows }: FilterLabelProps) {
+  const count = rows && countOf(status, rows);
+  const lastKnown = (rows ?? NONE).filter(({ lastStatuses }) => lastStatuses?.includes(status)).length;
   const isAllLastKnown = count === 0 && lastKnown > 0;
   const counts = [
-    !isAllLastKnown && formatCount(count),
+    !isAllLastKnown && (count === null ? '–' : formatCount(count)),
     lastKnown > 0 && `${formatCount(lastKnown)} last known`,
   ];
   return (

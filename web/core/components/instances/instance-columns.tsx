@@ -44,6 +44,7 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     track: 'minmax(9rem,1.2fr)',
     narrow: 'max-md:flex-1 max-md:leading-6',
     nameOf: qualifiedName,
+    nameSpareRem: 6,
     cell: (instance) => (
       <>
         <InstanceLink instance={instance} label={qualifiedName(instance)} />
@@ -65,6 +66,7 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     track: 'minmax(5rem,.8fr)',
     narrow: SECOND_LINE,
     nameOf: ({ location }) => location,
+    nameSpareRem: 1,
     cell: ({ location }) => (location === '' ? EMPTY : <MemberLink name={location} />),
   },
   project: {

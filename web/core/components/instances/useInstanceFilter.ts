@@ -10,11 +10,15 @@ import { type InstanceRow, filterInstances } from './instance-rows.ts';
 
 type Filtered = {
   rows: InstanceRow[];
+  /** The rows that the text matches, whatever their status. */
+  textMatches: InstanceRow[];
   /** False while the proxy has not matched the `user.*` terms. `rows` is then empty. */
   isSettled: boolean;
   /** What the `user.*` terms could not take into account. It can be empty. */
   caveat: string;
 };
+
+const unsettled = (caveat: string): Filtered => ({ rows: [], textMatches: [], isSettled: false, caveat });
 
 /** The proxy matches `user.KEY=VALUE` terms, because it does not reveal the values. */
 export function useInstanceFilter(cluster: string, all: readonly InstanceRow[], filter: Filter): Filtered {
@@ -23,19 +27,27 @@ export function useInstanceFilter(cluster: string, all: readonly InstanceRow[], 
   const hasTerms = terms.length > 0;
   const { data, error } = useQuery({ ...instanceMatchesQuery(cluster, terms, at), enabled: hasTerms });
   return useMemo(() => {
-    const candidates = filterInstances(all, { ...filter, text: rest });
-    if (!hasTerms) return { rows: candidates, isSettled: true, caveat: '' };
-    if (error !== null) return { rows: [], isSettled: false, caveat: `Failed to filter: ${error.message}` };
-    if (data === undefined) return { rows: [], isSettled: false, caveat: 'Filtering…' };
+    const candidates = filterInstances(all, { text: rest, statuses: [] });
+    const withStatus = (rows: readonly InstanceRow[]): InstanceRow[] =>
+      filterInstances(rows, { ...filter, text: '' });
+    const settled = (textMatches: InstanceRow[], caveat: string): Filtered => ({
+      rows: withStatus(textMatches),
+      textMatches,
+      isSettled: true,
+      caveat,
+    });
+    if (!hasTerms) return settled(candidates, '');
+    if (error !== null) return unsettled(`Failed to filter: ${error.message}`);
+    if (data === undefined) return unsettled('Filtering…');
     const among = (ids: ReadonlySet<string>): InstanceRow[] =>
       candidates.filter((row) => ids.has(instanceId(row)));
-    const unknown = data.part.observedAtMs === null ? candidates : among(new Set(data.unknown));
+    const unknown = withStatus(data.part.observedAtMs === null ? candidates : among(new Set(data.unknown)));
     const caveats = [
       at !== 'live' &&
         'History has no user.* keys. The filter uses the current ones, and misses instances that were deleted or renamed since.',
       unknown.length > 0 &&
         `Omitted because their user.* keys are not known: ${formatCount(unknown.length)}.`,
     ];
-    return { rows: among(new Set(data.matches)), isSettled: true, caveat: caveats.filter(Boolean).join(' ') };
+    return settled(among(new Set(data.matches)), caveats.filter(Boolean).join(' '));
   }, [all, filter, rest, hasTerms, data, error, at]);
 }
