@@ -1,7 +1,12 @@
 import { compareNatural } from './text/natural.ts';
 
 /** A null `column` selects the table's default order, such as worst first. */
-export type Sort<Column extends string | null> = { column: Column; descending: boolean };
+export type Sort<Column extends string | null> = {
+  column: Column;
+  descending: boolean;
+  /** Puts the rows in trouble first. The column then orders the rows of equal severity. */
+  worstFirst?: true;
+};
 
 /** Null means unknown. */
 export type SortKey = string | number | null;

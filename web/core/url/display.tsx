@@ -1,5 +1,5 @@
 /**
- * The user's time zone, theme and table columns, which are stored in the browser. Shared links do not carry the
+ * The user's time zone, theme, table columns and sort orders, which are stored in the browser. Shared links do not carry the
  * zone and theme. Older links that do include them affect only the current tab.
  */
 
@@ -11,9 +11,10 @@ import { type Param, withParam } from './param.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
 const COLUMNS_KEYS = ['memberColumns', 'instanceColumns'] as const;
-export type ColumnsKey = (typeof COLUMNS_KEYS)[number];
-/** Columns are written as in `?columns=`. If they are missing or empty, the table has its default ones. */
-export type Appearance = { zone: Zone; theme: Theme } & { [Key in ColumnsKey]?: string };
+const SORT_KEYS = ['memberSort', 'instanceSort'] as const;
+export type TableKey = (typeof COLUMNS_KEYS | typeof SORT_KEYS)[number];
+/** A table's choices are written as in `?columns=` and `?sort=`. If one is missing or empty, the default applies. */
+export type Appearance = { zone: Zone; theme: Theme } & { [Key in TableKey]?: string };
 
 export const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 /** The zones that are offered without searching. */
@@ -45,6 +46,10 @@ function parseChoices(query: URLSearchParams | string | undefined): Partial<Appe
     // Every saved list starts with the name. The length limit keeps the cookie valid.
     if (/^name(,[a-z,-]{1,300})?$/.test(text)) choices[key] = text;
   }
+  for (const key of SORT_KEYS) {
+    const text = new URLSearchParams(query).get(key) ?? '';
+    if (/^worst,[a-z-]{1,30}$/.test(text)) choices[key] = text;
+  }
   return choices;
 }
 
@@ -71,7 +76,7 @@ const STORAGE_KEY = 'rollcall appearance';
 const parseStored = (text: string | undefined): Partial<Appearance> =>
   parseChoices(text?.replace(/^zone=utc&(?!theme=system)/, ''));
 
-/** A tab keeps its own zone and theme. Its columns are the last saved ones, which the server has rendered. */
+/** A tab keeps its own zone and theme. Its tables have the last saved choices, which the server has rendered. */
 function loadChoices(): Partial<Appearance> {
   try {
     const { zone, theme } = parseStored(sessionStorage[STORAGE_KEY]);
@@ -156,10 +161,12 @@ export function DisplayProvider({ children }: { children: ReactNode }) {
     theme,
     memberColumns = '',
     instanceColumns = '',
+    memberSort = '',
+    instanceSort = '',
   } = useSyncExternalStore(subscribe, getCurrent, () => rendered);
   const display = useMemo(
-    () => ({ zone, theme, memberColumns, instanceColumns, choose }),
-    [zone, theme, memberColumns, instanceColumns],
+    () => ({ zone, theme, memberColumns, instanceColumns, memberSort, instanceSort, choose }),
+    [zone, theme, memberColumns, instanceColumns, memberSort, instanceSort],
   );
   return <DisplayContext value={display}>{children}</DisplayContext>;
 }

@@ -87,8 +87,8 @@ type SortParam<Column extends string, Any extends string | null> = Param<Sort<An
 };
 
 /**
- * A sort parameter: `name`, or `-name` for descending. Columns in `descendingFirst` start in descending
- * order.
+ * A sort parameter: `name`, or `-name` for descending. The prefix `worst,` sets `worstFirst`. Columns in
+ * `descendingFirst` start in descending order.
  */
 export function sortParam<Column extends string, DefaultColumn extends Column | null>(
   name: string,
@@ -102,13 +102,14 @@ export function sortParam<Column extends string, DefaultColumn extends Column | 
   });
   return {
     read(params) {
-      const text = params.get(name) ?? '';
-      const column = columns.find((candidate) => candidate === text.replace(/^-/, ''));
-      return column === undefined ? defaultValue : { column, descending: text.startsWith('-') };
+      const [, worst, minus, text] = /^(worst,)?(-)?(.*)/s.exec(params.get(name) ?? '') ?? [];
+      const column = columns.find((candidate) => candidate === text);
+      if (column === undefined) return defaultValue;
+      return { column, descending: minus !== undefined, ...(worst !== undefined && { worstFirst: true }) };
     },
-    write({ column, descending }) {
+    write({ column, descending, worstFirst }) {
       const isDefault = column === defaultValue.column && descending === defaultValue.descending;
-      return { [name]: isDefault ? '' : `${descending ? '-' : ''}${column}` };
+      return { [name]: isDefault ? '' : `${worstFirst ? 'worst,' : ''}${descending ? '-' : ''}${column}` };
     },
     first,
     next(sort, column) {

@@ -278,3 +278,15 @@ it('fits long names and the details of a status in the table', () => {
   expect(tracks).toHaveLength(8);
   expect(minWidthRem(tracks.map((track) => ({ track })))).toBeLessThan(USUAL_WIDTH_REM + 0.1);
 });
+
+it.each([
+  ['-memory', ['b', 'a', 'c']],
+  ['worst,-memory', ['c', 'b', 'a']],
+])('places an instance that is down by the order %s', (sort, names) => {
+  const instances = three.with(2, instance('c', 'node-1', { status: 'Stopped' }));
+  const since = { atMs: NOW_MS, witnessed: true };
+  const problems: InstanceProblem[] = [
+    { project: 'default', name: 'c', member: 'node-1', kind: 'stopped', since, watched: true },
+  ];
+  expect(render({ instances, usage, problems, search: `?sort=${sort}` }).names).toEqual(names);
+});

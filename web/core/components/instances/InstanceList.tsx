@@ -21,7 +21,7 @@ import { useAt } from '../../url/at.tsx';
 import { FILTER, toggleStatus } from '../../url/filters.ts';
 import { CHOSEN_COLUMNS, INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { useParam } from '../../url/param.ts';
-import { useColumns } from '../../url/useColumns.ts';
+import { useColumns, useSort } from '../../url/remembered.ts';
 import { QueryStatusNote } from '../QueryStatusNote.tsx';
 import { RowTools } from '../slots.tsx';
 import { StatusShape } from '../StatusShape.tsx';
@@ -87,7 +87,7 @@ export function InstanceList({
 }: InstanceListProps) {
   const { cluster, rings: polls } = snapshot;
   const [filter, setFilter] = useParam(FILTER);
-  const [sort, setSort] = useParam(INSTANCE_SORT);
+  const [sort, setSort] = useSort(INSTANCE_SORT, 'instanceSort');
   const instances = query.data?.value ?? NONE;
   const readings = usage.data?.value ?? NONE;
   const part = query.data?.part;

@@ -218,7 +218,7 @@ function severityRank({ problem, quiet, status, down, staysStopped, isAway }: In
 /** Without a column, sorts worst first and then by name. Ties are ordered by project and name. */
 export function sortInstances(
   instances: readonly InstanceRow[],
-  { column, descending }: Sort<InstanceColumn | null>,
+  { column, descending, worstFirst }: Sort<InstanceColumn | null>,
 ): InstanceRow[] {
   const byName = instances.toSorted(
     (a, b) => compareNatural(a.project, b.project) || compareNatural(a.name, b.name),
@@ -227,7 +227,8 @@ export function sortInstances(
     return byName.toSorted(
       (a, b) => severityRank(a) - severityRank(b) || compareNatural(qualifiedName(a), qualifiedName(b)),
     );
-  return sortRows(byName, KEYS[column], descending);
+  const sorted = sortRows(byName, KEYS[column], descending);
+  return worstFirst ? sortRows(sorted, severityRank, false) : sorted;
 }
 
 /** Without a reading, as on a member that is down, the size is what the instance may use. */

@@ -34,7 +34,7 @@ import {
   SORT,
 } from '../../url/overview.ts';
 import { useParam, withParam } from '../../url/param.ts';
-import { useColumns } from '../../url/useColumns.ts';
+import { useColumns, useSort } from '../../url/remembered.ts';
 import { usePanelInUse } from './held-order.ts';
 import { hasRoomForUrl } from './member-columns.tsx';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
@@ -59,9 +59,9 @@ type MembersPanelProps = {
 
 export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanelProps) {
   const [filter, setFilter] = useParam(FILTER);
-  const [sort, setSort] = useParam(SORT);
   const [chosenArrangement, setArrangement] = useParam(ARRANGEMENT);
   const standalone = isStandalone(snapshot);
+  const [sort, setSort] = useSort(SORT, standalone ? null : 'memberSort');
   // A standalone server has no Columns menu to undo a choice.
   const [chosenColumns, setColumns] = useColumns(VISIBLE_COLUMNS, standalone ? null : 'memberColumns');
   const empty = emptyColumns(snapshot);
@@ -74,7 +74,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   const columns: readonly Column[] = addsUrl ? [...wanted, 'url'] : wanted;
   const arrangement = standalone ? 'table' : chosenArrangement;
   const isHeld = usePanelInUse(ruler);
-  const { members, isSearching } = useShownMembers(snapshot, nowMs, isHeld);
+  const { members, isSearching } = useShownMembers(snapshot, sort, nowMs, isHeld);
   const all = snapshot.members.length;
   const count = members.length === all ? String(all) : `${members.length} of ${all}`;
   const tools = (

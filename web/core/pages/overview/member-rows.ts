@@ -158,7 +158,7 @@ const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => 
 /** Ties are sorted by name. */
 export function sortMembers(
   members: readonly Member[],
-  { column, descending }: Sort<Column | null>,
+  { column, descending, worstFirst }: Sort<Column | null>,
   snapshot: ClusterSnapshot,
   nowMs: number,
 ): Member[] {
@@ -168,7 +168,8 @@ export function sortMembers(
     const isBlank = (column === 'load' || column === 'uptime') && isUnreachable(member, snapshot, nowMs);
     return isBlank ? null : SORT_KEYS[column](member);
   };
-  return sortRows(sortRows(members, SORT_KEYS.name, false), keyOf, descending);
+  const sorted = sortRows(sortRows(members, SORT_KEYS.name, false), keyOf, descending);
+  return worstFirst ? sortRows(sorted, (member) => memberSeverity(member, snapshot, nowMs), true) : sorted;
 }
 
 /** Unhealthy members come first, then voters. */
@@ -177,8 +178,4 @@ export const sortForGroups = (
   snapshot: ClusterSnapshot,
   nowMs: number,
 ): Member[] =>
-  sortRows(
-    sortMembers(members, { column: 'database', descending: false }, snapshot, nowMs),
-    (member) => memberSeverity(member, snapshot, nowMs),
-    true,
-  );
+  sortMembers(members, { column: 'database', descending: false, worstFirst: true }, snapshot, nowMs);

@@ -1,19 +1,24 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import type { Sort } from '../../../lib/rows.ts';
 import { keyOf } from '../../api/queries.ts';
 import { useAt } from '../../url/at.tsx';
 import { FILTER } from '../../url/filters.ts';
-import { ARRANGEMENT, SORT } from '../../url/overview.ts';
+import { ARRANGEMENT, type Column } from '../../url/overview.ts';
 import { useParam } from '../../url/param.ts';
 import { useHeldOrder } from './held-order.ts';
 import { filterMembers, namesInstances, sortForGroups, sortMembers } from './member-rows.ts';
 
 type ShownMembers = { members: Member[]; isSearching: boolean };
 
-/** Filters and sorts the members as the URL says. While `isHeld`, only a removed member gives up its place. */
-export function useShownMembers(snapshot: ClusterSnapshot, nowMs: number, isHeld: boolean): ShownMembers {
+/** Filters the members as the URL says, and sorts them. While `isHeld`, only a removed member gives up its place. */
+export function useShownMembers(
+  snapshot: ClusterSnapshot,
+  sort: Sort<Column | null>,
+  nowMs: number,
+  isHeld: boolean,
+): ShownMembers {
   const [filter] = useParam(FILTER);
-  const [sort] = useParam(SORT);
   const [arrangement] = useParam(ARRANGEMENT);
   const at = useAt();
   const { key } = snapshot.cluster;

@@ -1,0 +1,49 @@
+/** The columns and the order of a table, which the browser remembers. Nothing is remembered if `key` is null. */
+
+import { useLayoutEffect, useMemo } from 'react';
+import { useLocation } from 'react-router';
+import type { Sort } from '../../lib/rows.ts';
+import { type TableKey, useDisplay } from './display.tsx';
+import { type Param, useParam } from './param.ts';
+
+type Remembered<T> = [value: T, set: (value: T) => void];
+
+/** The URL's value, or else the one that the user last chose. Only `set` changes that choice. */
+function useRemembered<T>(
+  name: string,
+  param: Param<T>,
+  key: TableKey | null,
+  toSaved: (value: T) => T,
+): Remembered<T> {
+  const display = useDisplay();
+  const route = useLocation();
+  const [, setInUrl] = useParam(param);
+  const text = new URLSearchParams(route.search).get(name) ?? ((key && display[key]) || null);
+  // A copied address must open the same view. This bypasses the router, which would cancel a pending navigation.
+  useLayoutEffect(() => {
+    const url = new URL(location.href);
+    if (!url.pathname.endsWith(route.pathname) || url.searchParams.get(name) === text) return;
+    if (text === null) url.searchParams.delete(name);
+    else url.searchParams.set(name, text);
+    history.replaceState(history.state, '', url);
+  }, [route, name, text]);
+  return [
+    useMemo(
+      () => param.read(new URLSearchParams(text === null ? {} : { [name]: text })),
+      [param, name, text],
+    ),
+    (value) => {
+      if (key !== null) display.choose({ [key]: param.write(toSaved(value))[name] });
+      setInUrl(value);
+    },
+  ];
+}
+
+export const useColumns = <T>(param: Param<T>, key: TableKey | null): Remembered<T> =>
+  useRemembered('columns', param, key, (columns) => columns);
+
+/** An order that was chosen on an earlier visit must not hide what has failed since, so it is saved with `worstFirst`. */
+export const useSort = <T extends Sort<string | null>>(
+  param: Param<T>,
+  key: TableKey | null,
+): Remembered<T> => useRemembered('sort', param, key, (sort) => ({ ...sort, worstFirst: true }));
