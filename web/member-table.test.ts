@@ -56,3 +56,16 @@ it('remembers the order below a failed member, and follows a link exactly', asyn
   await app.visit('/clusters/prod');
   expect([order(), location.search]).toEqual(['2134', '']);
 });
+
+it.each([
+  ['name,database,memory,storage', 1],
+  ['name,memory', 1],
+  ['name,status', 0],
+])('shows at most one age in the row of a failed member, with the columns %s', async (columns, count) => {
+  const app = await openOverview();
+  await app.visit(`/clusters/prod?columns=${columns}`);
+  const row = one(`${TABLE} tbody tr`);
+  const spoken = all('.sr-only', row);
+  for (const each of spoken) each.textContent = '';
+  expect(row.textContent.match(/ago/g) ?? []).toHaveLength(count);
+});

@@ -39,6 +39,8 @@ type Scene = {
   silentMs?: number;
   /** The ages of the last known values, in seconds. Null means that there is no value. */
   ages?: { role: number; load: number | null; memory: number; pool: number };
+  /** True if node-1 has failed. Its row then has only the age of its oldest figure, which is the pool. */
+  hasOneAge?: true;
 };
 
 const healthy = [1, 2, 3, 4].map((n) => distinctMember(n));
@@ -51,6 +53,7 @@ const SCENES: Scene[] = [
     name: 'dead-leader',
     snapshot: { members: healthy.with(0, deadMember(1, 4 * SECOND)) },
     ages: { role: 4, load: null, memory: 6, pool: 7 },
+    hasOneAge: true,
   },
   {
     name: 'lost-quorum',
@@ -142,7 +145,7 @@ async function readViews(app: OpenApp, silentMs: number): Promise<Views> {
   return views;
 }
 
-describe.each(SCENES)('$name', ({ name, snapshot, silentMs = 0, ages }) => {
+describe.each(SCENES)('$name', ({ name, snapshot, silentMs = 0, ages, hasOneAge }) => {
   let views: Views;
   const shown = (view: string, label: string): string | undefined => views[view]?.[label];
   const cell = (column: string): string | undefined => shown('table: node-1', column);
@@ -176,7 +179,7 @@ describe.each(SCENES)('$name', ({ name, snapshot, silentMs = 0, ages }) => {
     const role = ages ? 'was leader' : 'leader';
     const fact = (text: string): string =>
       ages ? `Unknown, last known: ${text} (${ages.role} s ago)` : text;
-    expect(cell('Database')).toBe(ages ? `${role} ${ages.role} s ago` : role);
+    expect(cell('Database')).toBe(ages && !hasOneAge ? `${role} ${ages.role} s ago` : role);
     expect(shown('elsewhere', 'chip')).toContain(`node-1 ${role}`);
     expect(shown('elsewhere', 'picker')).toContain(`node-1 ${role}`);
     expect(shown('elsewhere', 'leader')).toBe(fact('node-1'));
@@ -194,9 +197,10 @@ describe.each(SCENES)('$name', ({ name, snapshot, silentMs = 0, ages }) => {
     ],
   ] as const)('agrees on the %s and its age', (reading, share, texts) => {
     const age = ages?.[reading];
-    for (const text of texts()) {
+    for (const [index, text] of texts().entries()) {
+      const isUndated = hasOneAge && index === 0 && reading === 'memory';
       expect(text).toContain(age === null ? '–' : share);
-      expect(text?.match(/(\d+) s ago/)?.[1]).toBe(age?.toString());
+      expect(text?.match(/(\d+) s ago/)?.[1]).toBe(isUndated ? undefined : age?.toString());
       expect(text?.includes('['), `whether "${text}" is dimmed`).toBe(typeof age === 'number');
     }
   });

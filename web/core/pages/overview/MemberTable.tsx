@@ -9,7 +9,7 @@ import { RowTools } from '../../components/slots.tsx';
 import { useAt } from '../../url/at.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
 import { columnDefsFor, nameOf } from './member-columns.tsx';
-import { type MemberRow, namesInstances, toRow } from './member-rows.ts';
+import { type MemberRow, namesInstances, rowAgeOf, toRow } from './member-rows.ts';
 
 type MemberTableProps = {
   snapshot: ClusterSnapshot;
@@ -37,12 +37,16 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
   });
   const history = strips.data ?? (strips.isError ? null : undefined);
   const hasNames = namesInstances(snapshot);
-  const rows = members.map((member): MemberRow => ({
-    ...toRow(member, snapshot, nowMs),
-    changed: changed.has(member.server_name),
-    namesInstances: hasNames,
-    history,
-  }));
+  const rows = members.map((member): MemberRow => {
+    const row = toRow(member, snapshot, nowMs);
+    return {
+      ...row,
+      changed: changed.has(member.server_name),
+      namesInstances: hasNames,
+      history,
+      age: rowAgeOf(row, columns),
+    };
+  });
   return (
     <LongTable
       label="Members"

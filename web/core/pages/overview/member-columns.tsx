@@ -263,11 +263,11 @@ function statusCell(
   );
 }
 
-function databaseCell({ readings: { role } }: MemberRow, nowMs: number): ReactNode {
+function databaseCell({ readings: { role }, age }: MemberRow, nowMs: number): ReactNode {
   return (
     <span className={role.value === 'spare' || !role.isCurrent ? 'text-faint' : undefined}>
       {describeRole(role)}
-      <ReadingAge of={role} nowMs={nowMs} className="block max-md:hidden" />
+      <ReadingAge of={role} nowMs={nowMs} className={age ? 'sr-only' : 'block max-md:hidden'} />
     </span>
   );
 }

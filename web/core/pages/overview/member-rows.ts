@@ -5,7 +5,13 @@ import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
-import { type MemberReadings, describeRole, isUnreachable, readingsOf } from '~domain/members/readings.ts';
+import {
+  type Freshness,
+  type MemberReadings,
+  describeRole,
+  isUnreachable,
+  readingsOf,
+} from '~domain/members/readings.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { Instance } from '~wire/instance.ts';
@@ -15,6 +21,9 @@ import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../.
 import { versionOf } from '../../../lib/status/member-version.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import type { Column } from '../../url/overview.ts';
+
+/** The age of a row's oldest figure, and the column that shows it. */
+export type RowAge = { column: Column; reading: Freshness };
 
 export type MemberRow = {
   member: Member;
@@ -32,6 +41,8 @@ export type MemberRow = {
   namesInstances: boolean;
   /** The last 24 hours of all members. Undefined while it loads, and null if it is unavailable. */
   history: StatusHistory | null | undefined;
+  /** Set if the row shows one age for all of its figures. */
+  age: RowAge | null;
 };
 
 /** Returns the fields that depend only on the snapshot. */
@@ -39,7 +50,7 @@ export const toRow = (
   member: Member,
   snapshot: ClusterSnapshot,
   nowMs: number,
-): Omit<MemberRow, 'changed' | 'namesInstances' | 'history'> => ({
+): Omit<MemberRow, 'changed' | 'namesInstances' | 'history' | 'age'> => ({
   member,
   snapshot,
   conclusion: conclusionOf(member, snapshot, nowMs),
@@ -49,6 +60,22 @@ export const toRow = (
   hostsRollcall: snapshot.cluster.ownHost?.member === member.server_name,
   unreachable: isUnreachable(member, snapshot, nowMs),
 });
+
+/** The figures of a failed member all end with its failure, so they share one age, which follows the last of them. */
+export function rowAgeOf(
+  { unreachable, readings }: ReturnType<typeof toRow>,
+  columns: readonly Column[],
+): RowAge | null {
+  const byColumn: Partial<Record<Column, Freshness | null>> = {
+    memory: readings.memory,
+    storage: readings.pool,
+  };
+  const column = columns.findLast((each) => byColumn[each]);
+  if (!unreachable || column === undefined) return null;
+  const timesMs = columns.flatMap((each) => byColumn[each] ?? []).map(({ atMs }) => atMs);
+  const atMs = timesMs.every((each) => each !== null) ? Math.min(...timesMs) : null;
+  return { column, reading: { isCurrent: false, atMs } };
+}
 
 /** A longer list would be too large to load again after every change. */
 const MAX_NAMED_INSTANCES = 500;

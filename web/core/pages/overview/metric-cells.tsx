@@ -2,7 +2,7 @@
 
 import { type ReactNode, lazy } from 'react';
 import { totalInstances } from '~domain/instances/instance.ts';
-import { type Freshness, freshnessOf, isInstanceListCurrent } from '~domain/members/readings.ts';
+import { type Freshness, describeAge, freshnessOf, isInstanceListCurrent } from '~domain/members/readings.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
@@ -14,7 +14,8 @@ import { Suspense } from '../../../ui/Suspense.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { ReadingAge } from '../../components/time/ReadingAge.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
-import type { MemberRow } from './member-rows.ts';
+import type { Column } from '../../url/overview.ts';
+import type { MemberRow, RowAge } from './member-rows.ts';
 import { describeMissing } from './totals.ts';
 
 const MemberInstances = lazy(async () => ({
@@ -23,17 +24,30 @@ const MemberInstances = lazy(async () => ({
 
 type MetricCellProps = {
   reading: Freshness;
+  /** The row's one age, and this cell's column. */
+  shared?: [age: RowAge | null, column: Column];
   nowMs: number;
   /** Tooltip with more detail. */
   title?: string;
   children: ReactNode;
 };
 
-function MetricCell({ reading, nowMs, title, children }: MetricCellProps) {
+function MetricCell({ reading, shared, nowMs, title, children }: MetricCellProps) {
+  const [age, column] = shared ?? [];
   return (
     <span title={title} className={`md:block ${reading.isCurrent ? '' : 'reading-old'}`}>
       <span className="flex items-center gap-2 max-md:inline-flex">{children}</span>
-      <ReadingAge of={reading} nowMs={nowMs} className="md:block" />
+      <ReadingAge of={reading} nowMs={nowMs} className={age ? 'sr-only' : 'md:block'} />
+      {/* Screen readers get the age of each figure instead. An empty line keeps the figures level. */}
+      {age && (
+        <span
+          aria-hidden="true"
+          title="The age of the oldest figure in this row"
+          className="text-xs whitespace-nowrap opacity-100! md:block md:h-(--line-height)"
+        >
+          {age.column === column && ` ${describeAge(age.reading, nowMs)}`}
+        </span>
+      )}
     </span>
   );
 }
@@ -65,13 +79,17 @@ export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-export function memoryCell({ member, snapshot, readings: { memory } }: MemberRow, nowMs: number): ReactNode {
+export function memoryCell(
+  { member, snapshot, readings: { memory }, age }: MemberRow,
+  nowMs: number,
+): ReactNode {
   if (memory === null) {
     const freeBytes = member.vitals.memory?.freeBytes ?? null;
     if (freeBytes === null) return unknown;
     return (
       <MetricCell
         reading={freshnessOf(member, snapshot, nowMs, 'state', member.vitals.stateAtMs)}
+        shared={[age, 'memory']}
         nowMs={nowMs}
       >
         {formatBytes(freeBytes)} free
@@ -82,7 +100,7 @@ export function memoryCell({ member, snapshot, readings: { memory } }: MemberRow
   const used = share(usedBytes, totalBytes);
   const title = `${formatBytes(usedBytes)} of ${formatBytes(totalBytes)} used`;
   return (
-    <MetricCell reading={memory} nowMs={nowMs} title={title}>
+    <MetricCell reading={memory} shared={[age, 'memory']} nowMs={nowMs} title={title}>
       <Meter share={used} className={BAR} />
       <Share used={used} limits={memoryLimits(snapshot)} />
     </MetricCell>
@@ -108,7 +126,7 @@ export function storageCell(row: MemberRow, nowMs: number): ReactNode {
   const replicas = countsReplicas(row.snapshot, pool.name) ? ', counting replicas' : '';
   const title = `${pool.name}: ${formatBytes(pool.usedBytes)} of ${formatBytes(pool.totalBytes)} used${replicas}`;
   return (
-    <MetricCell reading={reading} nowMs={nowMs} title={title}>
+    <MetricCell reading={reading} shared={[row.age, 'storage']} nowMs={nowMs} title={title}>
       <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />
       <Share used={share(pool.usedBytes, pool.totalBytes)} limits={poolLimits(row.snapshot, pool.name)} />
     </MetricCell>
@@ -142,6 +160,7 @@ function countsCell(row: MemberRow, counts: InstanceCounts, nowMs: number): Reac
   return (
     <MetricCell
       reading={{ isCurrent: isCurrent && isInstanceListCurrent(row.snapshot, nowMs), atMs }}
+      shared={[row.age, 'instances']}
       nowMs={nowMs}
       title={describeCounts(counts)}
     >
