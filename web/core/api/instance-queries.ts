@@ -50,7 +50,7 @@ export const instanceSpansQuery = (
 
 export const instanceSeriesQuery = (cluster: string, instance: InstanceRef, range: SeriesRange, at: At) =>
   queryOptions({
-    queryKey: keyOf(at, 'cluster', cluster, 'usage', instance.project, instance.name, range),
+    queryKey: keyOf(at, 'cluster', cluster, 'instance-series', instance.project, instance.name, range),
     queryFn: ({ signal }) =>
       get<InstanceSeries>(instanceApiPaths.series(cluster, instance, range, at), signal),
     ...CACHE_OPTIONS,

@@ -26,6 +26,15 @@ export const detailQuery = (cluster: string, member: string, at: At = 'live') =>
     ...CACHE_OPTIONS,
   });
 
+/** Only the server's facts. They change with a restart or an upgrade, and not with each reading like the other details. */
+export const serverQuery = (cluster: string, member: string, at: At) =>
+  queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'server', member),
+    queryFn: async ({ signal }) =>
+      (await get<MemberDetail>(memberApiPaths.member(cluster, member, at), signal)).server.value,
+    ...CACHE_OPTIONS,
+  });
+
 export const hardwareQuery = (cluster: string, member: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'hardware', member),

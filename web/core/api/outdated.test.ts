@@ -1,6 +1,7 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
+import { identify } from '~domain/problems/detect.ts';
 import {
   NOW_MS,
   STILL_FRESH_MS,
@@ -232,5 +233,105 @@ describe('resilience and maintenance', () => {
     const grown = viewOf({ members: ['node-1', 'node-2', 'node-3'].map((name) => online(name)) });
     expect(invalidates('resilience', viewOf(), grown)).toBe(true);
     expect(invalidates('resilience', viewOf(), viewOf())).toBe(false);
+  });
+});
+
+describe('a large cluster', () => {
+  const START_MS = NOW_MS - (NOW_MS % 60_000);
+  const KEYS = [
+    'instances',
+    'instances node-1',
+    'instances node-2',
+    'series node-1',
+    'usage node-1',
+    'outlook node-1',
+    'server node-1',
+  ];
+  type Scene = Parameters<typeof snapshotOf>[0] & {
+    running?: number;
+    events?: ClusterView['events'];
+    everyMs?: number;
+  };
+
+  /** The view `ms` after the start, whose instances were just read. `running` counts those of node-2. */
+  function viewAt(
+    ms: number,
+    { running = 300, events = [], everyMs = 15_000, ...differs }: Scene = {},
+  ): ClusterView {
+    const observedAtMs = START_MS + ms;
+    const members = [300, running].map((count, index) => {
+      const member = online(`node-${index + 1}`, undefined, {
+        vitals: { ...vitals(), instances: { ...NO_INSTANCES, running: count, containers: 300 } },
+      });
+      return { ...member, probe: { ...member.probe, observedAtMs } };
+    });
+    const parts = { members: { ...ok(), observedAtMs } };
+    const rings = { instances: { ...pollState(), observedAtMs, everyMs } };
+    return { ...viewOf({ observedAtMs, members, parts, rings, ...differs }), events };
+  }
+
+  /** Returns the queries, all loaded at the start, that the step from `before` to `after` invalidates. */
+  function reloaded(before: ClusterView, after: ClusterView): string[] {
+    const client = new QueryClient();
+    const keyOf = (name: string): string[] => ['cluster', 'prod', ...name.split(' ')];
+    for (const name of KEYS) client.setQueryData(keyOf(name), { part: { observedAtMs: START_MS } });
+    markOutdated(client, before, after);
+    return KEYS.filter((name) => client.getQueryState(keyOf(name))?.isInvalidated);
+  }
+
+  it.each([
+    [4000, []],
+    [5000, ['instances']],
+    [20_000, ['instances']],
+    [30_000, KEYS.slice(0, 5)],
+    [60_000, KEYS.slice(0, 6)],
+  ])('collects routine changes: after %i ms', (ms, expected) => {
+    expect(reloaded(viewAt(ms - 1000), viewAt(ms))).toEqual(expected);
+  });
+
+  it('reloads a list before it expires if the polls are frequent', () => {
+    expect(reloaded(viewAt(3000, { everyMs: 2000 }), viewAt(4000, { everyMs: 2000 }))).toEqual(
+      KEYS.slice(0, 3),
+    );
+  });
+
+  it("reloads a member's list at once if its counts change", () => {
+    expect(reloaded(viewAt(0), viewAt(1000, { running: 299 }))).toEqual(['instances node-2']);
+  });
+
+  it("reloads a member's list at once after its event, such as a restart", () => {
+    const event = {
+      id: 1,
+      atMs: START_MS - 1000,
+      action: 'instance-restarted',
+      source: '/1.0/instances/db',
+      subject: 'db',
+      project: 'default',
+      location: 'node-2',
+      requestor: null,
+    };
+    expect(reloaded(viewAt(0, { events: [event] }), viewAt(1000, { events: [event] }))).toEqual([
+      'instances node-2',
+    ]);
+  });
+
+  it('reloads all lists at once if an instance fails', () => {
+    const since = { atMs: START_MS, witnessed: true };
+    const after = viewAt(1000, {
+      instanceProblems: [
+        { project: 'default', name: 'db', member: 'node-2', kind: 'stopped', since, watched: false },
+      ],
+    });
+    expect(reloaded(viewAt(0), after)).toEqual([...KEYS.slice(0, 3), 'outlook node-1']);
+  });
+
+  it.each([
+    ['degraded', ['instances', 'instances node-2']],
+    ['notice', []],
+  ] as const)('follows every change that an open problem concerns, by its level: %s', (level, expected) => {
+    const subject = { kind: 'instance', project: 'default', name: 'db', member: 'node-2' } as const;
+    const since = { atMs: START_MS, witnessed: true };
+    const problems = [{ ...identify('oom-kills', { subject, level }), since, seenAtMs: START_MS }];
+    expect(reloaded(viewAt(0, { problems }), viewAt(1000, { problems }))).toEqual(expected);
   });
 });

@@ -3,9 +3,11 @@
 import type { QueryClient, QueryKey } from '@tanstack/react-query';
 import { staleAfterMs } from '~domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
+import { jsonEqual } from '~domain/members/same-listing.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { ClusterSnapshot, Member, SlowPolls } from '~wire/snapshot.ts';
+import { isPaced, maxListAgeMs } from './pacing.ts';
 
 /** The resolution of the finest metrics series. */
 const SERIES_STEP_MS = 10_000;
@@ -13,8 +15,15 @@ const SERIES_STEP_MS = 10_000;
 /** The stream does not announce usage readings, which each member delivers once a minute. */
 const USAGE_STEP_MS = 20_000;
 
-const stepOf = ({ snapshot }: ClusterView, stepMs = SERIES_STEP_MS): number =>
+/** The steps of a paced member's charts and usage, and of the prediction on its page. */
+const PACED_STEP_MS = 30_000;
+const OUTLOOK_STEP_MS = 60_000;
+
+const stepOf = ({ snapshot }: ClusterView, stepMs: number): number =>
   Math.floor(snapshot.observedAtMs / stepMs);
+
+/** A paced query has its member, if any, right after the topic. */
+const memberOf = ([, , , member]: QueryKey): string | null => (typeof member === 'string' ? member : null);
 
 /** Invalidates the queries whose data changed between the two views. */
 export function markOutdated(queryClient: QueryClient, before: ClusterView, after: ClusterView): void {
@@ -30,36 +39,64 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
     statusChanged('state') || statusChanged('pools'),
     statusChanged('resources'),
   ];
+  const [previousReadMs, readMs] = [previousPolls.instances.observedAtMs, nextPolls.instances.observedAtMs];
+  const hasInstanceNews =
+    statusChanged('instances') ||
+    // The ages that pace a list mean nothing after the clock was set back.
+    (readMs ?? 0) < (previousReadMs ?? 0) ||
+    membersWithUnknownInstances(before) !== membersWithUnknownInstances(after) ||
+    problemsOf(before) !== problemsOf(after);
+  const instancesChanged = hasInstanceNews || previousReadMs !== readMs;
+  const membersChanged = statusHistoryGrew(before, after);
+  const passed = (stepMs: number): boolean => stepOf(before, stepMs) !== stepOf(after, stepMs);
+  const isNewStep = passed(SERIES_STEP_MS);
+  const hasNewUsage = passed(USAGE_STEP_MS);
+  const predictionChanged =
+    instancesChanged || membersChanged || hasNewUsage || stateChanged || resourcesChanged;
   const previousMembers = new Map(before.snapshot.members.map((member) => [member.server_name, member]));
-  for (const { server_name, vitals, probe } of after.snapshot.members) {
+  const recounted = new Set<string | null>();
+  for (const { server_name, vitals, probe, host } of after.snapshot.members) {
     const previousMember = previousMembers.get(server_name);
     const was = previousMember?.vitals;
     const read = was?.stateAtMs !== vitals.stateAtMs || was.poolsAtMs !== vitals.poolsAtMs;
     const upgraded = probe.version !== null && previousMember?.probe.version !== probe.version;
     if (read || stateChanged || upgraded) invalidate('detail', server_name);
+    if (upgraded || previousMember?.probe.state !== probe.state || !jsonEqual(previousMember.host, host))
+      invalidate('server', server_name);
     if (was?.resourcesAtMs !== vitals.resourcesAtMs || resourcesChanged) invalidate('hardware', server_name);
+    if (!jsonEqual(was?.instances, vitals.instances)) recounted.add(server_name);
   }
-  const instancesChanged =
-    previousPolls.instances.observedAtMs !== nextPolls.instances.observedAtMs ||
-    statusChanged('instances') ||
-    membersWithUnknownInstances(before) !== membersWithUnknownInstances(after) ||
-    problemsOf(before) !== problemsOf(after);
-  const isNewStep = stepOf(before) !== stepOf(after);
-  if (instancesChanged) invalidate('instances');
-  else invalidateOlderInstances(queryClient, after.snapshot);
-  if (instancesChanged || isNewStep || before.events[0]?.id !== after.events[0]?.id) invalidate('instance');
-  if (isNewStep) {
-    invalidate('series');
-    repeatFailedUpdates(queryClient, key);
-  }
-  const hasNewUsage = stepOf(before, USAGE_STEP_MS) !== stepOf(after, USAGE_STEP_MS);
-  const membersChanged = statusHistoryGrew(before, after);
-  if (hasNewUsage) invalidate('usage');
-  if (membersChanged) invalidate('statusHistory');
-  // The scenario of a member that has left no longer exists.
+  // The routes of a member that has left no longer exist.
   for (const { server_name } of after.snapshot.members) previousMembers.delete(server_name);
-  if (instancesChanged || membersChanged || hasNewUsage || stateChanged || resourcesChanged)
-    invalidateKey(queryClient, ['cluster', key, 'resilience'], (last) => !previousMembers.has(last));
+  const hasLeft = (member: string): boolean => previousMembers.has(member);
+  /** For a query whose member is paced, `isDue` decides instead of `hasChanged`. */
+  const invalidatePaced = (
+    topic: string,
+    hasChanged: boolean,
+    isDue: (member: string | null) => boolean,
+  ): void =>
+    invalidateKey(queryClient, ['cluster', key, topic], (queryKey) => {
+      const member = memberOf(queryKey);
+      if (member !== null && hasLeft(member)) return false;
+      return isPaced(after.snapshot, member) ? isDue(member) : hasChanged;
+    });
+  const hasNews = (member: string | null): boolean =>
+    hasInstanceNews || membersChanged || recounted.has(member);
+  invalidatePaced('instances', instancesChanged, hasNews);
+  invalidateOlderInstances(queryClient, after);
+  if (hasNewUsage) invalidate('instance-series');
+  if (instancesChanged || isNewStep || before.events[0]?.id !== after.events[0]?.id) invalidate('instance');
+  invalidatePaced('series', isNewStep, () => passed(PACED_STEP_MS));
+  invalidatePaced('usage', hasNewUsage, () => passed(PACED_STEP_MS));
+  if (isNewStep) repeatFailedUpdates(queryClient, key);
+  if (membersChanged) invalidate('statusHistory');
+  if (predictionChanged)
+    invalidateKey(
+      queryClient,
+      ['cluster', key, 'resilience'],
+      (queryKey) => !hasLeft(String(queryKey.at(-1))),
+    );
+  invalidatePaced('outlook', predictionChanged, (member) => hasNews(member) || passed(OUTLOOK_STEP_MS));
   if (maintenanceStepOf(before) !== maintenanceStepOf(after)) invalidate('maintenance');
 }
 
@@ -68,18 +105,18 @@ const maintenanceStepOf = ({ snapshot: { maintenanceRun: run } }: ClusterView): 
 
 /**
  * Comparing two views misses a change between the list's response and the first view, and does not repeat a
- * failed request. The next change can be minutes away.
+ * failed request. The next change can be minutes away. This also delivers the changes that a paced list has waited for.
  */
-function invalidateOlderInstances(
-  queryClient: QueryClient,
-  { cluster, rings: slowPolls }: ClusterSnapshot,
-): void {
+function invalidateOlderInstances(queryClient: QueryClient, view: ClusterView): void {
+  const { cluster, rings: slowPolls, observedAtMs } = view.snapshot;
   const lists = queryClient.getQueriesData<Partial<InstancesResponse>>({
     queryKey: ['cluster', cluster.key, 'instances'],
     fetchStatus: 'idle',
   });
   for (const [queryKey, list] of lists) {
-    if ((list?.part?.observedAtMs ?? Infinity) < (slowPolls.instances.observedAtMs ?? 0))
+    const listAtMs = list?.part?.observedAtMs ?? Infinity;
+    if (listAtMs >= (slowPolls.instances.observedAtMs ?? 0)) continue;
+    if (Math.max(0, observedAtMs - listAtMs) >= maxListAgeMs(view, memberOf(queryKey), listAtMs))
       void queryClient.invalidateQueries({ queryKey, exact: true });
   }
 }
@@ -104,10 +141,9 @@ const outdatedRequests = new WeakSet<Promise<unknown>>();
 function invalidateKey(
   queryClient: QueryClient,
   queryKey: QueryKey,
-  exists?: (last: string) => boolean,
+  matches?: (queryKey: QueryKey) => boolean,
 ): void {
-  const predicate = (query: { queryKey: QueryKey }): boolean =>
-    exists?.(String(query.queryKey.at(-1))) ?? true;
+  const predicate = (query: { queryKey: QueryKey }): boolean => matches?.(query.queryKey) ?? true;
   const inFlight = queryClient.getQueryCache().findAll({ queryKey, predicate, fetchStatus: 'fetching' });
   void queryClient.invalidateQueries({ queryKey, predicate }, { cancelRefetch: false });
   for (const { promise, queryKey: key } of inFlight) {

@@ -13,19 +13,21 @@ import { keyOf } from './queries.ts';
  */
 const MAX_INTERVAL_MS = 5 * 60_000;
 const MIN_INTERVAL_MS = 5000;
+const MIN_PACED_INTERVAL_MS = 60_000;
 const INTERVAL_FRACTION = 0.01;
 
-function pollIntervalMs(uptime: Uptime | undefined): number {
+function pollIntervalMs(uptime: Uptime | undefined, minMs: number): number {
   const [range] = uptime?.ranges ?? [];
   const recordedMs = (range?.cluster.recorded ?? 0) * (range?.days ?? 0) * DAY_MS;
-  return Math.min(Math.max(recordedMs * INTERVAL_FRACTION, MIN_INTERVAL_MS), MAX_INTERVAL_MS);
+  return Math.min(Math.max(recordedMs * INTERVAL_FRACTION, minMs), MAX_INTERVAL_MS);
 }
 
-export const uptimeQuery = (cluster: string, at: At) =>
+export const uptimeQuery = (cluster: string, at: At, isPaced: boolean) =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'uptime'),
     queryFn: ({ signal }) =>
       get<Uptime>(apiPaths.inCluster(cluster, '/uptime', { at: timeParam(at) }), signal),
     staleTime: MIN_INTERVAL_MS,
-    refetchInterval: ({ state }) => at === 'live' && pollIntervalMs(state.data),
+    refetchInterval: ({ state }) =>
+      at === 'live' && pollIntervalMs(state.data, isPaced ? MIN_PACED_INTERVAL_MS : MIN_INTERVAL_MS),
   });

@@ -18,7 +18,7 @@ function renderSummary(recordedMs: number, missedMs = 0, member?: string): strin
     return { days, cluster: { up: 0.995, recorded }, members: { 'node-1': { up: 1, recorded } } };
   });
   const client = new QueryClient();
-  client.setQueryData(uptimeQuery('prod', 'live').queryKey, { nowMs: NOW_MS, ranges });
+  client.setQueryData(uptimeQuery('prod', 'live', false).queryKey, { nowMs: NOW_MS, ranges });
   return renderToStaticMarkup(
     <QueryClientProvider client={client}>
       <UptimeSummary snapshot={snapshot} {...(member === undefined ? {} : { member })} />

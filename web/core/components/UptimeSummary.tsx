@@ -3,6 +3,7 @@ import { predatesOutage } from '~domain/summary/outdated.ts';
 import { formatShare } from '~domain/text/share.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { isPaced } from '../api/pacing.ts';
 import { uptimeQuery } from '../api/uptime.ts';
 import { useAt } from '../url/at.tsx';
 
@@ -23,11 +24,9 @@ type UptimeSummaryProps = { snapshot: ClusterSnapshot; member?: string };
  * Cluster availability or member reachability over the last 1, 30 and 90 days, limited to the recorded
  * history.
  */
-export function UptimeSummary({
-  snapshot: { cluster, recording, problems = [] },
-  member,
-}: UptimeSummaryProps) {
-  const { data } = useQuery(uptimeQuery(cluster.key, useAt()));
+export function UptimeSummary({ snapshot, member }: UptimeSummaryProps) {
+  const { cluster, recording, problems = [] } = snapshot;
+  const { data } = useQuery(uptimeQuery(cluster.key, useAt(), isPaced(snapshot, member ?? null)));
   if (data === undefined || predatesOutage(data.nowMs, problems, member)) return null;
   const recordedDays = (data.nowMs - (recording.firstMs ?? data.nowMs)) / DAY_MS;
   const summaries = data.ranges.flatMap(({ days, cluster: whole, members }, index) => {

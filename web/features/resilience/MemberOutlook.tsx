@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { Sentence } from '../../core/components/Sentence.tsx';
 import { useAt } from '../../core/url/at.tsx';
-import { scenarioQuery } from './api/resilience.ts';
+import { outlookQuery } from './api/resilience.ts';
 
 /** Names the instances that would stay down if the member failed. */
 export function MemberOutlook({ cluster, member }: { cluster: string; member: string }) {
-  const { data, isSuccess } = useQuery(scenarioQuery(cluster, [member], useAt()));
+  const { data, isSuccess } = useQuery(outlookQuery(cluster, member, useAt()));
   return isSuccess && <Sentence text={` · ${data.outlook}`} members={[member]} unlinked={member} />;
 }

@@ -23,3 +23,11 @@ export const scenarioQuery = (cluster: string, members: readonly string[], at: A
     queryFn: ({ signal }) => get<ScenarioDetail>(resilienceApiPaths.scenario(cluster, members, at), signal),
     ...CACHE_OPTIONS,
   });
+
+/** The scenario for one member's page, which has its own key because it is refetched less often. */
+export const outlookQuery = (cluster: string, member: string, at: At) =>
+  queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'outlook', member),
+    queryFn: ({ signal }) => get<ScenarioDetail>(resilienceApiPaths.scenario(cluster, [member], at), signal),
+    ...CACHE_OPTIONS,
+  });

@@ -8,7 +8,7 @@ import { describeVersions } from '../../../../lib/status/member-version.ts';
 import { formatInstant } from '../../../../lib/time/instant.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { detailQuery } from '../../../api/member-queries.ts';
+import { serverQuery } from '../../../api/member-queries.ts';
 import { Fact, FactList, TextFact } from '../../../components/FactList.tsx';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
@@ -21,7 +21,7 @@ export function MemberFacts() {
   const { cluster, member, at, view, nowMs } = useMember();
   const { snapshot } = view;
   const { ownHost } = snapshot.cluster;
-  const server = useQuery(detailQuery(cluster, member.server_name, at)).data?.server.value;
+  const server = useQuery(serverQuery(cluster, member.server_name, at)).data;
   const system = server
     ? [`${server.os_name} ${server.os_version}`, `${server.kernel} ${server.kernel_version}`]
     : [];

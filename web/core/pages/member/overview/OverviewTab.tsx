@@ -1,5 +1,5 @@
 import { usageQuery } from '../../../api/instance-queries.ts';
-import { detailQuery, instancesQuery } from '../../../api/member-queries.ts';
+import { instancesQuery, serverQuery } from '../../../api/member-queries.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { InstancesPanel } from './InstancesPanel.tsx';
 import { MemberFacts } from './MemberFacts.tsx';
@@ -7,7 +7,7 @@ import { MemberOutages, useMemberHistory } from './MemberOutages.tsx';
 import { MemberTrends } from './MemberTrends.tsx';
 
 export const loadOverview = prefetchLoader(({ queryClient, cluster, member, at }) => [
-  queryClient.prefetchQuery(detailQuery(cluster, member, at)),
+  queryClient.prefetchQuery(serverQuery(cluster, member, at)),
   queryClient.prefetchQuery(instancesQuery(cluster, member, at)),
   queryClient.prefetchQuery(usageQuery(cluster, member, at)),
 ]);
