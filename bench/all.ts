@@ -3,7 +3,16 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
-const BENCHMARKS = ['first-rows', 'layout-shift', 'proxy', 'year', 'incident-page', 'cluster-load', 'wall'];
+const BENCHMARKS = [
+  'first-rows',
+  'layout-shift',
+  'proxy',
+  'year',
+  'incident-page',
+  'site',
+  'cluster-load',
+  'wall',
+];
 
 const failed = BENCHMARKS.filter(
   (name) =>

@@ -1,4 +1,4 @@
-/** Runs the compiled proxy in its own process, with one cluster. */
+/** Runs the compiled proxy in its own process. */
 
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,6 +13,8 @@ export type RollcallActor = Actor & {
   key: string;
 };
 
+type RollcallOptions = { checkout: string; dataDir?: string };
+
 /** Each version runs with the settings that its own packages use. Earlier ones have only `FLAGS`. */
 const MemorySettings = z.object({
   FLAGS: z.array(z.string()),
@@ -26,10 +28,24 @@ const SETTLED_DEADLINE_MS = 90_000;
 const MIN_RESPONDING_SHARE = 0.99;
 
 /** Resolves when the member list is loaded and nearly all members have responded to a probe. */
-export async function startRollcall(
+export const startRollcall = (
   scope: Scope,
   upstream: Pick<Upstream, 'endpoints' | 'clientCert' | 'clientKey' | 'serverCert'>,
-  { checkout, dataDir }: { checkout: string; dataDir?: string },
+  options: RollcallOptions,
+): Promise<RollcallActor> =>
+  startConfigured(scope, options, {
+    LXD_CLUSTER_NAME: CLUSTER_KEY,
+    LXD_ENDPOINTS: upstream.endpoints.join(','),
+    LXD_CLIENT_CERT: upstream.clientCert,
+    LXD_CLIENT_KEY: upstream.clientKey,
+    LXD_SERVER_CERT: upstream.serverCert,
+  });
+
+/** The clusters come from `env`, or from `rollcall.yaml` in the data directory. This waits only for `CLUSTER_KEY`. */
+export async function startConfigured(
+  scope: Scope,
+  { checkout, dataDir }: RollcallOptions,
+  env: Readonly<Record<string, string>> = {},
 ): Promise<RollcallActor> {
   const dir = dataDir ?? (await scope.directory());
   const {
@@ -47,11 +63,7 @@ export async function startRollcall(
         ROLLCALL_LISTEN: '127.0.0.1:0',
         ROLLCALL_DATA: dir,
         ROLLCALL_LOG_LEVEL: 'warn',
-        LXD_CLUSTER_NAME: CLUSTER_KEY,
-        LXD_ENDPOINTS: upstream.endpoints.join(','),
-        LXD_CLIENT_CERT: upstream.clientCert,
-        LXD_CLIENT_KEY: upstream.clientKey,
-        LXD_SERVER_CERT: upstream.serverCert,
+        ...env,
       },
       cores: 'server',
       ready: /\bRollcall .* (http:\/\/127\.0\.0\.1:\d+)\s/,

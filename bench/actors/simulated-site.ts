@@ -1,0 +1,125 @@
+/** Simulates a site in this process: 38 servers in nine clusters, about 1,000 instances, and CI jobs. */
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { inspect } from 'node:util';
+import { type Sim, type SimOptions, startSim } from '../../proxy/sim/sim.ts';
+import type { Scope } from '../harness/scope.ts';
+import { CLUSTER_KEY } from './rollcall.ts';
+
+type ClusterPlan = { name: string; servers: number; instancesEach: number; options: SimOptions };
+
+const LARGEST: ClusterPlan = {
+  name: CLUSTER_KEY,
+  servers: 24,
+  instancesEach: 37,
+  options: { failureDomains: 3 },
+};
+const OTHERS: readonly ClusterPlan[] = [
+  { name: 'staging', servers: 5, instancesEach: 20, options: { version: 'lxd-6' } },
+  { name: 'lab', servers: 3, instancesEach: 12, options: { product: 'incus' } },
+  ...[1, 2, 3, 4, 5, 6].map((number) => ({
+    name: `branch-${number}`,
+    servers: 1,
+    instancesEach: 5,
+    options: { standalone: true },
+  })),
+];
+const PROJECTS = ['accounting', 'customer-support', 'data-warehouse', 'online-store', 'shipping'];
+const SERVICES = ['api-server', 'cache', 'database', 'frontend', 'message-queue', 'scheduler', 'worker'];
+
+const CI_PROJECT = 'ci';
+const JOB_INTERVAL_MS = 10_000;
+/** So many jobs run at a time. */
+const JOBS = 12;
+/** A job starts this long after its creation, and is deleted this long after its stop. */
+const JOB_STEP_MS = 1000;
+
+const serverName = (cluster: string, index: number): string =>
+  `dc1-${cluster}-compute-${String(index + 1).padStart(2, '0')}`;
+
+/** A member of the largest cluster. Like each of them, it gets a job every 4 minutes. */
+export const SITE_MEMBER = serverName(CLUSTER_KEY, 20);
+
+async function startCluster(
+  scope: Scope,
+  { name, servers, instancesEach, options }: ClusterPlan,
+): Promise<Sim> {
+  const memberNames = Array.from({ length: servers }, (_, index) => serverName(name, index));
+  const sim = scope.own(await startSim({ ...options, name, memberNames, instances: 0 }));
+  for (let index = 0; index < servers * instancesEach; index += 1)
+    await sim.control.createInstance({
+      member: serverName(name, index % servers),
+      project: PROJECTS[index % PROJECTS.length] ?? 'default',
+      name: `${SERVICES[index % SERVICES.length]}-${index}`,
+      config: { 'limits.memory': '1GiB' },
+      status: 'Running',
+    });
+  return sim;
+}
+
+const jobRef = (number: number): { project: string; name: string } => ({
+  project: CI_PROJECT,
+  name: `job-${number}`,
+});
+
+/** Replaces the oldest job at every interval, on one member after another. Closing the scope reports a failure. */
+async function runJobs(scope: Scope, { control }: Sim): Promise<void> {
+  const create = (number: number, status: 'Running' | 'Stopped'): Promise<unknown> =>
+    control.createInstance({
+      ...jobRef(number),
+      member: serverName(CLUSTER_KEY, number % LARGEST.servers),
+      status,
+    });
+  for (let number = 0; number < JOBS; number += 1) await create(number, 'Running');
+  const stop = new AbortController();
+  const pause = (ms: number): Promise<void> => sleep(ms, undefined, { signal: stop.signal });
+  const replaceJobs = async (): Promise<never> => {
+    for (let number = JOBS; ; number += 1) {
+      await create(number, 'Stopped');
+      await pause(JOB_STEP_MS);
+      await control.startInstance(jobRef(number));
+      await pause(JOB_INTERVAL_MS / 2 - JOB_STEP_MS);
+      await control.stopInstance(jobRef(number - JOBS));
+      await pause(JOB_STEP_MS);
+      await control.deleteInstance(jobRef(number - JOBS));
+      await pause(JOB_INTERVAL_MS / 2 - JOB_STEP_MS);
+    }
+  };
+  const ended = replaceJobs().catch((error: unknown) => (stop.signal.aborted ? null : error));
+  scope.own({
+    async close() {
+      stop.abort();
+      const cause = await ended;
+      if (cause === null) return;
+      process.exitCode = 1;
+      process.stderr.write(`The CI jobs ended early, so the results are invalid: ${inspect(cause)}\n`);
+    },
+  });
+}
+
+/** Returns the text of a `rollcall.yaml` for all clusters. */
+export async function startSite(scope: Scope): Promise<string> {
+  const dir = await scope.directory();
+  const clusters = [];
+  for (const plan of [...OTHERS, LARGEST]) {
+    const sim = await startCluster(scope, plan);
+    const file = async (suffix: string, text: string): Promise<string> => {
+      const path = join(dir, `${plan.name}${suffix}`);
+      await writeFile(path, text, { mode: 0o600 });
+      return path;
+    };
+    clusters.push({
+      name: plan.name,
+      endpoints: sim.endpoints.slice(0, 3),
+      runsOn: 'none',
+      clientCert: await file('.crt', sim.viewer.certPem),
+      clientKey: await file('.key', sim.viewer.keyPem),
+      serverCert: await file('-server.crt', sim.serverCertPem),
+      watch: { include: ['*/*'], ...(plan === LARGEST && { exclude: [`${CI_PROJECT}/*`] }) },
+    });
+    if (plan === LARGEST) await runJobs(scope, sim);
+  }
+  return JSON.stringify({ clusters });
+}
