@@ -40,7 +40,9 @@ function totalsQuery<T extends Bounds>(path: string, { cluster, bounds, isRollin
       Math.abs(previous.fromMs - range.fromMs) <= MINUTE_MS
         ? previous
         : undefined,
-    refetchInterval: ({ state }) => (isRolling || state.status === 'error') && REFETCH_MS,
+    // A response ends at the present, so it is incomplete if the range ends later.
+    refetchInterval: ({ state: { status, data } }) =>
+      (isRolling || status === 'error' || (data?.toMs ?? Infinity) < bounds.toMs) && REFETCH_MS,
     staleTime: 0,
     gcTime: 0,
   });

@@ -39,7 +39,7 @@ type ChangeLogProps = {
   nowMs: number;
 };
 
-const hasFilter = ({ level, cluster, label }: FleetFilter): boolean =>
+export const hasFilter = ({ level, cluster, label }: FleetFilter): boolean =>
   level !== '' || cluster !== '' || label !== '';
 
 /** The changes in all clusters. They are loaded once the section is open, and a filter in the URL opens it. */

@@ -11,6 +11,7 @@ type FleetPeriodToolsProps = { view: TimelineView; bounds: Bounds; extent: Histo
 export function FleetPeriodTools({ view, bounds, extent }: FleetPeriodToolsProps) {
   const zone = useZone();
   const choices: { value: Period; text: string; title: string }[] = [
+    { value: { kind: 'last', range: '1h' }, text: '1 h', title: 'Last hour' },
     { value: { kind: 'last', range: '24h' }, text: '24 h', title: 'Last 24 hours' },
     { value: { kind: 'last', range: '7d' }, text: '7 d', title: 'Last 7 days' },
     { value: { kind: 'last', range: '30d' }, text: '30 d', title: 'Last 30 days' },
@@ -19,6 +20,7 @@ export function FleetPeriodTools({ view, bounds, extent }: FleetPeriodToolsProps
       text: 'Last month',
       title: 'The previous calendar month',
     },
+    { value: { kind: 'last', range: 'all' }, text: 'All', title: 'The whole history' },
   ];
   return (
     <div className="flex flex-wrap items-center gap-2">

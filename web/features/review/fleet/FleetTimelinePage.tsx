@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import { DAY_MS } from '~domain/time.ts';
 import { CLUSTER_RANK } from '~domain/verdict/attention.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
@@ -6,6 +7,7 @@ import { useLevelIcon } from '../../../core/components/frame/useLevelIcon.ts';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { useClusters } from '../../../core/pages/fleet/useClusters.ts';
 import { useAt } from '../../../core/url/at.tsx';
+import { useFleetFilter } from '../../../core/url/fleet.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -15,7 +17,7 @@ import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { incidentTotalsQuery } from '../api/incident-totals.ts';
 import { boundsOf } from '../timeline/bounds.ts';
 import { type Period, type Range, useTimelineView } from '../url/period.ts';
-import { ChangeLog } from './ChangeLog.tsx';
+import { ChangeLog, hasFilter } from './ChangeLog.tsx';
 import { ClusterTotalsTable } from './ClusterTotalsTable.tsx';
 import { FleetPeriodTools } from './FleetPeriodTools.tsx';
 import { RepeatedSubjectsPanel } from './RepeatedSubjectsPanel.tsx';
@@ -56,13 +58,17 @@ export function FleetTimelinePage() {
     .toSorted()
     .join();
   const scope = { cluster: null, bounds, isRolling: rolling !== null, revision };
-  const { data, error, refetch } = useQuery(incidentTotalsQuery(scope));
-  const totals = error === null ? data : undefined;
+  const { data: totals, error, refetch } = useQuery(incidentTotalsQuery(scope));
+  // A link with a filter is meant for the log. A filter that is chosen later does not move it.
+  const [isLogFirst] = useState(hasFilter(useFleetFilter()[0]));
   // The whole history begins with the first data of any cluster.
   const firstMs = totals && period.kind === 'last' && period.range === 'all' ? firstDataOf(totals) : null;
   const counted = totals && { fromMs: firstMs ?? totals.fromMs, toMs: totals.toMs };
   const names = new Map(clusters.map(({ key, name }) => [key, name]));
-  const isCurrent = rolling !== null && !proxyLost;
+  const isCurrent = rolling !== null && !proxyLost && error === null;
+  const log = (
+    <ChangeLog clusters={clusters} view={view} bounds={bounds} isRolling={rolling !== null} nowMs={nowMs} />
+  );
   return (
     <main className="flex flex-col gap-3 px-3 py-4 md:px-6">
       <header className="flex flex-wrap items-center gap-x-6 gap-y-2">
@@ -74,7 +80,7 @@ export function FleetTimelinePage() {
             {isCurrent ? 'now' : <Timestamp atMs={(counted ?? bounds).toMs} nowMs={nowMs} />}
           </span>
           <p className="text-verdict font-medium tracking-[-0.012em]">
-            {totals ? countAllIncidents(totals) : 'Incidents'}{' '}
+            {totals ? countAllIncidents(totals) : 'Incidents'} {isLogFirst && 'across all clusters '}
             {isCurrent ? RANGE_PHRASES[rolling] : 'in this range'}
           </p>
           <p className="min-h-6 text-soft md:text-lg">
@@ -83,13 +89,14 @@ export function FleetTimelinePage() {
         </div>
         <FleetPeriodTools view={view} bounds={bounds} extent={extent} />
       </header>
+      {isLogFirst && log}
       <Panel title="Clusters">
         {totals && counted && (
           <ClusterTotalsTable totals={totals} bounds={counted} rolling={rolling} names={names} />
         )}
         {error !== null && (
           <EmptyState
-            title="Could not load the incidents"
+            title={`Could not ${totals ? 'update' : 'load'} the incidents`}
             action={<Button onClick={() => void refetch()}>Retry</Button>}
           >
             {error.message}
@@ -102,7 +109,7 @@ export function FleetTimelinePage() {
         )}
       </Panel>
       {error === null && <RepeatedSubjectsPanel scope={scope} names={names} />}
-      <ChangeLog clusters={clusters} view={view} bounds={bounds} isRolling={rolling !== null} nowMs={nowMs} />
+      {!isLogFirst && log}
     </main>
   );
 }

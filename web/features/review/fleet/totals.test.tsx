@@ -44,6 +44,11 @@ it('adds up the clusters', () => {
   ]);
 });
 
+it('counts the instances in an unknown state beside those that were down', () => {
+  const [, detail] = headlineOf({ ...FAILED, instances: { down: 1, unknown: 74, isLowerBound: false } });
+  expect(detail).toMatch(/1 instance was down\. The state of 74 others is unknown\.$/);
+});
+
 it('does not present time without data as free of incidents', () => {
   expect(headlineOf(QUIET)).toEqual(['No incidents', '']);
   expect(headlineOf(QUIET, UNRECORDED)).toEqual(['No incidents', 'Part of this time has no data.']);

@@ -42,10 +42,14 @@ export function describeTotals(totals: IncidentTotals, bounds: Bounds): string {
   }
   const longest = formatBounds(longestOf(clusters.map((each) => each.longest)));
   const down = sum(clusters.map(({ instances }) => instances.down));
+  const unknown = sum(clusters.map(({ instances }) => instances.unknown));
   const bound = clusters.some(({ instances }) => instances.isLowerBound) ? 'At least ' : '';
   return [
     `${count === 1 ? 'It' : 'The longest'} took ${longest}.`,
     ...(down === 0 ? [] : [`${bound}${counted(down, 'instance')} ${down === 1 ? 'was' : 'were'} down.`]),
+    ...(unknown === 0
+      ? []
+      : [`The state of ${counted(unknown, down === 0 ? 'instance' : 'other')} is unknown.`]),
   ].join(' ');
 }
 
