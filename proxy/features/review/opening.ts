@@ -102,7 +102,8 @@ function describeRange(report: Report, time: FormatTime): Passage[] {
   return [
     ...sentences(
       isPartial && 'This report covers only part of the incident.',
-      others.length > 0 && `This range has ${counted(others.length, 'more incident')}${which}.`,
+      // These include problems that were too short to open an incident.
+      others.length > 0 && `This range has ${counted(others.length, 'more period')} with a problem${which}.`,
     ),
     ...findings.accounts.slice(1).map((_account, index) => ({
       lead: headlineOf(report, index + 1),

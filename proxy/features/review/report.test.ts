@@ -334,7 +334,7 @@ describe('the first paragraph', () => {
 
   it('leads with the most severe incident, then names the others', async () => {
     expect(await first(lost, {}, signs)).toBe(
-      `${QUORUM} This range has 1 more incident. **node-4 was offline for 8 min**, from 03:20:00.`,
+      `${QUORUM} This range has 1 more period with a problem. **node-4 was offline for 8 min**, from 03:20:00.`,
     );
   });
 

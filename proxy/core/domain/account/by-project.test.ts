@@ -112,7 +112,7 @@ describe('a member that ran 12 instances that must come back, and 4 others', () 
     const account = accountOf(resolved);
     expect(titleOf(account)?.text).toBe('h3 and 12 instances are back');
     expect(describeAccount(account, { situation: null, time: String })).toContain('4 other instances');
-    expect(pastTitleOf(account)?.text).toMatch(/12 instances were down .+, not counting 4 unwatched$/);
+    expect(pastTitleOf(account)?.text).toMatch(/12 instances were down .+, with 4 unwatched also affected$/);
     expect(incidentRowOf(account)).toMatchObject({ downCount: 12, otherInstances: '4 not watched' });
   });
 

@@ -39,7 +39,7 @@ function afterHosts(
 ): Clause {
   const { unawaited } = account;
   const rest =
-    unawaited && tally(lost).total > MAX_INSTANCE_NAMES ? `, not counting ${unawaited} unwatched` : '';
+    unawaited && tally(lost).total > MAX_INSTANCE_NAMES ? `, with ${unawaited} unwatched also affected` : '';
   const impact = `${instanceClause(lost, was('down'), MAX_INSTANCE_NAMES).text} for ${formatLongest(lost)}${rest}`;
   if (hosts.length === 0) {
     const gateway = clusterOutageOf(account.ended)?.params.gateway;

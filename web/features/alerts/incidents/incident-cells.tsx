@@ -44,7 +44,7 @@ export function Cause({ incident, cluster, stale, isSearch }: CauseProps) {
   );
 }
 
-export function Instances({ incident: { row, impact } }: CellProps) {
+export function Instances({ incident: { row, impact, endedAtMs } }: CellProps) {
   if (row === undefined) return <UntrustedText text={impact ?? 'Unknown'} className="text-soft" />;
   const { down, downCount, otherInstances } = row;
   const more = downCount - down.length;
@@ -53,8 +53,8 @@ export function Instances({ incident: { row, impact } }: CellProps) {
       <UntrustedText text={down.join(', ')} />
       <span className="text-faint">
         {more > 0 && ` +${more}`}
-        {/* A bare count would read as the total, which also includes these. */}
-        {more > 0 && otherInstances && ` · ${otherInstances}`}
+        {/* A bare count would read as the total, and so would the names during a fault. */}
+        {downCount > 0 && (more > 0 || endedAtMs === null) && otherInstances && ` · ${otherInstances}`}
         {downCount === 0 && (otherInstances || <span className="max-md:hidden">–</span>)}
       </span>
     </p>
