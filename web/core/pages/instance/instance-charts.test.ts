@@ -13,7 +13,7 @@ const SERIES: InstanceSeries = {
 };
 
 it.each<[string, Partial<InstanceSeries>, object]>([
-  ['its peak, mean and limit', {}, { peak: 850, mean: 131, limit: 1024 }],
+  ['its peak, mean and limit', {}, { peak: 850, mean: 131, 'lowest limit': 1024 }],
   ['one line for single readings', { stepMs: 60_000 }, { used: 131, limit: 1024 }],
   [
     'no line for a missing peak or limit',

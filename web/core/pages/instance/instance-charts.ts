@@ -49,7 +49,11 @@ export function instanceCharts(
         title: 'Memory',
         lines: [
           ...(isSummarized ? summarized : [filled('used', memoryBytes)]),
-          ...optional({ label: 'limit', values: lineOf(memoryLimitBytes, MINUTE_MS), ...LIMIT }),
+          ...optional({
+            label: isSummarized ? 'lowest limit' : 'limit',
+            values: lineOf(memoryLimitBytes, MINUTE_MS),
+            ...LIMIT,
+          }),
         ],
         atLeast: 2 ** 22,
         increments: BINARY_STEPS,
