@@ -75,9 +75,9 @@ test.describe('with access to instances', () => {
     'names the instances that changed, and links a deleted one to the earlier time',
     { tag: '@slow' },
     async ({ page, rollcall, sim }) => {
-      const create = (name: string) =>
-        sim.control.createInstance({ project: 'default', name, member: 'node-2', status: 'Running' });
-      await create('legacy');
+      const create = (name: string, config = {}) =>
+        sim.control.createInstance({ project: 'default', name, member: 'node-2', status: 'Running', config });
+      await create('legacy', { 'boot.autostart': 'true' });
       await page.goto('/clusters/prod/instances?q=legacy');
       await expect(page.getByRole('row', { name: /legacy/ })).toContainText('Running');
       const before = Date.now();
@@ -90,8 +90,9 @@ test.describe('with access to instances', () => {
 
       await sim.control.deleteInstance({ project: 'default', name: 'legacy' });
       await Promise.all(Array.from({ length: 10 }, (_, index) => create(`job-${index}`)));
-      await expect(changes).toContainText(/Disappeared 1legacy.*Appeared 10/);
-      await changes.getByRole('button', { name: 'Show 2 more' }).click();
+      await expect(changes).toContainText(/Disappeared 1legacy.*less than an hour old 10/);
+      await expect(changes.getByRole('link', { name: 'job-' })).toHaveCount(0);
+      await changes.getByRole('button', { name: 'Show 10' }).click();
       await expect(changes.getByRole('link', { name: 'job-' })).toHaveCount(10);
       await expectAccessible(page, 'changed instances');
       await changes.getByRole('link', { name: 'legacy' }).click();
