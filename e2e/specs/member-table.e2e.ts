@@ -73,26 +73,31 @@ test('shows both sources only while they disagree', { tag: '@slow' }, async ({ b
 test.describe('with access to instances', () => {
   test.use({ certificate: 'viewer', plans: { prod: { members: 3, speed: 10, instances: 0 } } });
 
-  test('names the instances that fit, problems first', { tag: '@slow' }, async ({ board, page, sim }) => {
-    for (const name of [...Array.from({ length: 14 }, (_, index) => `app-${index + 1}`), 'web']) {
-      await sim.control.createInstance({ name, member: 'node-2' });
-      await sim.control.configureInstance({ name, config: { 'user.rollcall.watch': 'true' } });
-      await sim.control.startInstance({ name });
-    }
-    await board.open();
-    await expect(board.verdict).toContainText('15 instances are running');
-    const cell = board.cell('node-2', 'Instances');
-    const links = cell.getByRole('link');
-    await expect(links.first()).toHaveText('app-1');
-    await expect(board.cell('node-1', 'Instances')).toHaveText('No instances');
-    await sim.control.exitInstance({ name: 'web' });
-    await expect(links.first()).toHaveText('web');
-    await expect(links.last()).toHaveText(`+${16 - (await links.count())}`);
-    await expectInside(links, cell);
-    await expectAccessible(page, 'named instances');
-    await links.first().click();
-    await expect(page).toHaveURL(/\/instances\/default\/web$/);
-  });
+  test(
+    'names the instances that fit: problems, then the largest',
+    { tag: '@slow' },
+    async ({ board, page, sim }) => {
+      for (const name of [...Array.from({ length: 14 }, (_, index) => `app-${index + 1}`), 'web']) {
+        await sim.control.createInstance({ name, member: 'node-2' });
+        await sim.control.configureInstance({ name, config: { 'user.rollcall.watch': 'true' } });
+        await sim.control.startInstance({ name });
+      }
+      await sim.control.configureInstance({ name: 'app-9', config: { 'limits.memory': '64GiB' } });
+      await board.open();
+      await expect(board.verdict).toContainText('15 instances are running');
+      const cell = board.cell('node-2', 'Instances');
+      const links = cell.getByRole('link');
+      await expect(links.first()).toHaveText('app-9');
+      await expect(board.cell('node-1', 'Instances')).toHaveText('No instances');
+      await sim.control.exitInstance({ name: 'web' });
+      await expect(links.first()).toHaveText('web');
+      await expect(links.last()).toHaveText(`+${16 - (await links.count())}`);
+      await expectInside(links, cell);
+      await expectAccessible(page, 'named instances');
+      await links.first().click();
+      await expect(page).toHaveURL(/\/instances\/default\/web$/);
+    },
+  );
 
   test(
     'lists an instance that healing left down before one that is idle',
