@@ -138,7 +138,7 @@ export type ChangePart = z.infer<typeof ChangePart>;
 export const EarlierChange = z.extend(ReviewLogEntry, { parts: z.exactOptional(z.array(ChangePart)) });
 export type EarlierChange = z.infer<typeof EarlierChange>;
 
-/** The changes of a range that are not listed. `label` counts them, and `detail` says what most of them were. */
+/** The changes of a range that are not listed. `label` has their count, and `detail` describes them. */
 export const OtherChanges = z.object({
   fromMs: z.number(),
   toMs: z.number(),

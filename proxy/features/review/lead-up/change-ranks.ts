@@ -70,8 +70,8 @@ export function describeRest(
   const count = omitted.reduce((sum, each) => sum + each.count, shortLived);
   if (count === 0) return null;
   const edits = omitted.filter(({ rank }) => rank === 'edit' || rank === 'other-edit').length;
-  const deeds = creators === null ? 'were created and deleted' : `${creators} created and deleted`;
-  const jobs = `${shortLived === count ? 'all' : 'mostly'} to instances that ${deeds}`;
+  const clause = creators === null ? 'were created and deleted' : `${creators} created and deleted`;
+  const jobs = `${shortLived === count ? 'all' : 'mostly'} to instances that ${clause}`;
   return {
     label: counted(count, 'other change'),
     detail: edits > 0 ? `including ${counted(edits, 'edit')}` : shortLived > count / 2 ? jobs : null,

@@ -197,7 +197,7 @@ const isSameMoment = (event: LifecycleEvent, change: Change): boolean =>
   event.subject === change.member &&
   Math.abs(change.atMs - event.atMs) <= CONFIRMATION_MS;
 
-/** The event says who edited a member, and the change says what. */
+/** Matches a change to its event, because only the event has the author. */
 const isEditBehind = (event: LifecycleEvent, change: Change): boolean =>
   EDITS.includes(change.kind) && !MAINTENANCE_EVENTS.has(event.action) && isSameMoment(event, change);
 

@@ -36,7 +36,7 @@ type UsageNoteProps = {
   className: string;
 };
 
-/** Says why usage is missing, or what it is if it is not a current reading. */
+/** Explains missing usage, and labels means and last known values. */
 export function UsageNote({ query, isLastKnown = false, nowMs, className }: UsageNoteProps) {
   const message = whyNoUsage(query, useAt() === 'live');
   return message === null ? (
