@@ -44,6 +44,26 @@ fakeClustersTest(
 test.describe('two clusters', () => {
   test.use({ plans: { lab: { members: 1, speed: 10 }, prod: { members: 3, speed: 10 } } });
 
+  test('have a timeline with short presets, pan and zoom', async ({ page }) => {
+    await page.goto('/timeline');
+    await awaitKeyboard(page);
+    const presets = page.getByRole('navigation', { name: 'Time range' });
+    await presets.getByRole('link', { name: '15 min' }).click();
+    await expect(page.getByText('in the last 15 minutes')).toBeVisible();
+    await presets.getByRole('link', { name: '6 h' }).click();
+    await expect(page.getByText('in the last 6 hours')).toBeVisible();
+
+    const timeOf = (name: string) => Date.parse(new URL(page.url()).searchParams.get(name) ?? '');
+    await page.getByRole('button', { name: 'Zoom in' }).click();
+    await expect.poll(() => timeOf('to') - timeOf('from')).toBe(3 * 3_600_000);
+    const fromMs = timeOf('from');
+    await page.getByRole('button', { name: 'Earlier', exact: true }).click();
+    await expect.poll(() => fromMs - timeOf('from')).toBe(1.5 * 3_600_000);
+
+    await page.setViewportSize({ width: 360, height: 780 });
+    await expectNoHorizontalScroll(page, 'the presets on a phone');
+  });
+
   test(
     'share one timeline that labels and filters changes by cluster',
     { tag: '@slow' },

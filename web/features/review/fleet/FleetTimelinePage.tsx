@@ -7,6 +7,7 @@ import { useLevelIcon } from '../../../core/components/frame/useLevelIcon.ts';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { useClusters } from '../../../core/pages/fleet/useClusters.ts';
 import { useAt } from '../../../core/url/at.tsx';
+import { useZone } from '../../../core/url/display.tsx';
 import { useFleetFilter } from '../../../core/url/fleet.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
@@ -16,10 +17,11 @@ import { Panel } from '../../../ui/Panel.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { incidentTotalsQuery } from '../api/incident-totals.ts';
 import { boundsOf } from '../timeline/bounds.ts';
+import { lastMonth } from '../timeline/review/days.ts';
+import { type PeriodChoice, PeriodTools } from '../timeline/toolbar/PeriodTools.tsx';
 import { type Period, type Range, useTimelineView } from '../url/period.ts';
 import { ChangeLog, hasFilter } from './ChangeLog.tsx';
 import { ClusterTotalsTable } from './ClusterTotalsTable.tsx';
-import { FleetPeriodTools } from './FleetPeriodTools.tsx';
 import { RepeatedSubjectsPanel } from './RepeatedSubjectsPanel.tsx';
 import { countAllIncidents, describeTotals, firstDataOf } from './totals.ts';
 
@@ -41,6 +43,7 @@ const RANGE_PHRASES: Readonly<Record<Range, string>> = {
 export function FleetTimelinePage() {
   const at = useAt();
   const nowMs = useNow();
+  const zone = useZone();
   // Always use the current cluster names and labels, even in a historical view.
   const { clusters, proxyLost } = useClusters('live');
   const levelStyle = LEVEL_STYLES[clusters[0]?.level ?? 'unknown'];
@@ -66,6 +69,11 @@ export function FleetTimelinePage() {
   const counted = totals && { fromMs: firstMs ?? totals.fromMs, toMs: totals.toMs };
   const names = new Map(clusters.map(({ key, name }) => [key, name]));
   const isCurrent = rolling !== null && !proxyLost && error === null;
+  const previousMonth: PeriodChoice = {
+    value: { kind: 'between', ...lastMonth(nowMs, zone) },
+    text: 'last month',
+    title: 'The previous calendar month',
+  };
   const log = (
     <ChangeLog clusters={clusters} view={view} bounds={bounds} isRolling={rolling !== null} nowMs={nowMs} />
   );
@@ -87,7 +95,13 @@ export function FleetTimelinePage() {
             {totals && counted && keepUnits(describeTotals(totals, counted))}
           </p>
         </div>
-        <FleetPeriodTools view={view} bounds={bounds} extent={extent} />
+        {/* "All" is displayed from the first data on, so zooming starts from that range. */}
+        <PeriodTools
+          view={view}
+          bounds={{ ...bounds, fromMs: firstMs ?? bounds.fromMs }}
+          extent={{ ...extent, firstMs: firstMs ?? extent.firstMs }}
+          extraChoices={[previousMonth]}
+        />
       </header>
       {isLogFirst && log}
       <Panel title="Clusters">

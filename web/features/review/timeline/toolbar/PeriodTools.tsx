@@ -40,10 +40,20 @@ const STEPS: readonly (readonly [label: string, symbol: ReactNode, step: Step])[
   ['Later', <Icon key="right" name="right" className="size-3.5" />, pan(1)],
 ];
 
-type PeriodToolsProps = { view: TimelineView; bounds: Bounds; extent: HistoryExtent; children?: ReactNode };
+export type PeriodChoice = { value: Period; text: string; title: string };
+
+const NO_CHOICES: readonly PeriodChoice[] = [];
+
+type PeriodToolsProps = {
+  view: TimelineView;
+  bounds: Bounds;
+  extent: HistoryExtent;
+  extraChoices?: readonly PeriodChoice[];
+  children?: ReactNode;
+};
 
 /** Time range presets, with buttons to pan and zoom. `children` are further tools for the same row. */
-export function PeriodTools({ view, bounds, extent, children }: PeriodToolsProps) {
+export function PeriodTools({ view, bounds, extent, extraChoices = NO_CHOICES, children }: PeriodToolsProps) {
   const { period, setPeriod, stepPeriod } = view;
   const at = useAt();
   const presets = PRESETS.map(([range, text, title]) => {
@@ -52,7 +62,11 @@ export function PeriodTools({ view, bounds, extent, children }: PeriodToolsProps
   });
   return (
     <div className="flex flex-wrap items-center gap-2 max-sm:w-full max-sm:[&>nav]:w-full max-sm:[&>nav>a]:grow max-sm:[&>nav>a]:justify-center">
-      <ParamLinks label="Time range" param={{ ...periodParam(), read: () => period }} choices={presets} />
+      <ParamLinks
+        label="Time range"
+        param={{ ...periodParam(), read: () => period }}
+        choices={[...presets, ...extraChoices]}
+      />
       <CustomRange bounds={bounds} extent={extent} onApply={setPeriod} />
       <div
         role="group"
