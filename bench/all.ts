@@ -10,6 +10,7 @@ const BENCHMARKS = [
   'year',
   'incident-page',
   'site',
+  'busy-review',
   'cluster-load',
   'wall',
 ];

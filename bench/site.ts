@@ -10,7 +10,7 @@ import { LAPTOP } from '../e2e/fixtures/long-names.ts';
 import { MINUTE_MS } from '../proxy/core/domain/time.ts';
 import { startBrowser } from './actors/browser.ts';
 import { CLUSTER_KEY, startConfigured } from './actors/rollcall.ts';
-import { SITE_MEMBER, startSite } from './actors/simulated-site.ts';
+import { SITE_MEMBER, runJobs, startSite } from './actors/simulated-site.ts';
 import { VERSIONS, type Version, prepareCheckouts } from './harness/baseline.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
@@ -81,7 +81,8 @@ await runBenchmark({
   option: ['minutes', 4],
   async measure(minutes, scope, progress): Promise<BenchmarkResults> {
     const checkouts = prepareCheckouts();
-    const config = await startSite(scope);
+    const { config, largest } = await startSite(scope);
+    await runJobs(scope, largest);
     const browser = await startBrowser(scope);
     const rollcalls = await Promise.all(
       VERSIONS.map(async (version) => {

@@ -29,7 +29,7 @@ const OTHERS: readonly ClusterPlan[] = [
 const PROJECTS = ['accounting', 'customer-support', 'data-warehouse', 'online-store', 'shipping'];
 const SERVICES = ['api-server', 'cache', 'database', 'frontend', 'message-queue', 'scheduler', 'worker'];
 
-const CI_PROJECT = 'ci';
+export const CI_PROJECT = 'ci';
 const JOB_INTERVAL_MS = 10_000;
 /** So many jobs run at a time. */
 const JOBS = 12;
@@ -41,6 +41,11 @@ const serverName = (cluster: string, index: number): string =>
 
 /** A member of the largest cluster. Like each of them, it gets a job every 4 minutes. */
 export const SITE_MEMBER = serverName(CLUSTER_KEY, 20);
+
+/** The members of one of its three failure domains. */
+export const SITE_RACK = Array.from({ length: LARGEST.servers / 3 }, (_, index) =>
+  serverName(CLUSTER_KEY, 3 * index + 2),
+);
 
 async function startCluster(
   scope: Scope,
@@ -64,8 +69,11 @@ const jobRef = (number: number): { project: string; name: string } => ({
   name: `job-${number}`,
 });
 
+/** The first job that is created, started, stopped and deleted, and the time that this takes. */
+export const WHOLE_JOB = { ...jobRef(JOBS), doneAfterMs: (JOBS + 1) * JOB_INTERVAL_MS };
+
 /** Replaces the oldest job at every interval, on one member after another. Closing the scope reports a failure. */
-async function runJobs(scope: Scope, { control }: Sim): Promise<void> {
+export async function runJobs(scope: Scope, { control }: Sim): Promise<void> {
   const create = (number: number, status: 'Running' | 'Stopped'): Promise<unknown> =>
     control.createInstance({
       ...jobRef(number),
@@ -99,12 +107,13 @@ async function runJobs(scope: Scope, { control }: Sim): Promise<void> {
   });
 }
 
-/** Returns the text of a `rollcall.yaml` for all clusters. */
-export async function startSite(scope: Scope): Promise<string> {
+/** Returns the text of a `rollcall.yaml` for all clusters, and the simulator of the largest one. */
+export async function startSite(scope: Scope): Promise<{ config: string; largest: Sim }> {
+  const largest = await startCluster(scope, LARGEST);
   const dir = await scope.directory();
   const clusters = [];
   for (const plan of [...OTHERS, LARGEST]) {
-    const sim = await startCluster(scope, plan);
+    const sim = plan === LARGEST ? largest : await startCluster(scope, plan);
     const file = async (suffix: string, text: string): Promise<string> => {
       const path = join(dir, `${plan.name}${suffix}`);
       await writeFile(path, text, { mode: 0o600 });
@@ -119,7 +128,6 @@ export async function startSite(scope: Scope): Promise<string> {
       serverCert: await file('-server.crt', sim.serverCertPem),
       watch: { include: ['*/*'], ...(plan === LARGEST && { exclude: [`${CI_PROJECT}/*`] }) },
     });
-    if (plan === LARGEST) await runJobs(scope, sim);
   }
-  return JSON.stringify({ clusters });
+  return { config: JSON.stringify({ clusters }), largest };
 }
