@@ -110,3 +110,16 @@ test('prints the help to stderr and exits with 2 without a command', () => {
   expect(parsed).toMatchObject({ kind: 'print', output: { exitCode: 2, stdout: '' } });
   expect(parsed.kind === 'print' && parsed.output.stderr).toContain('Usage: rollcall COMMAND');
 });
+
+test.each([...new Set(COMMANDS.flatMap(({ name }) => [name, name.replace(/ .*/, '')]))])(
+  'has help for %s',
+  (name) => {
+    const words = name.split(' ');
+    const output = { exitCode: 0, stdout: expect.stringContaining(`Usage: rollcall ${name} `) };
+    for (const args of [
+      ['help', ...words],
+      [...words, '--help'],
+    ])
+      expect(parseCommandLine(args, '1.2.3')).toMatchObject({ output });
+  },
+);

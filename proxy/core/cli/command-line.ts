@@ -11,7 +11,7 @@ import {
   VALUES,
   type ValueName,
 } from './commands.ts';
-import { commandHelp, generalHelp } from './help.ts';
+import { commandHelp, generalHelp, groupHelp } from './help.ts';
 import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
 
 export type CommandArgs = {
@@ -26,14 +26,17 @@ export type CommandLine =
   | { kind: 'run'; command: CommandName; given: CommandArgs }
   | { kind: 'print'; output: Output };
 
+const isHelpOption = (arg: string): boolean => arg === '--help' || arg === '-h';
+
 export function parseCommandLine(args: readonly string[], version: string): CommandLine {
   const [first, ...rest] = args;
   if (first === undefined) return print({ exitCode: EXIT.wrongSettings, stdout: '', stderr: generalHelp() });
-  if (first === '--help' || first === '-h') return printSuccess(generalHelp());
+  if (isHelpOption(first)) return printSuccess(generalHelp());
   if (first === '--version' || first === '-V') return printSuccess(`${version}\n`);
   if (first === 'help') return help(rest);
   const { command, words } = findCommand(args);
-  return command === undefined ? unknownCommand(args) : parseOptions(command, args.slice(words));
+  if (command !== undefined) return parseOptions(command, args.slice(words));
+  return rest.some(isHelpOption) ? help(args) : unknownCommand(args);
 }
 
 /**
@@ -86,9 +89,10 @@ function parseOptions(command: (typeof COMMANDS)[number], args: string[]): Comma
 }
 
 function help(names: readonly string[]): CommandLine {
-  if (names.length === 0) return printSuccess(generalHelp());
+  if (names.every((name) => name === 'help' || isHelpOption(name))) return printSuccess(generalHelp());
   const { command } = findCommand(names);
-  return command === undefined ? unknownCommand(names) : printSuccess(commandHelp(command));
+  const text = command === undefined ? groupHelp(nameIn(names)) : commandHelp(command);
+  return text === null ? unknownCommand(names) : printSuccess(text);
 }
 
 function unknownCommand(args: readonly string[]): CommandLine {

@@ -49,9 +49,27 @@ export function usageOf({ name, operand }: CommandInfo, rollcall: string): strin
 export const detailsOf = ({ details }: CommandInfo, rollcall: string): string =>
   typeof details === 'string' ? details : details(rollcall);
 
+const subcommandsOf = (group: string): CommandInfo[] =>
+  COMMANDS.filter(({ name }) => name.startsWith(`${group} `));
+
+/** Describes a word that only has subcommands, such as `user`. Returns null for an unknown one. */
+export function groupHelp(group: string): string | null {
+  const commands = subcommandsOf(group);
+  if (commands.length === 0) return null;
+  return [
+    `Usage: ${INVOCATION.command} ${group} COMMAND [OPTION...]`,
+    '',
+    'Commands:',
+    ...inColumns(commands.map(nameAndSummary)),
+    '',
+    `For the options of a command, run ${INVOCATION.command} help ${group} COMMAND.`,
+    '',
+  ].join('\n');
+}
+
 export function commandHelp(command: CommandInfo): string {
   const { name, options } = command;
-  const more = COMMANDS.filter((other) => other.name.startsWith(`${name} `));
+  const more = subcommandsOf(name);
   return [
     `Usage: ${usageOf(command, INVOCATION.command)}`,
     '',
