@@ -27,7 +27,13 @@ function coreImports(layer: string): string[] {
 
 /** The other features that a feature may import. `boundaries.test.ts` rejects a cycle. */
 export const FEATURE_USES: Record<'proxy' | 'web', Record<string, string[]>> = {
-  proxy: { demo: ['alerts', '../sim'], maintenance: ['actions'], resilience: ['actions'], setup: ['alerts'] },
+  proxy: {
+    demo: ['alerts', '../sim'],
+    doctor: ['setup'],
+    maintenance: ['actions'],
+    resilience: ['actions'],
+    setup: ['alerts'],
+  },
   web: {
     alerts: ['actions', 'notes'],
     maintenance: ['actions', 'resilience'],

@@ -19,6 +19,12 @@ const EndpointFile = z.object({
   shared: z.array(z.string()).default([]),
 });
 
+export const endpointCacheFile = (dataDir: string, key: string): string =>
+  join(dataDir, `${key}.endpoints.json`);
+
+/** Throws if the text is invalid. */
+export const parseEndpointCache = (text: string): KnownAddresses => EndpointFile.parse(JSON.parse(text));
+
 export type EndpointCache = {
   /** Returns no addresses if the file is missing or invalid. */
   load(key: string): Promise<KnownAddresses>;
@@ -30,7 +36,7 @@ export type EndpointCache = {
 };
 
 export function createEndpointCache(dataDir: string, onError: (error: unknown) => void): EndpointCache {
-  const fileOf = (key: string): string => join(dataDir, `${key}.endpoints.json`);
+  const fileOf = (key: string): string => endpointCacheFile(dataDir, key);
   const write = async (key: string, known: KnownAddresses): Promise<void> => {
     try {
       await mkdir(dataDir, { recursive: true });
@@ -46,7 +52,7 @@ export function createEndpointCache(dataDir: string, onError: (error: unknown) =
   return {
     async load(key) {
       try {
-        return EndpointFile.parse(JSON.parse(await readFile(fileOf(key), 'utf8')));
+        return parseEndpointCache(await readFile(fileOf(key), 'utf8'));
       } catch (error) {
         const missing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
         if (!missing) onError(error);

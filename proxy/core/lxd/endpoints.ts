@@ -173,6 +173,15 @@ export function createEndpoints(
   };
 }
 
+/** Returns every origin that monitoring would try after a restart. Those of former members are among them. */
+export function knownOrigins(
+  { endpoints, members = {} }: { endpoints: readonly string[]; members?: Readonly<Record<string, string>> },
+  saved: KnownAddresses,
+): string[] {
+  const known = createEndpoints(endpoints, { saved, members: new Map(Object.entries(members)) });
+  return [...new Set(known.order(new Set()))];
+}
+
 /** Returns the origins at which members are known not to respond. */
 export const silentOrigins = (
   members: readonly Pick<Member, 'server_name' | 'url' | 'probe'>[],

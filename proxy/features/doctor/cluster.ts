@@ -4,6 +4,7 @@ import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../core/config/certificates.ts';
 import type { ClusterConfig } from '../../core/config/config.ts';
 import { type LxdClient, createLxdClient } from '../../core/lxd/client.ts';
+import { type KnownAddresses, knownOrigins, originOf } from '../../core/lxd/endpoints.ts';
 import { findMember } from '../../core/lxd/find-member.ts';
 import { type ServerInfo, fetchMembers } from '../../core/lxd/read/cluster.ts';
 import { IDENTITIES_EXTENSION, fetchGrant } from '../../core/lxd/read/grant.ts';
@@ -20,17 +21,18 @@ import type { DoctorContext } from './context.ts';
 import { examineEndpoint } from './endpoint.ts';
 import { examineExtensions } from './extensions.ts';
 import { type Finding, reporterFor } from './finding.ts';
+import { type Membership, asFormerMember, mayLeadToMember, presentsPin } from './former-members.ts';
 import { examineEach } from './members.ts';
 import { examineMetrics } from './metrics.ts';
 import { evaluatePermissions } from './permissions.ts';
 
 /**
- * `remembered` lists member addresses cached by an earlier run. They are used if the member list is
- * unavailable.
+ * `remembered` lists member addresses cached by an earlier run. They are used if no endpoint responds,
+ * or if the member list is unavailable.
  */
 export async function examineCluster(
   cluster: ClusterConfig,
-  remembered: readonly string[],
+  remembered: KnownAddresses,
   tools: DoctorContext,
 ): Promise<Finding[]> {
   const client = createLxdClient(cluster);
@@ -45,9 +47,11 @@ export async function examineCluster(
 /** A server that trusts the client certificate. */
 type TrustingServer = { origin: string; server: ServerInfo };
 
+type ExaminedOrigin = { origin: string; findings: Finding[] };
+
 async function examineAll(
   cluster: ClusterConfig,
-  remembered: readonly string[],
+  remembered: KnownAddresses,
   tools: DoctorContext,
   client: LxdClient,
 ): Promise<Finding[]> {
@@ -55,6 +59,8 @@ async function examineAll(
   const reporter = reporterFor(name, name);
   const extensionsByServer = new Map<string, ReadonlySet<string>>();
   let notAfterMs = cluster.serverCertNotAfterMs;
+  /** Null until the member list has been read. */
+  let membership: (Membership & { via: string }) | null = null;
   const first = Promise.withResolvers<TrustingServer | null>();
 
   const examine = (origin: string, expected: string | null): Promise<Finding[]> => {
@@ -72,10 +78,10 @@ async function examineAll(
       examineEndpoint(server, { client, origin, cluster, expected }, tools, listener, report),
     );
   };
-  const examineSeveral = async (origins: readonly string[]): Promise<Finding[]> =>
-    (await Promise.all(origins.map((origin) => examine(origin, null)))).flat();
+  const examineSeveral = (origins: readonly string[]): Promise<ExaminedOrigin[]> =>
+    Promise.all(origins.map(async (origin) => ({ origin, findings: await examine(origin, null) })));
 
-  const others = remembered.filter((origin) => !endpoints.includes(origin));
+  const others = knownOrigins(cluster, remembered).filter((origin) => !endpoints.includes(origin));
   const endpointFindings = examineSeveral(endpoints).then(async (findings) => {
     return extensionsByServer.size > 0 ? findings : [...findings, ...(await examineSeveral(others))];
   });
@@ -108,10 +114,12 @@ async function examineAll(
         `the member list cannot be read: ${list.error.message}`,
         remedy,
       );
-      return [unread, ...(await examineSeveral(others.filter((each) => each !== origin)))];
+      const examined = new Set((await endpointFindings).map((each) => each.origin));
+      const rest = await examineSeveral(others.filter((each) => !examined.has(each)));
+      return [unread, ...rest.flatMap(({ findings }) => findings)];
     }
     const members = list.value.value;
-    const found = await examineEach(members, {
+    const { findings: found, cutOff } = await examineEach(members, {
       endpoints,
       set: cluster.members ?? {},
       examine,
@@ -123,6 +131,7 @@ async function examineAll(
       },
       reporter,
     });
+    membership = { members, cutOff, via: origin };
     const count = members.length === 1 ? 'one member' : `${members.length} members`;
     const figures = { members: members.length };
     return [reporter.ok('members', `${count} listed`, figures), ...found];
@@ -153,9 +162,25 @@ async function examineAll(
     return evaluatePermissions(cluster, rights, granted, { product, hasIdentities });
   }
 
-  const findings = [...(await endpointFindings), ...(await clusterFindings)];
+  function judge({ origin, findings }: ExaminedOrigin): Finding[] {
+    if (membership === null) return findings;
+    const { members, via } = membership;
+    if (!endpoints.includes(origin)) {
+      // Members are checked under their names, and nobody can act on the remembered address of a former one.
+      const isChecked = members.some(
+        ({ server_name, url }) => (cluster.members?.[server_name] ?? originOf(url)) === origin,
+      );
+      return presentsPin(findings) && !isChecked ? findings : [];
+    }
+    return presentsPin(findings) || mayLeadToMember(origin, membership, remembered, cluster.members ?? {})
+      ? findings
+      : findings.map((finding) => asFormerMember(finding, via, endpoints.includes(via)));
+  }
+
+  const [ofOrigins, ofCluster] = await Promise.all([endpointFindings, clusterFindings]);
   return [
-    ...findings,
+    ...ofOrigins.flatMap(judge),
+    ...ofCluster,
     ...examineExtensions(name, extensionsByServer),
     examineClientCertificate(cluster, tools.now()),
     ...examineMetricsCertificate(cluster, tools.now()),

@@ -22,7 +22,7 @@ export type DoctorCommand = Omit<DoctorOptions, 'settingsFile'> & { given: Comma
 export async function doctorCommand({ given, cwd, ...target }: DoctorCommand): Promise<Output> {
   const atMs = target.now();
   const settingsFile = resolve(cwd, given.values.config ?? DEFAULT_FILE);
-  const findings = await runChecks({ ...target, settingsFile });
+  const findings = await runChecks({ configOption: given.values.config, ...target, settingsFile });
   const report = { atMs, tookMs: target.now() - atMs, worst: worstOf(findings), findings };
   return {
     exitCode: EXIT_CODE_BY_LEVEL[report.worst],

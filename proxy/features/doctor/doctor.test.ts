@@ -157,9 +157,10 @@ test('falls back to stored endpoints if no configured endpoint works', async () 
   await mkdir(ward.path('data'));
   await ward.write('data/prod.endpoints.json', JSON.stringify({ endpoints: [sim.endpoints[1]] }));
   const findings = await ward.examine();
-  expect(findingsAtLevel(findings, 'problem')).toEqual([`problem tcp prod ${gone}`]);
-  expect(messagesOf(findings, 'trust')[0]).toMatch(
-    `ok prod ${sim.endpoints[1] ?? ''}: trusts Rollcall: node-2`,
+  expect(findingsAtLevel(findings, 'problem', 'warning')).toEqual([`warning tcp prod ${gone}`]);
+  expect(messagesOf(findings, 'trust')).toHaveLength(3);
+  expect(messagesOf(findings, 'trust')[1]).toMatch(
+    `ok prod node-2 ${sim.endpoints[1] ?? ''}: trusts Rollcall: node-2`,
   );
   expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members listed']);
 });

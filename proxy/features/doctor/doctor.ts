@@ -15,6 +15,7 @@ import { type Finding, reporterFor } from './finding.ts';
 import { examineHistory } from './history.ts';
 import { examineNames } from './names.ts';
 import { examineProvider } from './provider.ts';
+import { examinePublicUrl } from './public-url.ts';
 import { examineSettings } from './settings.ts';
 
 /**
@@ -27,6 +28,8 @@ export type DoctorOptions = {
   settings: ConfigResult;
   /** The absolute path of the configuration file, which may not exist. */
   settingsFile: string;
+  /** The value of `--config`. */
+  configOption?: string | undefined;
   pid: number;
   now(): number;
   lookup: Lookup;
@@ -37,6 +40,7 @@ export type DoctorOptions = {
 export async function runChecks({
   settings,
   settingsFile,
+  configOption,
   pid,
   now,
   lookup,
@@ -86,10 +90,8 @@ export async function runChecks({
           }),
         ]
       : []),
-    ...clusters.map(async (cluster) =>
-      examineCluster(cluster, (await memory.load(cluster.key)).endpoints, tools),
-    ),
-    examineNames(clusters, config.alerts.channels, tools),
+    ...clusters.map(async (cluster) => examineCluster(cluster, await memory.load(cluster.key), tools)),
+    examineNames(clusters, config.alerts.channels, memory, tools),
     ...(oidc === null
       ? []
       : [
@@ -99,5 +101,10 @@ export async function runChecks({
         ]),
   ];
   const https = tls === null ? [] : examineHttpsCertificate(tls, now());
-  return [...examineSettings(settings), ...(await Promise.all(parts)).flat(), ...https];
+  return [
+    ...examineSettings(settings),
+    ...(await Promise.all(parts)).flat(),
+    ...https,
+    ...examinePublicUrl(config, configOption),
+  ];
 }

@@ -33,6 +33,7 @@ export const CHECKS = [
   'metrics-certificate',
   'cluster-certificate',
   'https-certificate',
+  'public-url',
   'provider',
   'time',
 ] as const;

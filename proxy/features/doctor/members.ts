@@ -7,6 +7,7 @@ import { originOf } from '../../core/lxd/endpoints.ts';
 import type { MemberSearchResult } from '../../core/lxd/find-member.ts';
 import type { LxdMember } from '../../core/wire/snapshot.ts';
 import type { Check, Finding, FindingReporter } from './finding.ts';
+import { presentsPin } from './former-members.ts';
 
 export type MemberCheckContext = {
   /** The configured endpoints, which are checked separately. */
@@ -25,7 +26,7 @@ export type MemberCheckContext = {
 export async function examineEach(
   members: readonly Pick<LxdMember, 'server_name' | 'url'>[],
   context: MemberCheckContext,
-): Promise<Finding[]> {
+): Promise<{ findings: Finding[]; cutOff: string[] }> {
   const { endpoints, set, examine, find, respondsAtEndpoint, reporter } = context;
   /**
    * `elsewhere` collects the members that respond only at an address other than the one in the member list.
@@ -40,7 +41,7 @@ export async function examineEach(
     const findings = listed === null ? [] : await examine(listed, name);
     // A server that presents the pinned certificate is the member, so report its findings even if they are
     // errors.
-    if (findings.some(({ check, finding }) => check === 'pin' && finding === 'ok')) return findings;
+    if (presentsPin(findings)) return findings;
     if (await respondsAtEndpoint(name)) {
       elsewhere.push(name);
       return [];
@@ -59,7 +60,7 @@ export async function examineEach(
   const unknownNames = Object.keys(set).filter((name) =>
     members.every(({ server_name }) => server_name !== name),
   );
-  return [
+  const summaries = [
     ...(elsewhere.length === 0
       ? []
       : [
@@ -78,8 +79,8 @@ export async function examineEach(
         RENAME,
       ),
     ),
-    ...findings,
   ];
+  return { findings: [...summaries, ...findings], cutOff: unreachable };
 }
 
 /** Returns false only for a problem that is not a DNS, TCP or TLS failure. */

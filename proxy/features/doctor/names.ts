@@ -1,21 +1,30 @@
 /** Checks that the members, projects and instances which the configuration names exist. */
 
+import type { EndpointCache } from '../../core/cluster/endpoint-cache.ts';
 import type { AlertChannel, ClusterConfig } from '../../core/config/config.ts';
 import { type ClusterNames, unmatchedFilters, unmatchedPatterns } from '../../core/domain/unmatched-names.ts';
 import { createLxdClient } from '../../core/lxd/client.ts';
-import { fetchMembers } from '../../core/lxd/read/cluster.ts';
+import { knownOrigins } from '../../core/lxd/endpoints.ts';
+import { fetchMembers, fetchServer } from '../../core/lxd/read/cluster.ts';
 import { fetchInstanceNames } from '../../core/lxd/read/instances.ts';
 import type { DoctorContext } from './context.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const REMEDY = 'correct the name in the configuration, or remove it';
 
-async function readNames(cluster: ClusterConfig, { timeouts, signal }: DoctorContext): Promise<ClusterNames> {
-  const { key, endpoints } = cluster;
+async function readNames(
+  cluster: ClusterConfig,
+  cache: EndpointCache,
+  { timeouts, signal }: DoctorContext,
+): Promise<ClusterNames> {
+  const { key } = cluster;
+  const origins = knownOrigins(cluster, await cache.load(key));
   const client = createLxdClient(cluster);
   const options = { deadlineMs: timeouts.listMs, signal };
   try {
-    for (const origin of endpoints) {
+    // Asking in turn would spend the time limit on former members.
+    const responses = await Promise.all(origins.map((origin) => fetchServer(client, origin, options)));
+    for (const origin of origins.filter((_, index) => responses[index]?.ok)) {
       const [members, instances] = await Promise.all([
         fetchMembers(client, origin, options),
         fetchInstanceNames(client, origin, options),
@@ -38,13 +47,14 @@ async function readNames(cluster: ClusterConfig, { timeouts, signal }: DoctorCon
 export async function examineNames(
   clusters: readonly ClusterConfig[],
   channels: readonly AlertChannel[],
+  cache: EndpointCache,
   tools: DoctorContext,
 ): Promise<Finding[]> {
   const hasFilters = channels.some(({ members, projects }) => (members ?? projects) !== null);
   const read = await Promise.all(
     clusters
       .filter(({ monitoring }) => hasFilters || monitoring?.watch !== undefined)
-      .map(async (cluster) => ({ cluster, names: await readNames(cluster, tools) })),
+      .map(async (cluster) => ({ cluster, names: await readNames(cluster, cache, tools) })),
   );
   if (read.length === 0) return [];
   const all = read.map(({ names }) => names);

@@ -193,7 +193,7 @@ export function formatRenewed(renewed: RenewedCertificate, displayPath: PathForm
 const RELOAD_NOTE = 'If Rollcall is running, it uses the new certificate within seconds and logs the change.';
 
 export function formatAccepted(accepted: AcceptedCertificate, displayPath: PathFormatter): CommandText {
-  const { name, fingerprint, oldFingerprint, presenting, unreachable, file } = accepted;
+  const { name, fingerprint, oldFingerprint, presenting, unreachable, former, file } = accepted;
   return {
     stdout: lines(
       `${name}: new cluster certificate accepted.`,
@@ -201,6 +201,9 @@ export function formatAccepted(accepted: AcceptedCertificate, displayPath: PathF
       `previous     ${oldFingerprint}`,
       `presented    by ${presenting.join(', ')}`,
       ...(unreachable.length === 0 ? [] : [`no response  from ${unreachable.join(', ')}`]),
+      ...former.map(
+        (origin) => `not a member ${origin} has another certificate; remove it from the configuration`,
+      ),
       `written      ${displayPath(file)}`,
       '',
       RELOAD_NOTE,

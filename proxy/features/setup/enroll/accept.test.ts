@@ -46,6 +46,7 @@ it('writes the certificate that all members present to the configured file', asy
       oldFingerprint,
       presenting: expect.arrayContaining(here.sim.endpoints),
       unreachable: [],
+      former: [],
       file: at('prod-cluster.crt'),
     },
   });
@@ -95,11 +96,23 @@ it.each([
   expect(here.place.files).toEqual(before);
 });
 
-it('changes nothing if one member presents a different certificate', async () => {
+it('names a former member that has its own certificate, and pins that of the cluster', async () => {
+  const fingerprint = await here.sim.control.updateCertificate();
+  const [current, , former] = here.sim.endpoints;
+  here.place.edit(CONFIG, [{ set: ['clusters', 0, 'endpoints'], value: [former] }]);
+  here.place.files.set('/data/prod.endpoints.json', JSON.stringify({ endpoints: [current] }));
+  await here.sim.control.remove('node-3');
+  expect(await accepted(fingerprint, { dataDir: '/data' })).toMatchObject({ value: { former: [former] } });
+  expect(here.place.files.get(at('prod-cluster.crt'))).toBe(here.sim.serverCertPem);
+});
+
+it('changes nothing if an endpoint with another certificate may lead to a member', async () => {
+  await here.sim.control.add('node-4');
   const fingerprint = await here.sim.control.updateCertificate();
   const [, , last] = await here.sim.control.members();
   // The removed member keeps running standalone, at an address that is still configured.
   await here.sim.control.remove(last?.name ?? '');
+  await here.sim.control.stop('node-4');
   const before = new Map(here.place.files);
   expect(await accepted(fingerprint)).toMatchObject({
     ok: false,

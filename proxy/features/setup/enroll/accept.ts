@@ -8,7 +8,7 @@ import { parseFingerprint } from '../../../core/config/values.ts';
 import { createLxdClient } from '../../../core/lxd/client.ts';
 import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
-import { findCluster, loadIdentity } from './configured-cluster.ts';
+import { type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { setInCluster } from './edit-config.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
@@ -33,6 +33,8 @@ export type AcceptedCertificate = {
   /** The servers that present the new certificate. */
   presenting: string[];
   unreachable: string[];
+  /** Configured addresses that present another certificate, and at which no member is listed. */
+  former: string[];
   /** Absolute path of the updated file. */
   file: string;
 };
@@ -52,9 +54,9 @@ export async function accept(request: AcceptRequest): Promise<Result<AcceptedCer
   const identity = loadIdentity(place, cluster.files, fingerprint.value);
   if (!identity.ok) return identity;
 
-  const check = await checkServers(request, cluster.endpoints, identity.value);
+  const check = await checkServers(request, cluster, identity.value);
   if (!check.ok) return check;
-  const { presenting, unreachable, certPem } = check.value;
+  const { presenting, unreachable, former, certPem } = check.value;
   const file = cluster.files.serverCert ?? configPath;
   try {
     // Read the configuration again, in case it was edited in the meantime.
@@ -75,11 +77,14 @@ export async function accept(request: AcceptRequest): Promise<Result<AcceptedCer
     oldFingerprint: cluster.pin,
     presenting,
     unreachable,
+    former,
     file,
   });
 }
 
-type CertificateCheck = { presenting: string[]; unreachable: string[]; certPem: string };
+type CertificateCheck = Pick<AcceptedCertificate, 'presenting' | 'unreachable' | 'former'> & {
+  certPem: string;
+};
 
 /**
  * Verifies the certificate of every configured endpoint and discovered member. No request is sent to a server
@@ -87,37 +92,41 @@ type CertificateCheck = { presenting: string[]; unreachable: string[]; certPem: 
  */
 async function checkServers(
   { name, pause }: AcceptRequest,
-  endpoints: readonly string[],
+  { endpoints, origins: known }: ConfiguredCluster,
   identity: PinnedIdentity,
 ): Promise<Result<CertificateCheck, EnrollFailure>> {
-  const check: CertificateCheck = { presenting: [], unreachable: [], certPem: '' };
-  const origins = [...endpoints];
+  const check: CertificateCheck = { presenting: [], unreachable: [], former: [], certPem: '' };
+  const origins = [...known];
+  const mismatches = new Map<string, string>();
+  let members: string[] | undefined;
   for (const origin of origins) {
     const client = createLxdClient(identity, ENROLL_CLIENT_OPTIONS);
     const response = await client.get(origin, '/1.0', { deadlineMs: 30_000 });
-    check.certPem ||= client.serverCertPem() ?? '';
+    if (response.ok) check.certPem ||= client.serverCertPem() ?? '';
     const learned =
       response.ok && check.presenting.length === 0
         ? await discoverCluster(client, origin, identity.clientCertPem, pause)
         : null;
     await client.close();
-    if (!response.ok && response.error.kind === 'pin-mismatch') {
-      const remedy = `nothing was changed; compare the fingerprint with the output of "lxc info" on a member of ${name}`;
-      return err(
-        serverFailure(
-          `${origin} does not present the specified certificate: ${response.error.message}`,
-          remedy,
-        ),
-      );
+    if (response.ok) check.presenting.push(origin);
+    else if (response.error.kind === 'pin-mismatch') mismatches.set(origin, response.error.message);
+    else check.unreachable.push(origin);
+    if (learned?.ok === true) {
+      members = learned.value.endpoints;
+      origins.push(...members.filter((each) => !origins.includes(each)));
     }
-    if (!response.ok) {
-      check.unreachable.push(origin);
-      continue;
-    }
-    check.presenting.push(origin);
-    if (learned?.ok === true)
-      origins.push(...learned.value.endpoints.filter((each) => !origins.includes(each)));
   }
+  // While a member is unaccounted for, any configured address may be its gateway.
+  const isComplete = members?.every((origin) => check.presenting.includes(origin)) === true;
+  const isFormer = (origin: string): boolean =>
+    members?.includes(origin) === false && (isComplete || !endpoints.includes(origin));
+  for (const [origin, message] of mismatches) {
+    if (isFormer(origin)) continue;
+    const remedy = `nothing was changed; compare the fingerprint with the output of "lxc info" on a member of ${name}`;
+    return err(serverFailure(`${origin} does not present the specified certificate: ${message}`, remedy));
+  }
+  check.former = endpoints.filter((origin) => mismatches.has(origin));
+  check.unreachable = check.unreachable.filter((origin) => endpoints.includes(origin) || !isFormer(origin));
   return check.presenting.length > 0
     ? ok(check)
     : err(

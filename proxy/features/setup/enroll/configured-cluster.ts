@@ -2,9 +2,11 @@
 
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
+import { endpointCacheFile, parseEndpointCache } from '../../../core/cluster/endpoint-cache.ts';
 import { bundleProblem } from '../../../core/config/certificates.ts';
 import { storedPinFile, effectivePin } from '../../../core/config/stored-pin.ts';
 import { parseEndpoint, parseFingerprint } from '../../../core/config/values.ts';
+import { type KnownAddresses, NO_ADDRESSES, knownOrigins } from '../../../core/lxd/endpoints.ts';
 import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
@@ -17,7 +19,10 @@ export type ConfiguredCluster = {
   name: string;
   /** The cluster ID is URL-safe, so suggested shell commands can include it without quoting. */
   id: string;
+  /** The addresses in the configuration. */
   endpoints: string[];
+  /** Those addresses, followed by the ones that monitoring has discovered. */
+  origins: string[];
   /** The effective SHA-256 fingerprint of the cluster certificate, as 64 lowercase hex digits. */
   pin: string;
   /** Absolute paths. `serverCert` is null if the configuration uses `serverFingerprint`. */
@@ -44,7 +49,7 @@ export function findCluster(
       configFailure(`${configPath} ${found.error}`, `run ${INVOCATION.command} check to list the clusters`),
     );
   const { clientCert, clientKey, serverCert, serverFingerprint } = found.value;
-  const endpoints = found.value.endpoints.flatMap((each) => {
+  const endpoints = [...found.value.endpoints, ...found.value.memberAddresses].flatMap((each) => {
     const endpoint = parseEndpoint(each);
     return endpoint.ok ? [endpoint.value] : [];
   });
@@ -65,6 +70,7 @@ export function findCluster(
     name,
     id: found.value.id,
     endpoints,
+    origins: knownOrigins({ endpoints }, readDiscovered(place, dataDir, found.value.id)),
     pin,
     files: {
       config: configPath,
@@ -73,6 +79,16 @@ export function findCluster(
       serverCert: serverFile,
     },
   });
+}
+
+function readDiscovered(place: EnrollFileSystem, dataDir: string | null, id: string): KnownAddresses {
+  try {
+    const text = dataDir === null ? null : place.read(endpointCacheFile(dataDir, id));
+    return text === null ? NO_ADDRESSES : parseEndpointCache(text);
+  } catch {
+    // The file is only a cache.
+    return NO_ADDRESSES;
+  }
 }
 
 function pinOf(text: string): string | null {

@@ -49,6 +49,8 @@ export type ClusterEntry = {
   index: number;
   id: string;
   endpoints: string[];
+  /** The addresses in the `members` option. */
+  memberAddresses: string[];
   clientCert: string | null;
   clientKey: string | null;
   serverCert: string | null;
@@ -81,6 +83,7 @@ export function clusterIn(text: string, name: string): Result<ClusterEntry, stri
     index,
     id: cluster.id,
     endpoints: Array.isArray(endpoints) ? endpoints.map(String) : [],
+    memberAddresses: Object.values(of('members') ?? {}).map(String),
     clientCert: written('clientCert'),
     clientKey: written('clientKey'),
     serverCert: written('serverCert'),

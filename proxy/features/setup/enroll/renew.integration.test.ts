@@ -170,3 +170,15 @@ it('rejects the token of another cluster', async () => {
     error: { what: 'the fingerprint in this token does not match the pinned certificate of prod' },
   });
 });
+
+it('renews through a discovered member after the configured one has left', async () => {
+  here = await scene('lxd-5.21');
+  await enrol(await here.token([]));
+  const [current, , former] = here.sim.endpoints;
+  here.place.edit(CONFIG, [{ set: ['clusters', 0, 'endpoints'], value: [former] }]);
+  await here.sim.control.remove('node-3');
+  expect(await renewed({ dataDir: '/data' })).toMatchObject({ ok: false });
+  here.place.files.set('/data/prod.endpoints.json', JSON.stringify({ endpoints: [current] }));
+  expect(await renewed({ dataDir: '/data' })).toMatchObject({ ok: true });
+  expect(await auth(pair())).toMatchObject({ metadata: { auth: 'trusted' } });
+});

@@ -9,9 +9,7 @@
 import { X509Certificate } from 'node:crypto';
 import { SCRIPTLET_EXTENSION, scriptletCommand } from '../../../core/domain/access/grant.ts';
 import { createLxdClient } from '../../../core/lxd/client.ts';
-import { mostRelevantFailure } from '../../../core/lxd/failure.ts';
 import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
-import { fetchServer } from '../../../core/lxd/read/cluster.ts';
 import { fetchGrant } from '../../../core/lxd/read/grant.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
@@ -22,6 +20,7 @@ import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } f
 import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
+import { type TrustingServer, firstTrusting } from './first-responding.ts';
 import { PKI_HINT, isSignedByCa, remedyAfterAcceptance } from './pki.ts';
 import { NAME_TAKEN_HINT, findIssuer, redeem } from './redeem.ts';
 import { replaceCertificate } from './replace-certificate.ts';
@@ -136,7 +135,7 @@ async function resumeRenewal(
   cluster: ConfiguredCluster,
   next: PinnedIdentity,
 ): Promise<Result<RenewedCertificate, EnrollFailure> | null> {
-  const issuer = await firstTrustingServer(next, cluster.endpoints);
+  const issuer = await firstTrustingServer(next, cluster.origins);
   if (!issuer.ok) {
     return issuer.error.kind === 'untrusted'
       ? null
@@ -145,20 +144,13 @@ async function resumeRenewal(
   return activate(request, cluster, { next, by: 'earlier', origin: issuer.value.origin });
 }
 
-/** Returns the first server that trusts this identity, with its API extensions. */
 async function firstTrustingServer(
   identity: PinnedIdentity,
-  endpoints: readonly string[],
-): Promise<Result<{ origin: string; extensions: ReadonlySet<string> }, Failure>> {
+  origins: readonly string[],
+): Promise<Result<TrustingServer, Failure>> {
   const client = createLxdClient(identity);
-  const failures: Failure[] = [];
   try {
-    for (const origin of endpoints) {
-      const response = await fetchServer(client, origin, { deadlineMs: 5000 });
-      if (response.ok) return ok({ origin, extensions: response.value.value.apiExtensions });
-      failures.push({ ...response.error, message: `${origin}: ${response.error.message}` });
-    }
-    return err(mostRelevantFailure(failures));
+    return await firstTrusting(client, origins);
   } finally {
     await client.close();
   }
@@ -174,7 +166,7 @@ async function renewWithCertificate(
   cluster: ConfiguredCluster,
 ): Promise<Result<string, NotTrusted>> {
   const withToken = `create a new token on a member and run: ${INVOCATION.command} enroll --renew ${cluster.id} TOKEN`;
-  const trusting = await firstTrustingServer(old, cluster.endpoints);
+  const trusting = await firstTrustingServer(old, cluster.origins);
   if (!trusting.ok) {
     const { kind, message } = trusting.error;
     const failure =
@@ -183,7 +175,8 @@ async function renewWithCertificate(
         : serverFailure(message, 'check that this machine can reach the cluster');
     return err({ settled: true, failure });
   }
-  const { origin, extensions } = trusting.value;
+  const { origin, server } = trusting.value;
+  const extensions = server.apiExtensions;
   // In PKI mode, replacing a CA-signed certificate with a self-signed one would lock Rollcall out. Renewing
   // with a token is safe, because the old certificate stays trusted.
   if (isSignedByCa(old.clientCertPem)) {

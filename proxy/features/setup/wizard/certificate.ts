@@ -1,7 +1,6 @@
 /** Plans the certificate that Rollcall presents to browsers. */
 
 import { X509Certificate } from 'node:crypto';
-import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { contentOf } from '../../../core/config/edit-file.ts';
@@ -9,6 +8,7 @@ import { read } from '../../../core/config/environment.ts';
 import { systemFiles } from '../../../core/config/files.ts';
 import { SELF_SIGNED, validityProblem } from '../../../core/config/options/tls.ts';
 import { DAY_MS } from '../../../core/domain/time.ts';
+import { covers } from '../service/public-url.ts';
 import type { Change } from './changes.ts';
 import {
   type Setup,
@@ -93,6 +93,6 @@ function isUsable(setup: Setup, names: readonly string[]): boolean {
   return (
     certificate.validFromDate.getTime() <= Date.now() &&
     certificate.validToDate.getTime() - Date.now() > RENEW_BEFORE_MS &&
-    names.every((name) => (isIP(name) === 0 ? certificate.checkHost(name) : certificate.checkIP(name)))
+    names.every((name) => covers(certificate, name))
   );
 }

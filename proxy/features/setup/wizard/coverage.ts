@@ -1,7 +1,9 @@
 /** Reads what Rollcall's own certificate can see on a cluster. */
 
+import { createEndpointCache } from '../../../core/cluster/endpoint-cache.ts';
 import type { ClusterConfig } from '../../../core/config/config.ts';
 import { createLxdClient } from '../../../core/lxd/client.ts';
+import { knownOrigins } from '../../../core/lxd/endpoints.ts';
 import { type ServerInfo, fetchMembers } from '../../../core/lxd/read/cluster.ts';
 import { fetchGrant } from '../../../core/lxd/read/grant.ts';
 import { fetchAllInstances } from '../../../core/lxd/read/instances.ts';
@@ -24,7 +26,9 @@ export type Coverage = {
   rights: PermissionReport;
 };
 
-export async function readCoverage(cluster: ClusterConfig): Promise<Coverage> {
+export async function readCoverage(cluster: ClusterConfig, dataDir: string): Promise<Coverage> {
+  const { key: id, name } = cluster;
+  const origins = knownOrigins(cluster, await createEndpointCache(dataDir, () => {}).load(id));
   const client = createLxdClient(cluster, ENROLL_CLIENT_OPTIONS);
   async function unlessDenied<T>(request: ReadResult<T>): Promise<T | null> {
     const response = await request;
@@ -36,7 +40,7 @@ export async function readCoverage(cluster: ClusterConfig): Promise<Coverage> {
     );
   }
   try {
-    const { origin, server } = orThrow(await firstResponding(client, cluster));
+    const { origin, server } = orThrow(await firstResponding(client, { id, name, origins }));
     const identity = { fingerprint: client.clientFingerprint(), extensions: server.apiExtensions };
     const members = server.clustered
       ? await unlessDenied(fetchMembers(client, origin, REQUEST_OPTIONS))

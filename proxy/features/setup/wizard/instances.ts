@@ -9,7 +9,7 @@ import { fingerprintOf } from '../enroll/client-pair.ts';
 import { enrollMetrics } from '../enroll/enroll-metrics.ts';
 import { askAccess } from './access-choice.ts';
 import type { Change } from './changes.ts';
-import { type Setup, editConfig } from './context.ts';
+import { type Setup, editConfig, readConfig } from './context.ts';
 import { readCoverage } from './coverage.ts';
 import { parseAnswer } from './dialog.ts';
 import { orThrow, usageError } from './error.ts';
@@ -42,7 +42,7 @@ async function planAccess(
   const chosen = written && parseAnswer({ flag: '--instance-access', parse: parseMethod }, written);
   const { admin } = target;
   const cluster = findEnrolled(setup, target);
-  const coverage = cluster && (await readCoverage(cluster));
+  const coverage = cluster && (await readCoverage(cluster, readConfig(setup).dataDir));
   const hasAccess = coverage ? !isLimitedToProjects(coverage.grant) : admin?.server.hasIdentities === true;
   if (coverage?.grant?.scriptlet && admin !== null)
     return { changes: await planScriptletUpdate(setup, target, admin.client), gainsAccess: false };

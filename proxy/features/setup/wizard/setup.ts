@@ -8,6 +8,7 @@ import { clusterVariablesIn } from '../../../core/config/environment.ts';
 import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
 import { isLoopback } from '../../../core/config/values.ts';
 import { type Installation, providesService } from '../service/installation.ts';
+import { checkAddress, checkCoverage, readHostAddresses, setupCommandFor } from '../service/public-url.ts';
 import { CONFIG_FILE } from '../service/unit.ts';
 import { planActions } from './actions.ts';
 import { planChannel, planHeartbeat } from './alerts.ts';
@@ -74,6 +75,7 @@ async function planAndApply(setup: Setup): Promise<Output> {
     given.switches.has('dry-run') ||
     (changes.length > 0 && !(await dialog.confirm('Apply these changes?', true)))
   ) {
+    reportUrl(setup);
     dialog.close('Nothing was changed.');
     return successOutput('');
   }
@@ -114,7 +116,7 @@ async function report(setup: Setup, target: Target, isCertificateReplaced: boole
   const { monitored, missing } = summarize(
     config,
     cluster,
-    await readCoverage(cluster),
+    await readCoverage(cluster, config.dataDir),
     target.admin !== null,
   );
   dialog.section('Monitored', monitored);
@@ -125,5 +127,14 @@ async function report(setup: Setup, target: Target, isCertificateReplaced: boole
     dialog.section('The certificate was replaced', [
       'Programs and kiosks that trust only the old one need the new one.',
     ]);
+  reportUrl(setup);
   dialog.close(describeNextStep(setup, config));
+}
+
+/** Setup only names the command, because a new URL can replace the certificate that kiosks trust. */
+function reportUrl(setup: Setup): void {
+  const config = readConfig(setup);
+  const command = setupCommandFor(config, setup.given.values.config);
+  for (const concern of [checkAddress(config, readHostAddresses(), command), checkCoverage(config, command)])
+    if (concern !== null) setup.dialog.section('Check the address', [`${concern.what};`, concern.remedy]);
 }
