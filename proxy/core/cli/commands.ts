@@ -68,6 +68,7 @@ export const SWITCHES = {
   'with-tokens': { help: 'include API tokens and display links' },
   'keep-damaged': { help: 'import damaged rows as they are instead of failing' },
   'dry-run': { help: 'print the plan without changing anything' },
+  'no-revoke': { help: 'remove a cluster that is gone for good, without contacting it' },
   yes: { help: 'ask no questions' },
 } as const;
 
@@ -225,8 +226,9 @@ export const COMMANDS = [
     details:
       'Runs lxc or incus to remove the certificates, identities, group and pending tokens of Rollcall from a\n' +
       'cluster, then removes the cluster from the configuration file and deletes its keys. The history is kept. It lists\n' +
-      'the changes and asks first. NAME defaults to the cluster of this member, or to the one that --remote reaches.',
-    options: ['config', 'local', 'remote', 'client', 'yes'],
+      'the changes and asks first. NAME defaults to the cluster of this member, or to the one that --remote reaches.\n' +
+      'If the cluster cannot be reached, it offers to remove it only from this host, and lists what stays trusted.',
+    options: ['config', 'local', 'remote', 'client', 'no-revoke', 'yes'],
     operand: { name: 'NAME', required: false },
   },
   {

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import type { Readable, Writable } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { CommandArgs } from '../../../core/cli/command-line.ts';
@@ -11,17 +12,25 @@ import { type ConfigResult, DEFAULT_FILE } from '../../../core/config/parse-conf
 import { formatProblem } from '../../../core/config/problems.ts';
 import { formatLines } from '../../../core/util/escape-control-characters.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
-import { SNAP_DIRECTORIES, findAdminClient } from '../enroll/admin/client.ts';
+import { type Result, err, ok } from '../../../core/util/result.ts';
+import { type AdminClient, SNAP_DIRECTORIES, findAdminClient } from '../enroll/admin/client.ts';
+import type { ClusterChoice } from '../enroll/enroll-with-client.ts';
+import type { EnrollFailure } from '../enroll/failure.ts';
 import { systemFileSystem } from '../enroll/system-file-system.ts';
-import { type UnenrollPlan, applyUnenroll, planUnenroll } from '../enroll/unenroll/unenroll.ts';
+import {
+  type UnenrollPlan,
+  applyUnenroll,
+  planUnenroll,
+  planWithoutServer,
+} from '../enroll/unenroll/unenroll.ts';
 import { enrollFailureOutput } from './enroll.ts';
 
 type UnenrollCommand = {
   given: CommandArgs;
   env: Environment;
   cwd: string;
-  stdin: NodeJS.ReadStream;
-  stdout: NodeJS.WriteStream;
+  stdin: Readable & { isTTY: boolean };
+  stdout: Writable & { isTTY: boolean };
   readSettings: (files?: Files) => ConfigResult;
 };
 
@@ -37,19 +46,17 @@ export async function unenrollCommand({
   stdout,
   readSettings,
 }: UnenrollCommand): Promise<Output> {
-  const { remote = null, client = null, config = DEFAULT_FILE } = given.values;
-  if (given.switches.has('local') && remote !== null)
+  const { remote, config = DEFAULT_FILE } = given.values;
+  if (given.switches.has('local') && remote !== undefined)
     return errorOutput('use either --local or --remote NAME');
-  const withoutClient = 'install one and use --remote NAME, or see "Remove a cluster" in docs/enrollment.md';
-  const admin = await findAdminClient({ remote, client, env, fallbacks: SNAP_DIRECTORIES, withoutClient });
-  if (!admin.ok) return enrollFailureOutput(admin.error);
   const settings = readSettings();
   const { dataDir, listen, tls } = settings.ok ? settings.config : settings.partial;
   const configPath = resolve(cwd, config);
   const choice = { place: systemFileSystem, configPath, dataDir, name: given.operand };
-  const planned = await planUnenroll(admin.value, choice);
-  if (!planned.ok) return enrollFailureOutput(planned.error);
-  const plan = planned.value;
+  const asks = stdin.isTTY && stdout.isTTY && !given.switches.has('yes');
+  const selected = await selectRemoval({ given, env, stdout }, choice, asks);
+  if (!selected.ok) return enrollFailureOutput(selected.error);
+  const { admin, plan } = selected.value;
   const after = readSettings({
     ...systemFiles,
     read: (path) => (path === configPath && plan.config !== null ? plan.config.text : systemFiles.read(path)),
@@ -65,24 +72,29 @@ export async function unenrollCommand({
 
   stdout.write(formatPlan(plan, configPath));
   if (!given.switches.has('yes')) {
-    if (!stdin.isTTY || !stdout.isTTY) return errorOutput('nothing was changed; to remove these, pass --yes');
+    if (!asks) return errorOutput('nothing was changed; to remove these, pass --yes');
     const { confirm } = await import('@clack/prompts');
     const answer = await confirm({
-      message: 'Remove these?',
+      message:
+        admin === null
+          ? 'Is the cluster gone for good? Remove these without revoking anything?'
+          : 'Remove these?',
       initialValue: false,
       input: stdin,
       output: stdout,
     });
     if (answer !== true) return errorOutput('nothing was changed', EXIT.failed);
-    if (!isDeepStrictEqual(await planUnenroll(admin.value, choice), planned))
+    const latest = admin === null ? planWithoutServer(choice) : await planUnenroll(admin, choice);
+    if (!isDeepStrictEqual(latest, ok(plan)))
       return errorOutput(
         'the cluster or the configuration changed in the meantime, so nothing was removed; run the command again',
         EXIT.failed,
       );
   }
-  const applied = await applyUnenroll(admin.value, choice, plan, () => {
+  const applied = await applyUnenroll(admin, choice, plan, async () => {
+    if (admin === null) return;
     stdout.write('Waiting a few seconds, so that a running Rollcall stops monitoring first.\n');
-    return pause(RELOAD_WAIT_MS);
+    await pause(RELOAD_WAIT_MS);
   });
   if (!applied.ok) return enrollFailureOutput(applied.error);
   const demo = plan.config?.isLastCluster
@@ -91,6 +103,53 @@ export async function unenrollCommand({
   return successOutput(
     formatLines([`Removed ${plan.name}. Its history was not deleted.${demo}`, ...plan.followUp]),
   );
+}
+
+/** `admin` is null if the cluster is only removed from this host. */
+type SelectedRemoval = { admin: AdminClient | null; plan: UnenrollPlan };
+
+/** An outage may be brief, so only `--no-revoke` or the answer to a question can skip the revocation. */
+async function selectRemoval(
+  { given, env, stdout }: Pick<UnenrollCommand, 'given' | 'env' | 'stdout'>,
+  choice: ClusterChoice,
+  asks: boolean,
+): Promise<Result<SelectedRemoval, EnrollFailure>> {
+  const local = planWithoutServer(choice);
+  if (given.switches.has('no-revoke')) return local.ok ? ok({ admin: null, plan: local.value }) : local;
+  const full = await planWithClient(given, env, choice);
+  if (full.ok) return full;
+  const { what, remedy } = full.error;
+  if (local.ok && asks) {
+    stdout.write(
+      formatLines([`The certificates of ${local.value.name} cannot be revoked: ${what}; ${remedy}.`]),
+    );
+    return ok({ admin: null, plan: local.value });
+  }
+  if (!local.ok && choice.name !== null) return full;
+  const subject = local.ok
+    ? `${local.value.name} is gone for good, pass`
+    : 'a cluster is gone for good, pass its name and';
+  return err({
+    ...full.error,
+    remedy: `${remedy}; if ${subject} --no-revoke, which leaves Rollcall's certificates trusted there`,
+  });
+}
+
+async function planWithClient(
+  { values: { remote, client } }: CommandArgs,
+  env: Environment,
+  choice: ClusterChoice,
+): Promise<Result<SelectedRemoval, EnrollFailure>> {
+  const admin = await findAdminClient({
+    remote: remote ?? null,
+    client: client ?? null,
+    env,
+    fallbacks: SNAP_DIRECTORIES,
+    withoutClient: 'install one and use --remote NAME',
+  });
+  if (!admin.ok) return admin;
+  const plan = await planUnenroll(admin.value, choice);
+  return plan.ok ? ok({ admin: admin.value, plan: plan.value }) : plan;
 }
 
 function formatPlan({ name, removals, config, files, kept }: UnenrollPlan, configPath: string): string {

@@ -126,7 +126,9 @@ it('changes nothing if the name or the cluster is already enrolled', async () =>
   const { admin, run } = await setUp('lxd-6');
   await run();
   admin.writes = [];
-  expect(await run()).toMatchObject({ error: { remedy: 'use another --name' } });
+  expect(await run()).toMatchObject({
+    error: { remedy: 'use another --name, or remove that cluster and its files with rollcall unenroll prod' },
+  });
   expect(await run('other')).toMatchObject({ error: { remedy: expect.stringContaining('--renew prod') } });
   expect(admin.writes).toEqual([]);
 });

@@ -136,12 +136,13 @@ export function readConfig({
     );
   const same = name === null ? undefined : known.value.find(({ id }) => id === idFromName(name));
   if (same !== undefined) {
-    return err(configFailure(`${configPath} already has a cluster "${same.name}"`, 'use another --name'));
+    const remedy = `use another --name, or remove that cluster and its files with ${INVOCATION.command} unenroll ${same.id}`;
+    return err(configFailure(`${configPath} already has a cluster "${same.name}"`, remedy));
   }
   return ok({ text, ids: known.value.map(({ id }) => id) });
 }
 
-type EnrolledFiles = Enrolled['files'] & { name: string };
+type EnrolledFiles = Enrolled['files'] & { name: string; later: string[] };
 
 /** The files are named after the cluster and stored next to the configuration file. */
 const filesFor = (config: string, name: string): EnrolledFiles => {
@@ -152,6 +153,7 @@ const filesFor = (config: string, name: string): EnrolledFiles => {
     clientCert: `${path}.crt`,
     clientKey: `${path}.key`,
     serverCert: `${path}-cluster.crt`,
+    later: ['metrics', 'actions'].flatMap((use) => [`${path}-${use}.key`, `${path}-${use}.crt`]),
   };
 };
 
@@ -161,7 +163,7 @@ const filesFor = (config: string, name: string): EnrolledFiles => {
  */
 async function finishEnrollment(
   request: EnrollRequest,
-  { client, identity, origin, files: { name, ...files } }: TrustedClient<EnrolledFiles>,
+  { client, identity, origin, files: { name, later: _later, ...files } }: TrustedClient<EnrolledFiles>,
   { progress, isConfigured }: { progress: Progress; isConfigured: boolean },
 ): Promise<Result<Enrolled, EnrollFailure>> {
   const learned = await discoverCluster(client, origin, identity.clientCertPem, request.pause);

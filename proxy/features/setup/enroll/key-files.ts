@@ -13,12 +13,26 @@ const unwritable = (path: string, reason: string): Result<never, EnrollFailure> 
     ),
   );
 
-/** `texts` maps paths to their content. `steps` are recorded with the paths, before anything is written. */
+const inTheWay = (path: string, others: readonly string[]): Result<never, EnrollFailure> =>
+  others.length === 0
+    ? unwritable(path, 'the file already exists')
+    : err(
+        configFailure(
+          `these files already exist: ${[path, ...others].join(', ')}`,
+          'remove them if they are left from a former cluster, or use another --name or --config',
+        ),
+      );
+
+/**
+ * `texts` maps paths to their content. `steps` are recorded with the paths, before anything is written.
+ * `later` are the files that further steps would write, so that one error names all that are in the way.
+ */
 export function writeKeyFiles(
   place: EnrollFileSystem,
   progress: Progress,
   texts: ReadonlyMap<string, string>,
   steps: Parameters<Progress['record']>[0],
+  later: readonly string[] = [],
 ): Result<null, EnrollFailure> {
   const { files: earlier = [], pair: earlierPair } = progress.read();
   const created: string[] = [];
@@ -30,9 +44,13 @@ export function writeKeyFiles(
       const found = place.read(each);
       return found !== null && [...texts.values()].some((text) => text.startsWith(found));
     });
-    for (path of texts.keys())
-      if (!leftovers.includes(path) && place.read(path) !== null)
-        return unwritable(path, 'the file already exists');
+    const existing = (paths: readonly string[]): string[] =>
+      paths.filter((each) => {
+        path = each;
+        return !leftovers.includes(each) && place.read(each) !== null;
+      });
+    const [taken, ...alsoTaken] = existing([...texts.keys()]);
+    if (taken !== undefined) return inTheWay(taken, [...alsoTaken, ...existing(later)]);
     for (path of leftovers) if (place.read(path) !== texts.get(path)) place.remove(path);
     const recorded = progress.record({ ...steps, files: [...texts.keys()] });
     if (!recorded.ok) return recorded;

@@ -19,7 +19,14 @@ import { type TokenIssuer, NAME_TAKEN_HINT, findIssuer, redeem } from './redeem.
 import type { EnrollToken } from './token.ts';
 
 /** The cluster's name and the absolute output paths. The cluster certificate is saved only if `serverCert` is set. */
-export type PairFiles = { name: string; clientCert: string; clientKey: string; serverCert?: string };
+export type PairFiles = {
+  name: string;
+  clientCert: string;
+  clientKey: string;
+  serverCert?: string;
+  /** Files that other certificates of the cluster would use. */
+  later?: readonly string[];
+};
 
 export type TrustRequest<Files> = {
   token: EnrollToken;
@@ -68,7 +75,13 @@ export async function becomeTrusted<Files extends PairFiles, T>(
     ]);
     // The files come first, so that a full disk does not waste the single-use token.
     const { certPem, keyPem } = pair;
-    const written = writeKeyFiles(place, progress, texts, { name: files.name, pair: { certPem, keyPem } });
+    const written = writeKeyFiles(
+      place,
+      progress,
+      texts,
+      { name: files.name, pair: { certPem, keyPem } },
+      files.later,
+    );
     if (!written.ok) return written;
     const known = earlier && (await fetchServer(client, issuer.value.origin, REQUEST_OPTIONS));
     if (known?.ok === false && known.error.kind !== 'untrusted')

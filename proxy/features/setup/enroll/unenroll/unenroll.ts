@@ -1,31 +1,20 @@
 /** Removes what enrollment added to a cluster, to the configuration file and next to that file. */
 
-import { dirname, join, resolve } from 'node:path';
-import { contentOf, valueAt } from '../../../../core/config/edit-file.ts';
-import { storedPinFile } from '../../../../core/config/stored-pin.ts';
 import { idFromName } from '../../../../core/config/values.ts';
 import { type Result, err, ok } from '../../../../core/util/result.ts';
 import type { AdminClient } from '../admin/client.ts';
 import { type AdminServer, inspectServer } from '../admin/server.ts';
-import { fingerprintOf, isCreatedByRollcall } from '../client-pair.ts';
-import { type ConfiguredCluster, readRequired } from '../configured-cluster.ts';
+import { findCluster, readRequired } from '../configured-cluster.ts';
 import { clusterIn, clustersIn } from '../edit-config.ts';
 import { type ClusterChoice, reachCluster } from '../enroll-with-client.ts';
+import { readConfig } from '../enroll.ts';
 import { type EnrollFailure, configFailure, reasonOf, serverFailure } from '../failure.ts';
-import { ENROLLMENT_TASKS, progressOf } from '../progress.ts';
-import { type ConfigPlan, planConfig } from './config-plan.ts';
+import { progressOf } from '../progress.ts';
 import { readInventory } from './inventory.ts';
+import { type LocalPlan, pathsIn, planLocal } from './local-plan.ts';
 import { type ServerPlan, planServer } from './server-plan.ts';
 
-export type UnenrollPlan = ServerPlan & {
-  name: string;
-  serverFingerprint: string;
-  /** The certificates that enrollment created. */
-  fingerprints: string[];
-  /** Null if an earlier run has already removed the cluster from the configuration. */
-  config: ConfigPlan | null;
-  files: string[];
-};
+export type UnenrollPlan = ServerPlan & LocalPlan;
 
 /** Changes nothing. */
 export async function planUnenroll(
@@ -65,93 +54,47 @@ async function planAll(
   const { server, cluster } = reached.value;
   const inventory = await readInventory(client, server);
   if (!inventory.ok) return inventory;
-  const text = readRequired(choice.place, choice.configPath);
-  if (!text.ok) return text;
-  const config = planConfig(text.value, cluster.name);
-  if (!config.ok) return err(configFailure(`${choice.configPath} ${config.error}`, 'nothing was changed'));
-  try {
-    const own = findOwnFiles(choice, cluster, text.value, config.value.text);
-    const { removals, kept, followUp } = planServer(inventory.value, own.fingerprints);
-    return ok({
-      name: cluster.name,
-      serverFingerprint: server.fingerprint,
-      fingerprints: [...own.fingerprints],
-      removals,
-      followUp,
-      kept: [...kept, ...own.kept],
-      config: config.value,
-      files: own.files,
-    });
-  } catch (error) {
-    return err(
-      configFailure(
-        `the files of ${cluster.name} cannot be read: ${reasonOf(error)}`,
-        'run the command as their owner or with sudo',
-      ),
-    );
-  }
+  const local = planLocal(choice, cluster);
+  if (!local.ok) return local;
+  const plan = planServer(inventory.value, new Set(local.value.fingerprints));
+  return ok({ ...local.value, ...plan, kept: [...plan.kept, ...local.value.kept] });
 }
 
-type OwnFiles = { fingerprints: Set<string>; files: string[]; kept: string[] };
-
-const stringsIn = (data: unknown): string[] =>
-  typeof data === 'string' ? [data] : Object.values(data ?? {}).flatMap(stringsIn);
-
-const pathsIn = (text: string, configPath: string): Set<string> =>
-  new Set(stringsIn(contentOf(text)).map((each) => resolve(dirname(configPath), each)));
-
-/** `before` and `after` are the configuration with and without the cluster. */
-function findOwnFiles(
-  { place, configPath, dataDir = null }: ClusterChoice,
-  { name, id, pin }: ConfiguredCluster,
-  before: string,
-  after: string,
-): OwnFiles {
-  const directory = dirname(configPath);
-  const stillUsed = pathsIn(after, configPath);
-  const entry = clusterIn(before, name);
-  const settings = entry.ok ? valueAt(contentOf(before), ['clusters', entry.value.index]) : null;
-  const own: OwnFiles = { fingerprints: new Set(), files: [], kept: [] };
-  for (const section of [[], ['metrics'], ['actions']]) {
-    const [cert, key] = ['clientCert', 'clientKey'].map((field) => valueAt(settings, [...section, field]));
-    if (typeof cert !== 'string' || typeof key !== 'string') continue;
-    // An interrupted renewal leaves a second pair, which may already be trusted.
-    for (const suffix of ['', '.new']) {
-      const path = resolve(directory, cert + suffix);
-      const pem = place.read(path);
-      if (pem === null) continue;
-      if (stillUsed.has(path)) own.kept.push(`${path} and its trust: another cluster uses it`);
-      else if (isCreatedByRollcall(pem)) {
-        own.fingerprints.add(fingerprintOf(pem));
-        own.files.push(path, resolve(directory, key + suffix));
-      } else own.kept.push(`${path} and its trust: Rollcall did not create it`);
-    }
-  }
-  // An interrupted enrollment may have left a trusted key that the configuration does not list.
-  for (const task of ENROLLMENT_TASKS) {
-    const progress = progressOf({ place, configPath }, task, pin);
-    const { pair, files = [] } = progress.read();
-    if (files.some((path) => stillUsed.has(path))) continue;
-    if (pair !== undefined) own.fingerprints.add(fingerprintOf(pair.certPem));
-    const written = files.filter((path) => [pair?.certPem, pair?.keyPem].includes(place.read(path) ?? ''));
-    own.files.push(...written, progress.path);
-  }
-  const pins = [
-    join(directory, `${id}-cluster.crt`),
-    ...(dataDir === null ? [] : [storedPinFile(dataDir, id)]),
-  ];
-  const files = [...new Set([...own.files, ...pins])].filter(
-    (path) => !stillUsed.has(path) && place.read(path) !== null,
+/** Plans the removal of a cluster that is gone for good. Without a name, it takes the only configured one. */
+export function planWithoutServer(choice: ClusterChoice): Result<UnenrollPlan, EnrollFailure> {
+  const { place, configPath, dataDir = null } = choice;
+  const config = readConfig({ ...choice, name: null });
+  if (!config.ok) return config;
+  const [only, other] = config.value.ids;
+  if (only === undefined)
+    return err(configFailure(`${configPath} has no cluster`, 'select another file with --config FILE'));
+  if (choice.name === null && other !== undefined)
+    return err(
+      configFailure(`${configPath} has several clusters`, `name one of ${config.value.ids.join(', ')}`),
+    );
+  const cluster = findCluster(place, configPath, choice.name ?? only, dataDir);
+  if (!cluster.ok) return cluster;
+  const local = planLocal(choice, cluster.value);
+  if (!local.ok) return local;
+  const { fingerprints, kept } = local.value;
+  const trusted = fingerprints.map(
+    (each) => `certificate ${each.slice(0, 12)}: it is not revoked, so the cluster still trusts it`,
   );
-  return { ...own, files };
+  return ok({
+    ...local.value,
+    removals: [],
+    kept: [...trusted, 'any group, pending token and scriptlet that Rollcall added to the cluster', ...kept],
+    followUp: ['Nothing was revoked. If the cluster comes back, see docs/enrollment.md#remove-a-cluster.'],
+  });
 }
 
 /**
  * The monitoring stops first, because a running Rollcall would report a revoked certificate as an outage. The
- * recorded progress lets the command be repeated after the cluster has left the configuration.
+ * recorded progress lets the command be repeated after the cluster has left the configuration. `client` is null for
+ * a plan that removes nothing from the server.
  */
 export async function applyUnenroll(
-  client: AdminClient,
+  client: AdminClient | null,
   choice: ClusterChoice,
   plan: UnenrollPlan,
   waitForReload: () => Promise<void>,
@@ -169,8 +112,8 @@ export async function applyUnenroll(
   }
   await waitForReload();
   for (const { label, request } of plan.removals) {
-    const removed = await client.send(request);
-    if (!removed.ok)
+    const removed = await client?.send(request);
+    if (removed?.ok === false)
       return err(
         serverFailure(
           `${name} is no longer monitored, but the ${label} could not be removed: ${removed.error}`,
