@@ -15,6 +15,7 @@ export const LATER_RELEASES = [
   '9add86ba',
   'aa509cd3',
   'f6ef6b6d',
+  '7e40f418',
 ] as const;
 export type LaterRelease = (typeof LATER_RELEASES)[number];
 export const RELEASES = ['2bff5bf', ...LATER_RELEASES] as const;

@@ -34,6 +34,7 @@ const RANGES: Record<Release, string> = {
   '9add86ba': 'from=2026-12-31T11:49:41.377Z&to=2026-12-31T11:58:26.285Z',
   aa509cd3: 'from=2027-01-01T02:29:59.715Z&to=2027-01-01T02:37:41.212Z',
   f6ef6b6d: 'from=2027-01-01T21:00:05.515Z&to=2027-01-01T21:25:22.605Z',
+  '7e40f418': 'from=2027-01-03T02:08:23.619Z&to=2027-01-03T02:20:34.913Z',
 };
 
 const text = z.string();
@@ -507,6 +508,9 @@ describe('aa509cd3', () => {
   });
 });
 
+const including = (items: object[]): unknown =>
+  expect.arrayContaining(items.map((item) => expect.objectContaining(item)));
+
 describe('f6ef6b6d', () => {
   const expected = RecordedOutages.extend({
     frames: z.record(text, row),
@@ -515,8 +519,6 @@ describe('f6ef6b6d', () => {
     backupFailures: z.record(text, rows),
     trails: z.object({ to: text, response: z.object({ members: row }) }),
   }).parse(readReleasedJson('expected.json', 'f6ef6b6d'));
-  const including = (items: object[]): unknown =>
-    expect.arrayContaining(items.map((item) => expect.objectContaining(item)));
 
   it.each(SOURCES)('reads the spans, the trails and the availability from the %s', async (_source, open) => {
     const { instanceSpans: spans, trails, availability, range } = expected;
@@ -546,6 +548,55 @@ describe('f6ef6b6d', () => {
       await expectResponses(await open('f6ef6b6d'), responses);
     },
   );
+});
+
+describe('7e40f418', () => {
+  const expected = RecordedOutages.omit({ instanceSpans: true })
+    .extend({
+      earlier: z.record(text, row),
+      frames: z.record(text, row),
+      upgradeRoles: z.record(text, row),
+      maintenance: z.array(z.looseObject({ id: text })),
+      audit: rows,
+      alerts: rows,
+      silences: rows,
+      tokens: rows,
+      displays: rows,
+    })
+    .parse(readReleasedJson('expected.json', '7e40f418'));
+
+  it.each(SOURCES)(
+    'reads the incidents, their earlier ones and the availability from the %s',
+    async (_source, open) => {
+      const { incidents, earlier, availability } = expected;
+      const responses: Responses = { [`${API}/uptime?at=${availability.at}`]: availability.response };
+      for (const incident of incidents) responses[`/api/incidents/${incident.id}`] = incident;
+      for (const [id, response] of Object.entries(earlier))
+        responses[`/api/incidents/${id}/earlier`] = response;
+      await expectResponses(await open('7e40f418'), responses);
+    },
+  );
+
+  it.each(SOURCES)('reads the upgrade that left a member behind from the %s', async (_source, open) => {
+    const responses: Responses = {};
+    for (const [at, frame] of Object.entries(expected.frames)) {
+      const roles = Object.entries(expected.upgradeRoles[at] ?? {});
+      const members = including(roles.map(([server_name, upgrade]) => ({ server_name, upgrade })));
+      responses[`${API}?at=${at}`] = { snapshot: { ...frame, members } };
+    }
+    await expectResponses(await open('7e40f418'), responses);
+  });
+
+  it('reads the alerts and what operators did', async () => {
+    const { maintenance, audit, alerts, silences, tokens, displays } = expected;
+    await expectResponses(await copyStore('7e40f418'), {
+      ...Object.fromEntries(maintenance.map((run) => [`${API}/maintenance/${run.id}`, run])),
+      [`/api/audit?${RANGES['7e40f418']}`]: { entries: audit },
+      '/api/alerts': { alerts, silences },
+      '/api/tokens': { tokens },
+      '/api/displays': { displays },
+    });
+  });
 });
 
 it('rejects the export of a newer store format', async () => {
