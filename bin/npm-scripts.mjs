@@ -30,6 +30,8 @@ const COMMANDS = {
   'test:install': { programs: [['e2e/packages/install.ts', ...args]] },
   simulate: { programs: [['e2e/simulation/main.ts', ...args]] },
   check: { programs: [['bin/check/main.ts', ...args]] },
+  format: { programs: [['node_modules/oxfmt/bin/oxfmt', ...args]] },
+  script: { builds: true, programs: [args], input: true },
   licences: { programs: [['bin/check/licenses.ts', ...args]] },
   sbom: { programs: [['packaging/sbom.ts', ...args]] },
   release: { builds: true, bundlesNode: true, programs: [['packaging/release.ts', ...args]] },
@@ -38,7 +40,10 @@ const COMMANDS = {
   dev: { programs: [proxy, vite] },
 };
 
-if (Object.hasOwn(COMMANDS, command)) {
+if (command === 'script' && args.length === 0) {
+  process.stderr.write('Usage: npm run script -- FILE [ARGUMENT...]\n');
+  process.exitCode = 2;
+} else if (Object.hasOwn(COMMANDS, command)) {
   process.exitCode = await launch({ dependencies: 'full', ...COMMANDS[command] });
 } else {
   process.stderr.write(`Usage: node bin/npm-scripts.mjs ${Object.keys(COMMANDS).join(' | ')}\n`);
