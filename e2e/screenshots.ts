@@ -1,6 +1,6 @@
 /**
- * `node e2e/screenshots.ts [board|review|maintenance|demo]` regenerates docs/screenshots. All sets except
- * `demo` use real three-member LXD clusters, which require root on Linux.
+ * Regenerates docs/screenshots, or only the sets that the arguments name. `board` and `maintenance`
+ * use real three-member LXD clusters, which require root on Linux.
  */
 
 import { argv, stderr } from 'node:process';
@@ -9,14 +9,14 @@ import { captureDashboard } from './screenshots/dashboard.ts';
 import { captureDemo } from './screenshots/demo.ts';
 import { withEnvironment } from './screenshots/environment.ts';
 import { captureMaintenance } from './screenshots/maintenance.ts';
-import { captureReview } from './screenshots/review.ts';
+import { captureSite } from './screenshots/site.ts';
 
 /** Each set starts with a new, healthy cluster. */
 const SUBJECTS = new Map([
   ['board', () => withEnvironment(captureDashboard, startContainers)],
-  ['review', () => withEnvironment(captureReview, startContainers)],
   ['maintenance', captureMaintenance],
   ['demo', captureDemo],
+  ['site', captureSite],
 ]);
 
 const wanted = argv.slice(2);

@@ -78,7 +78,7 @@ async function stageIncident(cluster: TestCluster): Promise<string> {
   const observer = observeLxd(cluster);
   try {
     const linger = () => sleep(LINGER_MS);
-    const events = await playIncident({ cluster, truth: observer, watch: null, linger });
+    const events = await playIncident({ cluster, truth: observer, linger });
     return events.map(describeIncidentEvent).join('\n');
   } finally {
     await observer.close();

@@ -14,47 +14,23 @@ import type { TestCluster } from './cluster.ts';
 export type IncidentEvent =
   | { atMs: number; kind: 'daemon'; member: string; word: 'silent' | 'answering' }
   | { atMs: number; kind: 'status'; member: string; word: string }
-  | { atMs: number; kind: 'leader'; member: string; word: 'leads' }
-  | { atMs: number; kind: 'rollcall'; member: null; word: 'stopped' | 'killed' | 'started' };
-
-/** Controls the Rollcall under test. `noticed` resolves when its live state reflects the event. */
-export type ProxyControl = {
-  stop(): Promise<unknown>;
-  kill(): Promise<unknown>;
-  start(): Promise<unknown>;
-  noticed(event: IncidentEvent): Promise<unknown>;
-};
+  | { atMs: number; kind: 'leader'; member: string; word: 'leads' };
 
 export type IncidentOptions = {
   cluster: TestCluster;
   truth: LxdObserver;
-  /** Null if Rollcall is managed externally. */
-  watch: ProxyControl | null;
   /** Awaited before each recovery or new fault. By default, a fault lasts only until it is detected. */
   linger?: () => Promise<unknown>;
-  tell?: (event: IncidentEvent) => void;
 };
 
 /**
- * A follower freezes and resumes. The leader crashes and restarts. Another member is evacuated, then restored
- * while Rollcall is stopped. Rollcall crashes, and a member stops before Rollcall restarts. All members start
- * and end Online. Takes about 90 s plus ten calls of `linger`.
+ * A follower freezes and resumes. The leader crashes and restarts. Another member is evacuated and restored, and
+ * one is stopped and started. All members start and end Online. Takes about 90 s plus seven calls of `linger`.
  */
-export async function playIncident({
-  cluster,
-  truth,
-  watch,
-  linger,
-  tell,
-}: IncidentOptions): Promise<IncidentEvent[]> {
+export async function playIncident({ cluster, truth, linger }: IncidentOptions): Promise<IncidentEvent[]> {
   const events: IncidentEvent[] = [];
-  let missed: IncidentEvent[] = [];
-  let watching = watch !== null;
-  const record = async (event: IncidentEvent): Promise<number> => {
+  const record = (event: IncidentEvent): number => {
     events.push(event);
-    tell?.(event);
-    if (watching) await watch?.noticed(event);
-    else missed.push(event);
     return event.atMs;
   };
   const waitForList = (
@@ -79,27 +55,11 @@ export async function playIncident({
     const right = (word: MemberListSample): boolean =>
       isReliable(word, gone) && statusIn(word, member) === status;
     const { atMs } = await waitForList(`${member} is ${status}`, sinceMs, right);
-    await record({ atMs, kind: 'status', member, word: status });
+    record({ atMs, kind: 'status', member, word: status });
   };
   const others = async (...not: string[]): Promise<string[]> => {
     const leader = await cluster.leader();
     return cluster.memberNames.filter((name) => name !== leader && !not.includes(name));
-  };
-  const end = async (word: 'stopped' | 'killed'): Promise<void> => {
-    if (watch === null) return;
-    // Rollcall counts as running until its process exits.
-    const atMs = Date.now();
-    watching = false;
-    await (word === 'stopped' ? watch.stop() : watch.kill());
-    await record({ atMs, kind: 'rollcall', member: null, word });
-  };
-  const begin = async (): Promise<void> => {
-    if (watch === null) return;
-    await watch.start();
-    watching = true;
-    await record({ atMs: Date.now(), kind: 'rollcall', member: null, word: 'started' });
-    for (const event of missed) await watch.noticed(event);
-    missed = [];
   };
 
   const [hangs = ''] = await others();
@@ -113,7 +73,7 @@ export async function playIncident({
     isReliable(word, leader),
   );
   const heir = next.list.find(({ roles }) => roles.includes('database-leader'))?.server_name ?? '';
-  await record({ atMs: next.atMs, kind: 'leader', member: heir, word: 'leads' });
+  record({ atMs: next.atMs, kind: 'leader', member: heir, word: 'leads' });
   await becomes(leader, 'Offline', killedAtMs);
   await becomes(leader, 'Online', await recover(leader, 'start'));
 
@@ -124,24 +84,18 @@ export async function playIncident({
   await becomes(leaves, 'Evacuated', evacuatedAtMs);
 
   await linger?.();
-  await end('stopped');
   const restoredAtMs = Date.now();
   await cluster.restore(leaves);
   await becomes(leaves, 'Online', restoredAtMs);
-  await linger?.();
-  await begin();
 
   await linger?.();
-  await end('killed');
   const [falls = ''] = await others();
   await becomes(falls, 'Offline', await silence(falls, 'stop'));
-  await begin();
   await becomes(falls, 'Online', await recover(falls, 'start'));
   return events;
 }
 
 /** For example: `18:03:12.481 lxd-2 Offline`. */
-export function describeIncidentEvent({ atMs, kind, member, word }: IncidentEvent): string {
-  const subject = kind === 'rollcall' ? 'Rollcall' : member;
-  return `${new Date(atMs).toISOString().slice(11, 23)} ${subject} ${word}`;
+export function describeIncidentEvent({ atMs, member, word }: IncidentEvent): string {
+  return `${new Date(atMs).toISOString().slice(11, 23)} ${member} ${word}`;
 }

@@ -58,3 +58,13 @@ export async function captureElement(element: Locator, file: string): Promise<vo
   await element.screenshot({ path, animations: 'disabled' });
   process.stdout.write(`${path}\n`);
 }
+
+/** Time for the queries and lazy chunks that follow hydration. */
+const QUERIES_MS = 4000;
+
+/** The scripts load after the first frame, so the network is briefly idle before hydration. */
+export async function visit(page: Page, url: string): Promise<void> {
+  await page.goto(url);
+  await page.locator('html[data-started]').waitFor({ state: 'attached' });
+  await page.waitForTimeout(QUERIES_MS);
+}

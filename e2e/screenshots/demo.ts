@@ -1,9 +1,21 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DAY_MS, MINUTE_MS } from '../../proxy/core/domain/time.ts';
+import { NO_QUORUM } from '../../proxy/features/demo/story.ts';
 import { startProxy } from '../proxy-process.ts';
-import { WIDE_DARK, WIDE_LIGHT, captureVariants, applyVariant, capture, captureElement } from './capture.ts';
+import {
+  PHONE_DARK,
+  WIDE_DARK,
+  WIDE_LIGHT,
+  captureVariants,
+  applyVariant,
+  capture,
+  captureElement,
+  visit,
+} from './capture.ts';
 import { openPage, withCleanup } from './environment.ts';
+import { captureReview } from './review.ts';
 
 /** Captures the views that need a day of history, which a new cluster does not have. */
 export const captureDemo = (): Promise<void> =>
@@ -11,6 +23,7 @@ export const captureDemo = (): Promise<void> =>
     const cwd = await mkdtemp(join(tmpdir(), 'rollcall-screenshots-'));
     defer(() => rm(cwd, { recursive: true, force: true }));
     const page = await openPage(defer);
+    const startedAtMs = Date.now();
     const proxy = await startProxy({ cwd });
     defer(() => proxy.stop());
     await applyVariant(page, WIDE_LIGHT);
@@ -21,10 +34,12 @@ export const captureDemo = (): Promise<void> =>
     const members = page.getByRole('region', { name: /^Members/ });
     await captureElement(members, 'members-table.png');
     await page.getByRole('link', { name: 'View incident' }).waitFor();
-    await captureVariants(page, 'offline', [WIDE_DARK]);
+    await captureVariants(page, 'offline', [WIDE_DARK, WIDE_LIGHT]);
     await applyVariant(page, WIDE_LIGHT);
 
     await page.getByRole('heading', { level: 1, name: /^All 5 members are online/ }).waitFor();
+    await page.getByRole('link', { name: 'View incident' }).waitFor({ state: 'detached' });
+    await captureVariants(page, 'healthy', [WIDE_LIGHT]);
     await members.getByRole('link', { name: 'elm', exact: true }).click();
     await page
       .getByRole('table', { name: /^Outages/ })
@@ -33,4 +48,10 @@ export const captureDemo = (): Promise<void> =>
       .waitFor();
     await page.getByRole('table', { name: 'Instances' }).getByText('available').first().waitFor();
     await capture(page, 'member-page.png', false);
+    await captureReview(page, proxy.url);
+
+    const withoutQuorumMs = startedAtMs - NO_QUORUM.daysAgo * DAY_MS + (NO_QUORUM.minutes * MINUTE_MS) / 2;
+    await visit(page, `${proxy.url}/clusters/demo?at=${new Date(withoutQuorumMs).toISOString()}`);
+    await page.getByRole('heading', { level: 1, name: /quorum/i }).waitFor();
+    await captureVariants(page, 'quorum-lost', [WIDE_DARK, PHONE_DARK]);
   });

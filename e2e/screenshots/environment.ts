@@ -12,14 +12,12 @@ import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';
 import { startLxd } from '../clusters/lxd.ts';
 import { fullBrowser } from '../fixtures/full-browser.ts';
-import { startRestartableProxy, type RestartableProxy } from '../system/restartable-proxy.ts';
+import { startRestartableProxy } from '../system/restartable-proxy.ts';
 import { nameMembers } from './name-members.ts';
 
 export const CLUSTER = 'prod-eu';
 
 export type ScreenshotEnvironment = {
-  cluster: TestCluster;
-  watch: RestartableProxy;
   page: Page;
   url: string;
 };
@@ -66,5 +64,5 @@ export const withEnvironment = (
     const env = { LXD_CLUSTER_NAME: CLUSTER, ...environmentOf({ endpoints: cluster.endpoints, files }) };
     const watch = await startRestartableProxy({ key: CLUSTER, cwd, env });
     defer(() => watch.stop());
-    await work({ cluster, watch, page: await openPage(defer), url: watch.url });
+    await work({ page: await openPage(defer), url: watch.url });
   });

@@ -1,36 +1,28 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { describeIncidentEvent, type IncidentEvent, playIncident } from '../clusters/incident.ts';
-import { observeLxd } from '../system/lxd-observer.ts';
-import { CLUSTER, type ScreenshotEnvironment } from './environment.ts';
-import { captureIncident } from './review-pictures.ts';
+import type { Page } from '@playwright/test';
+import { MINUTE_MS } from '../../proxy/core/domain/time.ts';
+import { IncidentsResponse } from '../../proxy/core/wire/incident.ts';
+import { WIDE_DARK, applyVariant, capture, visit } from './capture.ts';
 
-/** How long each failure lasts after the cluster detects it, so that it is visible on the timeline. */
-const LINGER_MS = 20_000;
-/** The quiet period before and after the incident. */
-const QUIET_MS = 40_000;
+/** Captures the steps of docs/incident-review.md in the demo at `url`. */
+export async function captureReview(page: Page, url: string): Promise<void> {
+  const response = await page.request.get(`${url}/api/incidents?state=resolved&q=elm`);
+  const incident = IncidentsResponse.parse(await response.json()).items.find(
+    ({ title, startedAtMs, endedAtMs }) =>
+      title.startsWith('elm') && (endedAtMs ?? 0) - startedAtMs > 30 * MINUTE_MS,
+  );
+  if (incident === undefined) throw new Error('the demo has no long outage of elm');
+  const { id, cluster, startedAtMs } = incident;
+  const at = (minutes: number): string => new Date(startedAtMs + minutes * MINUTE_MS).toISOString();
+  const [beforeEdit, afterReturn] = [at(-32), at(43)];
 
-/** Causes an incident, then takes the screenshots for docs/incident-review.md. */
-export async function captureReview({ cluster, watch, page, url }: ScreenshotEnvironment): Promise<void> {
-  const waitUntilHealthy = (): Promise<void> =>
-    page.getByRole('heading', { level: 1, name: 'All 3 members are online' }).waitFor();
-  await page.goto(`${url}/clusters/${CLUSTER}`);
-  await waitUntilHealthy();
-  const beganAtMs = Date.now();
-  await sleep(QUIET_MS);
-  const truth = observeLxd(cluster);
-  let events: IncidentEvent[];
-  try {
-    events = await playIncident({
-      cluster,
-      truth,
-      watch,
-      linger: () => sleep(LINGER_MS),
-      tell: (happening) => process.stdout.write(`${describeIncidentEvent(happening)}\n`),
-    });
-  } finally {
-    await truth.close();
-  }
-  await waitUntilHealthy();
-  await sleep(QUIET_MS);
-  await captureIncident(page, url, { beganAtMs, endedAtMs: Date.now(), events });
+  await applyVariant(page, WIDE_DARK);
+  await visit(page, `${url}/incidents/${id}`);
+  await page.getByText('Grew most').first().waitFor();
+  await capture(page, 'review-incident.png', true);
+  const home = `${url}/clusters/${cluster}`;
+  await visit(page, `${home}/timeline?from=${at(-60)}&to=${at(70)}&sel=${beforeEdit}..${afterReturn}`);
+  await page.getByRole('list', { name: 'Summary of events' }).waitFor();
+  await capture(page, 'review-timeline.png', false);
+  await visit(page, `${home}/compare?from=${beforeEdit}&to=${afterReturn}`);
+  await capture(page, 'review-compare.png', false);
 }

@@ -199,7 +199,11 @@ describe('history recording', () => {
     });
     watch.thaw();
     const thawedAtMs = Date.now();
-    await watch.noticed({ atMs: offlineAtMs, kind: 'status', member: follower, word: 'Offline' });
+    await eventually(async () => {
+      const { parts, members } = (await watch.cluster()).snapshot;
+      expect(parts.members.status).toBe('ok');
+      expect(members.find(({ server_name }) => server_name === follower)?.status).toBe('Offline');
+    });
     const atMs = Math.round((frozenAtMs + thawedAtMs) / 2);
     const found = await eventually(async () => {
       const asleep = (await gapsOf(watch, 'asleep')).find(

@@ -2,13 +2,14 @@
 
 import { join } from 'node:path';
 import { ClusterResponse } from '../../proxy/core/wire/api.ts';
-import type { IncidentEvent, ProxyControl } from '../clusters/incident.ts';
-import { eventually } from '../contract/eventually.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
 import { getJson } from './http.ts';
 
-export type RestartableProxy = ProxyControl & {
+export type RestartableProxy = {
   readonly url: string;
+  stop(): Promise<unknown>;
+  kill(): Promise<unknown>;
+  start(): Promise<unknown>;
   /** Requests a path below `/api/clusters/KEY`. Throws unless the status is 200. */
   ask(rest?: string): Promise<unknown>;
   cluster(): Promise<ClusterResponse>;
@@ -57,29 +58,8 @@ export async function startRestartableProxy({
     async start() {
       current = await startProxy({ cwd, env: { ...settings, ROLLCALL_LISTEN: new URL(url).host } });
     },
-    async noticed(event) {
-      await eventually(async () => {
-        if (!shows(await cluster(), event))
-          throw new Error(`not in the live state: ${JSON.stringify(event)}`);
-      });
-    },
     freeze: () => current.freeze(),
     thaw: () => current.thaw(),
     output: () => [...past, current.output()].join(''),
   };
-}
-
-/** Whether the response reflects the event. */
-function shows({ snapshot }: ClusterResponse, { kind, member, word }: IncidentEvent): boolean {
-  const found = snapshot.members.find(({ server_name }) => server_name === member);
-  switch (kind) {
-    case 'daemon':
-      return found?.probe.state === word;
-    case 'status':
-      return snapshot.parts.members.status === 'ok' && found?.status === word;
-    case 'leader':
-      return snapshot.parts.members.status === 'ok' && snapshot.leadership?.member === member;
-    case 'rollcall':
-      return true;
-  }
 }
