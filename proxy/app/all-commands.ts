@@ -96,7 +96,7 @@ export const HANDLERS: Readonly<Record<Exclude<CommandName, 'start'>, Handler>> 
   enroll: ({ given, env, cwd, streams: { stdin } }) =>
     enrollCommand({ given, env, cwd, stdin, place: systemPlace, nowMs: Date.now(), pause }),
   unenroll: ({ given, env, cwd, streams: { stdin, stdout }, readSettings }) =>
-    unenrollCommand({ given, env, cwd, stdin, stdout, readSettings }),
+    unenrollCommand({ given, env, cwd, stdin, stdout, readSettings, pause }),
   passwd: ({ streams }) => passwdCommand({ stdin: streams.stdin, prompt: streams.stderr }),
   'alerts test': withConfig((config, { given }) => testAlerts(config, given)),
   'user add': ofUser('user add'),

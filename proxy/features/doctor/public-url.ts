@@ -11,7 +11,9 @@ import { type Finding, reporterFor } from './finding.ts';
 export function examinePublicUrl(config: Config, configOption: string | undefined): Finding[] {
   const setup = setupCommandFor(config, configOption);
   const reporter = reporterFor(config.publicUrl ?? 'listen');
-  return [checkAddress(config, readHostAddresses(), setup), checkCoverage(config, setup)]
+  // The check of the settings already compares the certificate with every host name.
+  const isName = config.hosts.includes(URL.parse(config.publicUrl ?? '')?.hostname ?? '');
+  return [checkAddress(config, readHostAddresses(), setup), isName ? null : checkCoverage(config, setup)]
     .filter((concern) => concern !== null)
     .map(({ level, what, remedy }) => reporter[level]('public-url', what, remedy));
 }

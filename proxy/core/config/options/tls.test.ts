@@ -131,7 +131,7 @@ test.each([
   [
     'a host that the certificate does not cover',
     tls('own.crt', 'own.key', 'hosts: [board]\n'),
-    'rollcall.yaml:2: tls.cert: does not cover "board", which is listed in hosts, so browsers will show a warning; reissue the certificate with this name, or remove the name',
+    'rollcall.yaml:2: tls.cert: does not cover "board", which is listed in hosts or publicUrl, so browsers will show a warning; reissue the certificate with this name, or remove the name',
   ],
   [
     'a certificate with only an email address',

@@ -202,7 +202,8 @@ export function formatAccepted(accepted: AcceptedCertificate, displayPath: PathF
       `presented    by ${presenting.join(', ')}`,
       ...(unreachable.length === 0 ? [] : [`no response  from ${unreachable.join(', ')}`]),
       ...former.map(
-        (origin) => `not a member ${origin} has another certificate; remove it from the configuration`,
+        (origin) =>
+          `not a member ${origin} has another certificate; replace it in the configuration with a current member`,
       ),
       `written      ${displayPath(file)}`,
       '',

@@ -46,8 +46,10 @@ async function unenroll(args: string[], typed?: string) {
   const env = { PATH: cwd, ROLLCALL_DATA: cwd };
   const readSettings = (files = systemFiles) =>
     parseConfig({ env, flags: {}, cwd, files, nowMs: Date.now() });
-  const output = await unenrollCommand({ given: line.given, env, cwd, stdin, stdout, readSettings });
-  return { ...output, plan: String(stdout.read()) };
+  let filesWhileWaiting: string[] = [];
+  const pause = async () => void (filesWhileWaiting = readdirSync(cwd));
+  const output = await unenrollCommand({ given: line.given, env, cwd, stdin, stdout, readSettings, pause });
+  return { ...output, filesWhileWaiting, plan: String(stdout.read()) };
 }
 
 it('does not skip the revocation for --yes, and names the option that does', async () => {
@@ -64,11 +66,22 @@ it('lists what stays trusted, and leaves nothing in the way of a replacement', a
   const fingerprint = fingerprintOf(readFileSync(join(cwd, 'prod.crt'), 'utf8'));
   expect(await unenroll(['prod', '--yes', '--no-revoke'])).toMatchObject({
     exitCode: 0,
-    plan: expect.stringContaining(fingerprint.slice(0, 12)),
+    plan: expect.stringContaining(fingerprint),
   });
   expect(filesOf('prod')).toEqual([]);
   expect(filesOf('lab')).toHaveLength(3);
   expect(await enroll()).toMatchObject({ ok: true });
+});
+
+it('keeps the record of the removal until a running Rollcall has read the configuration', async () => {
+  const { filesWhileWaiting } = await unenroll(['--yes', '--no-revoke']);
+  expect(filesWhileWaiting).toContainEqual(expect.stringContaining('removal'));
+  expect(readdirSync(cwd)).not.toContainEqual(expect.stringContaining('removal'));
+});
+
+it('does not ask after a mistyped remote', async () => {
+  expect(await unenroll(['--remote', 'typo'], 'y')).toMatchObject({ exitCode: 2 });
+  expect(filesOf('prod')).toHaveLength(3);
 });
 
 it('needs a name among several clusters', async () => {

@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
-import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { CommandArgs } from '../../../core/cli/command-line.ts';
 import { probeHealth } from '../../../core/cli/health.ts';
@@ -32,6 +31,7 @@ type UnenrollCommand = {
   stdin: Readable & { isTTY: boolean };
   stdout: Writable & { isTTY: boolean };
   readSettings: (files?: Files) => ConfigResult;
+  pause: (ms: number) => Promise<void>;
 };
 
 /** A running Rollcall may notice the edit only at its next periodic read, and then needs a moment to stop polling. */
@@ -45,6 +45,7 @@ export async function unenrollCommand({
   stdin,
   stdout,
   readSettings,
+  pause,
 }: UnenrollCommand): Promise<Output> {
   const { remote, config = DEFAULT_FILE } = given.values;
   if (given.switches.has('local') && remote !== undefined)
@@ -91,10 +92,9 @@ export async function unenrollCommand({
         EXIT.failed,
       );
   }
-  const applied = await applyUnenroll(admin, choice, plan, async () => {
-    if (admin === null) return;
+  const applied = await applyUnenroll(admin, choice, plan, () => {
     stdout.write('Waiting a few seconds, so that a running Rollcall stops monitoring first.\n');
-    await pause(RELOAD_WAIT_MS);
+    return pause(RELOAD_WAIT_MS);
   });
   if (!applied.ok) return enrollFailureOutput(applied.error);
   const demo = plan.config?.isLastCluster
@@ -118,8 +118,9 @@ async function selectRemoval(
   if (given.switches.has('no-revoke')) return local.ok ? ok({ admin: null, plan: local.value }) : local;
   const full = await planWithClient(given, env, choice);
   if (full.ok) return full;
-  const { what, remedy } = full.error;
-  if (local.ok && asks) {
+  const { kind, what, remedy } = full.error;
+  // Any other failure may be a mistyped option.
+  if (local.ok && asks && kind === 'server') {
     stdout.write(
       formatLines([`The certificates of ${local.value.name} cannot be revoked: ${what}; ${remedy}.`]),
     );

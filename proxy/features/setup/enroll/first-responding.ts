@@ -33,6 +33,13 @@ export async function firstResponding(
 ): Promise<Result<TrustingServer, EnrollFailure>> {
   const found = await firstTrusting(client, origins);
   if (found.ok) return found;
-  const remedy = `run ${INVOCATION.command} doctor for details, or ${INVOCATION.command} unenroll ${id} if it is gone for good`;
-  return err(serverFailure(`${name} cannot be read: ${found.error.message}`, remedy));
+  const { kind, message } = found.error;
+  const removal =
+    kind === 'untrusted' ? '' : `, or ${INVOCATION.command} unenroll ${id} if it is gone for good`;
+  return err(
+    serverFailure(
+      `${name} cannot be read: ${message}`,
+      `run ${INVOCATION.command} doctor for details${removal}`,
+    ),
+  );
 }

@@ -172,7 +172,7 @@ async function renewWithCertificate(
     const failure =
       kind === 'untrusted'
         ? serverFailure(`${cluster.name} no longer trusts the old certificate`, withToken)
-        : serverFailure(message, 'check that this machine can reach the cluster');
+        : serverFailure(message, `run ${INVOCATION.command} doctor to check every member`);
     return err({ settled: true, failure });
   }
   const { origin, server } = trusting.value;

@@ -128,7 +128,10 @@ async function report(setup: Setup, target: Target, isCertificateReplaced: boole
       'Programs and kiosks that trust only the old one need the new one.',
     ]);
   reportUrl(setup);
-  dialog.close(describeNextStep(setup, config));
+  const isUrlOutdated = checkAddress(config, readHostAddresses(), '')?.level === 'warning';
+  dialog.close(
+    isUrlOutdated ? 'Run the command above to update the address.' : describeNextStep(setup, config),
+  );
 }
 
 /** Setup only names the command, because a new URL can replace the certificate that kiosks trust. */

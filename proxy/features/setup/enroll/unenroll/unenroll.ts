@@ -77,9 +77,7 @@ export function planWithoutServer(choice: ClusterChoice): Result<UnenrollPlan, E
   const local = planLocal(choice, cluster.value);
   if (!local.ok) return local;
   const { fingerprints, kept } = local.value;
-  const trusted = fingerprints.map(
-    (each) => `certificate ${each.slice(0, 12)}: it is not revoked, so the cluster still trusts it`,
-  );
+  const trusted = fingerprints.map((each) => `certificate ${each}: it stays trusted on the cluster`);
   return ok({
     ...local.value,
     removals: [],
