@@ -8,7 +8,7 @@ import { describeHandling } from '../../../lib/status/handling.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import type { WallSummary } from '../wall-summary.ts';
-import { outageTitleOf } from './problem-title.ts';
+import { outageTitleOf, shortTitlesOf } from './problem-title.ts';
 
 type SiteConcern = Concern<Pick<WallSummary, 'key' | 'name' | 'incident'>, ProblemSummary>;
 
@@ -54,7 +54,7 @@ function Line({ cluster, problem, isPast }: SiteConcern & { isPast: boolean }) {
     >
       <StatusShape shape={shape} past={isPast} className="size-[1.1em]" />
       <FittingText
-        texts={[...sized, text, ...(standing.outage === undefined ? [title] : []), cluster.name].map((each) =>
+        texts={[...sized, text, ...shortTitlesOf(cluster.name, problem), cluster.name].map((each) =>
           isPast ? `Last known: ${each}` : each,
         )}
         className="text-[1.2em] font-semibold"

@@ -43,3 +43,17 @@ it('counts only healthy clusters when the room runs out, and loses none', () => 
   expect(counted.length).toBeGreaterThan(0);
   expect(new Set([...cards, ...chips, ...counted]).size).toBe(50);
 });
+
+it('shows the failed rack of the most urgent cluster before the cells of another one', () => {
+  const racks = (['ok', 'ok', 'degraded'] as const).map((level, index) => ({
+    domain: `rack-${index + 1}`,
+    cells: cluster('prod', 8, level).rows.flatMap(({ cells }) => cells),
+  }));
+  const clusters = [{ ...cluster('prod', 24, 'degraded'), rows: racks }, cluster('lab', 3, 'degraded')];
+  const domainsIn = (heightEm: number) =>
+    layOutMap(clusters, { widthEm: 20, heightEm })
+      .columns.flatMap(({ cards }) => cards)
+      .map((card) => card.cluster.rows.map(({ domain }) => domain));
+  expect(domainsIn(12)).toEqual([['rack-3']]);
+  expect(domainsIn(9)).toEqual([]);
+});

@@ -93,7 +93,16 @@ function arrangeCards(clusters: readonly MapCluster[], widthEm: number): CardCol
   return lowest;
 }
 
-type Form = 'card' | 'chip' | 'counted';
+/** An `excerpt` is a card with only the failure domains that are in trouble. */
+type Form = 'card' | 'excerpt' | 'chip' | 'counted';
+
+const showsCells = (form: Form | undefined): boolean => form === 'card' || form === 'excerpt';
+
+const excerptOf = (cluster: MapCluster): MapCluster => ({
+  ...cluster,
+  rows: cluster.rows.filter(({ cells }) => cells.some(({ state }) => state !== 'online')),
+  usage: [],
+});
 
 const chipEm = (chips: readonly MapCluster[]): number =>
   longestNameEm(['10 other clusters', ...chips.map(({ name }) => name)]) * CHIP.title + CHIP.besideTitle;
@@ -105,8 +114,11 @@ function arrange(
   scale: number,
 ) {
   const [widthEm, heightEm] = [room.widthEm / scale, room.heightEm / scale];
-  const { card = [], chip: chips = [], counted = [] } = Object.groupBy(clusters, formOf);
-  const columns = arrangeCards(card, widthEm);
+  const { chip: chips = [], counted = [] } = Object.groupBy(clusters, formOf);
+  const cards = clusters
+    .filter((each) => showsCells(formOf(each)))
+    .map((each) => (formOf(each) === 'excerpt' ? excerptOf(each) : each));
+  const columns = arrangeCards(cards, widthEm);
   const chipCount = chips.length + Math.min(counted.length, 1);
   const fitting = Math.max(1, Math.floor((widthEm + GAP) / (Math.min(chipEm(chips), CHIP.maxWidth) + GAP)));
   const chipLines = Math.ceil(chipCount / fitting);
@@ -132,7 +144,7 @@ export function layOutMap(clusters: readonly MapCluster[], room: Room): MapLayou
   // What matters more gets its room first.
   const wishes = [
     ...as('chip', troubled),
-    ...as('card', troubled),
+    ...troubled.flatMap((each) => [...as('card', [each]), ...as('excerpt', [each])]),
     ...as('card', troubled.some(hasCard) ? [] : healthy.slice(0, 1)),
     ...as('chip', healthy),
     ...as('card', healthy),
@@ -141,12 +153,11 @@ export function layOutMap(clusters: readonly MapCluster[], room: Room): MapLayou
   const arrangeWith = (own: ReadonlyMap<MapCluster, Form>) =>
     arrange(clusters, (each) => own.get(each) ?? 'counted', room, 1);
   for (const { cluster, form } of wishes) {
-    // The cells of a healthy cluster must not outshine a failed one that has none.
+    // The cells of one cluster must not outshine a more urgent one that has none.
+    const moreUrgent = cluster.isHealthy ? troubled : troubled.slice(0, troubled.indexOf(cluster));
     const mustYield =
-      form === 'card' &&
-      cluster.isHealthy &&
-      troubled.some((each) => hasCard(each) && forms.get(each) !== 'card');
-    if (!mustYield && forms.get(cluster) !== 'card' && arrangeWith(new Map(forms).set(cluster, form)).fits)
+      showsCells(form) && moreUrgent.some((each) => hasCard(each) && !showsCells(forms.get(each)));
+    if (!mustYield && !showsCells(forms.get(cluster)) && arrangeWith(new Map(forms).set(cluster, form)).fits)
       forms.set(cluster, form);
   }
   return arrangeWith(forms).layout;
