@@ -111,6 +111,8 @@ function problemSections(report: Report, clock: Clock): string[] {
   const all = withoutRepeats(problemsWithin(rangeHistory.statusHistory, fromMs, toMs));
   const problems = incident === null ? all.filter(isReported) : (findings.episodes[0]?.problems ?? []);
   const work = all.filter(({ planned }) => planned);
+  const total =
+    incident?.omittedProblems === undefined ? 0 : incident.problems.length + incident.omittedProblems;
   const listed = new Set([...problems, ...work]);
   const rowsOf = indexByKey([...listed]);
   // An incident has its own times for a problem and joins its recurrences, so their IDs can differ.
@@ -128,7 +130,7 @@ function problemSections(report: Report, clock: Clock): string[] {
       : '';
   return [
     section('Incidents', incidents.join('\n')),
-    section('Problems', problemTable(problems, clock, madeAtMs, incident?.omittedProblems)),
+    section('Problems', problemTable(problems, clock, madeAtMs, Math.max(0, total - problems.length))),
     section('Planned work', problemTable(work, clock, madeAtMs)),
     section(
       listed.size === 0 ? 'Summary' : 'Other activity',

@@ -54,10 +54,10 @@ function withoutOwn(groups: readonly InstanceGroup[], own: readonly InstanceGrou
 
 /** An instance that was down twice is described by the longer outage. */
 function repairedOf(account: Account): InstanceGroup[] {
+  const withHosts = inState(account, 'restarted').filter(({ problem }) => problem === undefined);
   const isOutlasted = (own: InstanceGroup): boolean =>
-    inState(account, 'restarted').some(
+    withHosts.some(
       (other) =>
-        other.problem === undefined &&
         (other.endedAtMs ?? Infinity) <= own.startedAtMs &&
         longestFirst(other, own) < 0 &&
         tally([other]).names.includes(tally([own]).names[0] ?? ''),
@@ -117,12 +117,15 @@ export function describeUnawaited({ unawaited = 0 }: Account): string {
 }
 
 /** Describes what became of the instances that are not down now. */
-export const instanceResults = (account: Account): Clause[] => [
-  ...downFor(repairedOf(account).filter((each) => !lossesOf(account).groups.includes(each))),
-  ...returnClauses(account),
-  ...otherResults(account),
-  ...keptClauses(account),
-];
+export function instanceResults(account: Account): Clause[] {
+  const lost = new Set(lossesOf(account).groups);
+  return [
+    ...downFor(repairedOf(account).filter((each) => !lost.has(each))),
+    ...returnClauses(account),
+    ...otherResults(account),
+    ...keptClauses(account),
+  ];
+}
 
 /** Returns clauses such as `quorum was lost for 46 s` and `h3 was offline for 2 min and rebooted`. */
 export function endClauses(problems: readonly AccountProblem[], account: Account): Clause[] {

@@ -105,6 +105,18 @@ const timesOf = (
   }),
 });
 
+/** A large incident stores only some of its problems. The history has the other subjects, which totals must include. */
+function omittedFrom(
+  { problems, omittedProblems, startedAtMs, endedAtMs }: Incident,
+  records: readonly ProblemRecord[],
+): ProblemRecord[] {
+  if (omittedProblems === undefined) return [];
+  const stored = new Set(problems.map(({ key }) => key));
+  return records.filter(
+    (each) => !stored.has(each.key) && isFault(each) && overlaps(each, startedAtMs, endedAtMs ?? Infinity),
+  );
+}
+
 /** Keeps the incident's own times, because it joins the occurrences of a problem and can outlive the history. */
 export function episodeOfIncident(
   incident: Incident,
@@ -131,6 +143,7 @@ export function episodeOfIncident(
       };
       return [{ key, subject, code, level, params, members: [], state: 'present', ...times }];
     })
+    .concat(omittedFrom(incident, records))
     .toSorted(byStart);
   return episodeOf(problems, [timesOf(incident, problems[0]?.since.witnessed ?? true)], nowMs);
 }

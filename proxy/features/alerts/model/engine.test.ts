@@ -218,8 +218,11 @@ describe('notifications', () => {
     cluster.overrides = { instanceProblems: Array.from({ length: 2000 }, (_, n) => stopped(`web-${n}`)) };
     expect(cluster.run(2)[0]?.text.length).toBeLessThan(500);
     cluster.overrides = {};
-    cluster.run(2);
-    expect([...cluster.incidents.values()]).toMatchObject([{ currentSeverity: null, omittedProblems: 1500 }]);
+    const all = expect.stringMatching(/\b2,?000 instances/);
+    expect(titles(cluster.run(2))).toEqual([all]);
+    expect([...cluster.incidents.values()]).toMatchObject([
+      { currentSeverity: null, omittedProblems: 1500, pastTitle: all },
+    ]);
   });
 
   it.each(['slack', 'webhook'] as const)(

@@ -1,5 +1,6 @@
 /** Maintains the record of an incident: its summary, problems and history, all of bounded size. */
 
+import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
 import { pastTitleOf } from '../../../core/domain/account/past-title.ts';
 import { compareSeriousness, worstSeverity } from '../../../core/domain/account/seriousness.ts';
 import { titleOf } from '../../../core/domain/account/title.ts';
@@ -106,6 +107,14 @@ function limit<T extends Problem | EndedProblem>(problems: T[]): T[] {
   return [...new Set([first, last, ...problems.toSorted(compareSeriousness)])].slice(0, MAX_PROBLEMS);
 }
 
+/** Also keeps one outage of every other instance, because messages and the title count those. */
+function limitTracked(ended: EndedProblem[]): EndedProblem[] {
+  const kept = limit(ended);
+  const keys = new Set(kept.map(({ key }) => key));
+  const others = ended.filter((each) => !keys.has(each.key) && hasKind(each) && isInstanceOutage(each));
+  return [...kept, ...new Map(others.map((each) => [each.key, each])).values()];
+}
+
 /** The caller adds the entry that resolves an incident. */
 function withChanges(incident: Incident, { changed, ended }: Changes, atMs: number): Incident {
   const text = describeChanges([...changed, ...ended.filter(({ outcome }) => outcome !== 'superseded')]);
@@ -162,7 +171,7 @@ export function updateRecord(
   const omittedProblems = droppedProblems + Math.max(0, allOpen.length - MAX_PROBLEMS);
   const problems = [...ended, ...limit(allOpen)].toSorted(byStart);
   const isResolved = open.length === 0;
-  const tracked = limit([...state.ended, ...changes.ended]);
+  const tracked = limitTracked([...state.ended, ...changes.ended]);
   const incident: Incident = {
     id: before?.id ?? idOf(cluster, revisionsOf(open.filter(({ follows }) => follows === null))[0]),
     cluster,

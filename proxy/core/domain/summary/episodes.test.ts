@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import type { Incident } from '../../wire/incident.ts';
+import { problemInterval } from '../testing/problem-intervals.ts';
+import { MINUTE } from '../testing/snapshots.ts';
+import { episodeOfIncident } from './episodes.ts';
+
+const stop = (name: string, fromMs = 0) =>
+  problemInterval(
+    'instance-stopped',
+    { kind: 'instance', name, project: 'default', member: 'h1' },
+    fromMs,
+    fromMs + MINUTE,
+  );
+
+it('completes the problems of an incident from the history only if some were not stored', () => {
+  const { key, subject } = stop('db');
+  const span = { startedAtMs: 0, endedAtMs: MINUTE, severity: 'degraded' } as const;
+  const incident: Incident = {
+    ...span,
+    id: 'one',
+    cluster: 'prod',
+    title: '',
+    currentSeverity: null,
+    acknowledgment: null,
+    problems: [{ ...span, key, subject, cause: 'instance-stopped', text: '', witnessed: true }],
+    history: [],
+  };
+  const records = [stop('db'), stop('web'), stop('later', 2 * MINUTE)];
+  const namesIn = (of: Incident) =>
+    episodeOfIncident(of, records, 9 * MINUTE)[0]?.problems.map((each) => each.subject.name);
+  expect(namesIn(incident)).toEqual(['db']);
+  expect(namesIn({ ...incident, omittedProblems: 1 })).toEqual(['db', 'web']);
+});
