@@ -678,3 +678,12 @@ it('still counts the instances that it did not wait for when the workload is bac
     end: { outcome: 'recovered' },
   });
 });
+
+it('counts the instances in the outage of a member that has no workload', () => {
+  const s = begin({ watch: false }, { watch: false });
+  powerOff(s);
+  boot(s);
+  start(s, 'web');
+  expect(recordOf(s, 'workload/node-2')).toBeUndefined();
+  expect(recordOf(s, 'member-down/node-2')?.params).toMatchObject({ unawaitedCount: 2 });
+});

@@ -284,6 +284,10 @@ export function deriveInstanceFindings(
         hidden,
         ...lateEvidenceOf(deps),
         workloads: observe && workloadsOf(deps, awaited, excluded, observe, snapshot),
+        countUnawaited: (member) =>
+          awaited.some((each) => each.member === member)
+            ? 0
+            : stillDown.filter((each) => each.member === member).length,
         leftStopped: (member) => leftStoppedOn(deps, member),
         lastRunning: () => lastRunningOf(deps),
         unread: watched.map(qualifiedName).toSorted(),

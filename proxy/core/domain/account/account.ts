@@ -6,7 +6,6 @@ import type { Member } from '../../wire/snapshot.ts';
 import type { Span } from '../../wire/span.ts';
 import { SAME_CHANGE_MS } from '../database/cut-off.ts';
 import { hasRestarted, isReturning } from '../disruptions/phase.ts';
-import { UNAWAITED, omittedIn, sumByProject, totalOf } from '../instances/instance-lists.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import { isOutweighed } from '../problems/kinds/ceph-health.ts';
 import { DATABASE_KEY, isMemberOutage } from '../problems/record.ts';
@@ -21,10 +20,11 @@ import {
   isInstanceOutage,
   withoutFalseSurvivors,
 } from './instance-groups.ts';
-import { groupsOfUnlisted, isRemoval } from './losses.ts';
+import { groupsOfUnlisted } from './losses.ts';
 import { stepsOf } from './next-step.ts';
 import { compareSeriousness } from './seriousness.ts';
 import { spareVotersOf } from './spare-voters.ts';
+import { countUnawaited, groupsOfUnawaited, outagesWithoutWorkload, withUnawaited } from './unawaited.ts';
 
 export type AccountSources = {
   /** The current state of the cluster. Omit it for the past. */
@@ -77,38 +77,6 @@ function withHost(problem: AccountProblem, situation: Situation | null): Account
     ...(starting && { starting }),
     ...(startedEarlier && { startedEarlier }),
   };
-}
-
-/** A workload lists only the instances that must come back. The outage also affects the others that were running. */
-function withUnawaited(
-  groups: readonly InstanceGroup[],
-  workload: AccountProblem,
-  situation: Situation | null,
-): InstanceGroup[] {
-  return groups.map((group) => {
-    const isWhole = groups.length === 1 && (group.state === 'unknown' || group.state === 'probably-running');
-    const recorded = omittedIn(workload, UNAWAITED);
-    const running =
-      situation?.memberNamed(group.member)?.vitals.instances?.lastKnown?.running ??
-      group.count + totalOf(recorded);
-    if (!isWhole || !isOpenSpan(group) || running <= group.count) return group;
-    // The record and the member's counts can be from different readings.
-    const unawaited = group.count + totalOf(recorded) <= running ? recorded : [];
-    return { ...group, count: running, omitted: sumByProject([...(group.omitted ?? []), ...unawaited]) };
-  });
-}
-
-/** Counts the instances that the ended workloads did not wait for. A member that fails twice has the same ones. */
-function countUnawaited(problems: readonly AccountProblem[]): number {
-  // The losses of a removed member already include them.
-  const removed = new Set(problems.filter(isRemoval).map(({ subject }) => subject.member));
-  const ended = problems.filter(
-    (each) => each.code === 'workload-down' && !isOpenSpan(each) && !removed.has(each.subject.member),
-  );
-  return [...Map.groupBy(ended, ({ subject }) => subject.member).values()].reduce(
-    (sum, own) => sum + Math.max(...own.map((each) => totalOf(omittedIn(each, UNAWAITED)))),
-    0,
-  );
 }
 
 /** The outage that was seen stands for the reboot behind it, unless it does not name the member. */
@@ -168,7 +136,8 @@ export function accountOf(
   const groups = [
     ...withoutFalseSurvivors(recorded),
     ...open.flatMap((each) => groupOfUnseen(each, recorded, projects)),
-    ...groupsOfHistory(affected, all, recorded),
+    ...(projects === null ? groupsOfUnawaited(all, recorded) : []),
+    ...groupsOfHistory(affected, all, recorded, outagesWithoutWorkload(all)),
   ];
   const unawaited = projects === null ? countUnawaited(all) : 0;
   const facts: Account = {

@@ -116,6 +116,21 @@ describe('a member that ran 12 instances that must come back, and 4 others', () 
     expect(incidentRowOf(account)).toMatchObject({ downCount: 12, otherInstances: '4 not watched' });
   });
 
+  it('also counts a second member that ran only such others', () => {
+    const outage = (toMs: number | null) =>
+      fromRecord(problemInterval('offline', 'h4', 0, toMs, { params: { unawaitedCount: 10 } }));
+    const open = [fromRecord(pending('h3', names, others)), outage(null)];
+    expect(titleOf(accountOf(open))?.text).toContain('26 instances');
+    expect(titleOf(accountOf(open, { projects: ['shop'] }))?.text).toContain('12 instances');
+    const affected = [
+      { project: 'ci', name: 'job', member: 'h4', effect: 'unknown', outcome: 'restarted' } as const,
+    ];
+    expect(incidentRowOf(accountOf([...resolved, outage(MINUTE)], { affected }))).toMatchObject({
+      downCount: 12,
+      otherInstances: '14 not watched',
+    });
+  });
+
   it('counts the others once if it fails twice', () => {
     expect(accountOf([...resolved, ...outageFrom(2 * MINUTE).map(fromRecord)]).unawaited).toBe(4);
   });

@@ -153,16 +153,17 @@ const STATE_BY_RESULT: Readonly<Record<NonNullable<AffectedInstance['effect' | '
 
 /**
  * Adds what only the history shows: the instances of an outage from before store format 5, the stopped ones that
- * were removed with their member, and those that depend on a pool or network.
+ * were removed with their member, and those that depend on a pool or network. `counted` are the outages that count
+ * their instances themselves.
  */
 export function groupsOfHistory(
   affected: readonly AffectedInstance[],
   problems: readonly AccountProblem[],
   known: readonly InstanceGroup[],
+  counted: readonly AccountProblem[],
 ): InstanceGroup[] {
-  const recorded = new Set(
-    problems.flatMap(({ code, subject }) => (code === 'workload-down' ? subject.member : [])),
-  );
+  const workloads = problems.filter(({ code }) => code === 'workload-down');
+  const recorded = new Set([...workloads, ...counted].map(({ subject }) => subject.member));
   const listed = new Set(known.flatMap(({ instances }) => instances.map(qualifiedName)));
   const stateOf = ({ effect, outcome }: AffectedInstance): State | null => STATE_BY_RESULT[outcome ?? effect];
   const groups = Map.groupBy(

@@ -31,6 +31,8 @@ export type InstanceEvidence = {
   unread: readonly string[];
   /** The names of the instances that would be unread, or awaited after an outage, if they were watched. */
   unwatched?: ReadonlySet<string>;
+  /** Counts the interrupted instances of a member that has no workload, because none of them must come back. */
+  countUnawaited?(member: string): number;
   /** Returns the names of the watched instances that the member's evacuation has stopped. */
   leftStopped?(member: string): string[];
   /** Returns the names of the instances that were running when they were last read, and must come back. */

@@ -2,9 +2,10 @@
 
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ReasonCode } from '../../wire/verdict.ts';
+import { UNAWAITED, countOf } from '../instances/instance-lists.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import type { Described, Detected, Finding } from './finding.ts';
-import { isMemberOutage } from './record.ts';
+import { isMemberOutage, isOpenProblem } from './record.ts';
 import { CODES, KINDS } from './registry.ts';
 import type { Situation } from './situation.ts';
 
@@ -52,6 +53,16 @@ function domainParams({ subject }: Detected, { snapshot, memberNamed }: Situatio
   return hasOwnName && domainSize > 1 && domainSize < snapshot.members.length ? { domain, domainSize } : {};
 }
 
+/** The count outlasts the return of the instances, so that the resolution can account for them. */
+function unawaitedParams({ key, subject }: Detected, { snapshot }: Situation): Detected['params'] {
+  const recorded = snapshot.problems?.find((each) => each.key === key && isOpenProblem(each));
+  const unawaitedCount = Math.max(
+    recorded ? countOf(recorded, UNAWAITED) : 0,
+    snapshot.instanceEvidence?.countUnawaited?.(subject.member ?? '') ?? 0,
+  );
+  return unawaitedCount === 0 ? {} : { unawaitedCount };
+}
+
 /** If several kinds report the same key, the first in the registry applies. */
 export function detectProblems(situation: Situation): Map<string, Detected> {
   const found = new Map<string, Detected>();
@@ -64,6 +75,7 @@ export function detectProblems(situation: Situation): Map<string, Detected> {
           ...problem.params,
           ...(offlineThresholdMs && { offlineThresholdMs }),
           ...domainParams(problem, situation),
+          ...unawaitedParams(problem, situation),
         };
       if (!found.has(problem.key)) found.set(problem.key, problem);
     }

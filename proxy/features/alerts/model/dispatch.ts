@@ -56,16 +56,16 @@ export function reportFor(channel: Recipient, dispatch: Dispatch): Report {
   };
 }
 
-function withoutDomain(problem: AccountProblem): AccountProblem {
-  const { domain: _domain, domainSize, ...params } = problem.params;
-  return domainSize === undefined ? problem : { ...problem, params };
+function withoutWordingParams(problem: AccountProblem): AccountProblem {
+  const { domain: _domain, domainSize, unawaitedCount, ...params } = problem.params;
+  return (domainSize ?? unawaitedCount) === undefined ? problem : { ...problem, params };
 }
 
 /** Receivers depend on the webhook's fields, so it omits those that only choose the wording. */
 const webhookAccount = ({ unawaited: _unawaited, ...account }: Account): Account => ({
   ...account,
-  open: account.open.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutDomain),
-  ended: account.ended.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutDomain),
+  open: account.open.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutWordingParams),
+  ended: account.ended.slice(0, MAX_ACCOUNT_ENTRIES).map(withoutWordingParams),
   instances: account.instances.slice(0, MAX_ACCOUNT_ENTRIES).map(({ omitted: _omitted, ...group }) => ({
     ...group,
     instances: group.instances.map(({ project, name }) => ({ project, name })),

@@ -88,6 +88,7 @@ export const phase = (
       isShutdown: _isShutdown,
       domain: _domain,
       domainSize: _domainSize,
+      unawaitedCount: _unawaitedCount,
       ...params
     },
     state: progress,
