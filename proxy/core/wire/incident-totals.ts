@@ -12,6 +12,8 @@ export const ClusterTotals = z.object({
   cluster: z.string(),
   /** Every incident, clipped to the range, oldest first. */
   incidents: z.array(z.object({ ...range, severity: Severity })),
+  /** How many of them are still open. */
+  open: z.number(),
   /** The time in the range with at least one incident. */
   length: Length,
   /** The whole length of the longest incident. An open one has no upper bound. */

@@ -67,6 +67,7 @@ export async function readClusterTotals(
         toMs: Math.min(toMs, endedAtMs ?? toMs),
         severity,
       })),
+    open: incidents.filter(({ endedAtMs }) => endedAtMs === null).length,
     length: coveredTime(incidents, range),
     longest: longestOf(
       incidents.map((each) => ({

@@ -1,5 +1,7 @@
 import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSummary } from '~wire/api.ts';
+import type { ProblemSummary } from '~wire/briefing.ts';
 import { styleOfCluster } from '../../../lib/status/cluster-style.ts';
 import { describeHandling } from '../../../lib/status/handling.ts';
 import { STATE_LABELS } from '../../../lib/status/member-counts.ts';
@@ -8,6 +10,7 @@ import { formatCount } from '../../../lib/text/units.ts';
 import { Meter } from '../../../ui/Meter.tsx';
 import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useNow } from '../../api/live-context.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { usePaths } from '../../url/paths.ts';
 
@@ -97,6 +100,10 @@ function Status({ cluster }: { cluster: ClusterSummary }) {
   const [first] = problems;
   const more = problems.length + omittedProblems - 1;
   const [handling] = first ? describeHandling(first, incident) : [];
+  // The headline of a whole cluster's outage already covers the quorum.
+  const isMemberDown =
+    problems.some(({ standing }) => standing.members > 0) &&
+    problems.every(({ standing }) => standing.outage === undefined);
   const headline = <UntrustedText text={keepUnits(first?.title ?? sentence)} full />;
   return (
     <div className={`${TONES[shape]} flex items-baseline gap-2`}>
@@ -111,10 +118,12 @@ function Status({ cluster }: { cluster: ClusterSummary }) {
           ) : (
             <span className={level === 'ok' ? 'text-soft' : undefined}>{headline}</span>
           )}
+          {first && <Duration problem={first} />}
           {more > 0 && (
             <span className="text-soft">{` · ${formatCount(more)} more ${more === 1 ? 'problem' : 'problems'}`}</span>
           )}
         </p>
+        {isMemberDown && <p className="text-sm text-soft">{cluster.quorumSentence}</p>}
         {handling !== undefined && (
           <p className="text-sm text-soft">
             <UntrustedText text={handling} />
@@ -131,6 +140,13 @@ function Status({ cluster }: { cluster: ClusterSummary }) {
       </div>
     </div>
   );
+}
+
+function Duration({ problem: { sinceMs, witnessed } }: { problem: ProblemSummary }) {
+  const nowMs = useNow();
+  if (sinceMs === null) return null;
+  const length = `${witnessed === false ? 'at least ' : ''}${formatDuration(nowMs - sinceMs)}`;
+  return <span className="text-soft">{` · for ${keepUnits(length)}`}</span>;
 }
 
 /** One icon for each member, by failure domain. */

@@ -10,6 +10,7 @@ const NONE = { minMs: 0, maxMs: 0 };
 const QUIET: ClusterTotals = {
   cluster: 'lab',
   incidents: [],
+  open: 0,
   length: NONE,
   longest: NONE,
   instances: { down: 0, unknown: 0, isLowerBound: false },
@@ -42,6 +43,10 @@ it('adds up the clusters', () => {
     '4 incidents',
     'The longest took 1 min. 652 instances were down.',
   ]);
+});
+
+it('says how many incidents are still open', () => {
+  expect(headlineOf({ ...FAILED, open: 1 }, FAILED)[1]).toMatch(/^1 is still open\./);
 });
 
 it('counts the instances in an unknown state beside those that were down', () => {

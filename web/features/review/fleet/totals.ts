@@ -33,6 +33,12 @@ export function countAllIncidents(totals: IncidentTotals): string {
   return count === 0 ? 'No incidents' : counted(count, 'incident');
 }
 
+function describeLength(count: number, open: number, longest: string): string {
+  if (open === 0) return `${count === 1 ? 'It' : 'The longest'} took ${longest}.`;
+  if (count === 1) return `It has been open for ${longest}.`;
+  return `${formatCount(open)} ${open === 1 ? 'is' : 'are'} still open. The longest so far lasted ${longest}.`;
+}
+
 export function describeTotals(totals: IncidentTotals, bounds: Bounds): string {
   const { clusters } = totals;
   const count = sum(clusters.map(({ incidents }) => incidents.length));
@@ -45,7 +51,7 @@ export function describeTotals(totals: IncidentTotals, bounds: Bounds): string {
   const unknown = sum(clusters.map(({ instances }) => instances.unknown));
   const bound = clusters.some(({ instances }) => instances.isLowerBound) ? 'At least ' : '';
   return [
-    `${count === 1 ? 'It' : 'The longest'} took ${longest}.`,
+    describeLength(count, sum(clusters.map(({ open }) => open)), longest),
     ...(down === 0 ? [] : [`${bound}${counted(down, 'instance')} ${down === 1 ? 'was' : 'were'} down.`]),
     ...(unknown === 0
       ? []
