@@ -67,8 +67,10 @@ export function groupOfUnseen(
   projects: readonly string[] | null,
 ): InstanceGroup[] {
   if (problem.state !== 'present') return [];
-  const listed = new Set(tally(known.filter(({ endedAtMs }) => endedAtMs === null)).names);
   const unseen = instancesIn(problem, 'unseen', projects);
+  // This runs for every open problem, and the tally visits all of them.
+  if (unseen.count === 0) return [];
+  const listed = new Set(tally(known.filter(({ endedAtMs }) => endedAtMs === null)).names);
   return withoutInstances({ state: 'unknown', member: null, ...unseen, ...spanOf(problem) }, listed);
 }
 

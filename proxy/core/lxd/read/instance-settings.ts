@@ -1,6 +1,6 @@
 /** Reduces the configuration and the devices of an instance to what shows the difference that an edit made. */
 
-import { createHmac, randomBytes } from 'node:crypto';
+import { createHmac, createSecretKey, randomBytes } from 'node:crypto';
 import type { Setting, Settings } from '../../domain/edits/differences.ts';
 import { isHarmlessDeviceOption, isHarmlessKey } from '../../domain/edits/harmless-keys.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -14,7 +14,8 @@ export const withSettings = (settings: Settings): object => ({ [SETTINGS]: setti
 export const settingsOf = (instance: Instance & { [SETTINGS]?: Settings }): Settings | undefined =>
   instance[SETTINGS];
 
-const DIGEST_KEY = randomBytes(32);
+/** Node.js takes several times as long to start an HMAC with a buffer as with a key object. */
+const DIGEST_KEY = createSecretKey(randomBytes(32));
 /** 66 bits. */
 const DIGEST_LENGTH = 11;
 const MAX_TEXT = 100;
