@@ -131,6 +131,12 @@ describe('a member that ran 12 instances that must come back, and 4 others', () 
     });
   });
 
+  it('does not count those of a second member whose host stayed up', () => {
+    const params = { unawaitedCount: 10, isDaemonOnly: true };
+    const daemon = fromRecord(problemInterval('offline', 'h4', 0, MINUTE, { params }));
+    expect(accountOf([...resolved, daemon]).unawaited).toBe(4);
+  });
+
   it('counts the others once if it fails twice', () => {
     expect(accountOf([...resolved, ...outageFrom(2 * MINUTE).map(fromRecord)]).unawaited).toBe(4);
   });

@@ -58,7 +58,12 @@ export function withUnawaited(
 export function countUnawaited(problems: readonly AccountProblem[]): number {
   // The losses of a removed member already include them.
   const removed = new Set(problems.filter(isRemoval).map(({ subject }) => subject.member));
-  const ended = [...problems.filter(isWorkload), ...outagesWithoutWorkload(problems)].filter(
+  // The alert about a lost host did not count the instances behind another member's stopped daemon.
+  const hasSurvivors = problems.some((each) => countOf(each, 'keptRunning') > 0);
+  const others = outagesWithoutWorkload(problems).filter(
+    ({ params }) => hasSurvivors || params.isDaemonOnly !== true,
+  );
+  const ended = [...problems.filter(isWorkload), ...others].filter(
     (each) => each.endedAtMs !== null && !removed.has(each.subject.member),
   );
   return [...Map.groupBy(ended, ({ subject }) => subject.member).values()].reduce(
