@@ -54,6 +54,8 @@ it('shows the failed rack of the most urgent cluster before the cells of another
     layOutMap(clusters, { widthEm: 20, heightEm })
       .columns.flatMap(({ cards }) => cards)
       .map((card) => card.cluster.rows.map(({ domain }) => domain));
-  expect(domainsIn(12)).toEqual([['rack-3']]);
+  expect(domainsIn(13)).toEqual([['rack-3']]);
+  const [excerpt] = layOutMap(clusters, { widthEm: 20, heightEm: 13 }).columns.flatMap(({ cards }) => cards);
+  expect(excerpt?.cluster.usage.at(-1)).toBe('23 of 24');
   expect(domainsIn(9)).toEqual([]);
 });

@@ -101,7 +101,9 @@ const showsCells = (form: Form | undefined): boolean => form === 'card' || form 
 const excerptOf = (cluster: MapCluster): MapCluster => ({
   ...cluster,
   rows: cluster.rows.filter(({ cells }) => cells.some(({ state }) => state !== 'online')),
-  usage: [],
+  // A long name leaves no room for the count beside it, and the cluster would then look entirely down.
+  figure: [],
+  usage: cluster.figure.map((figure) => `${figure} · healthy rows hidden`).concat(cluster.figure),
 });
 
 const chipEm = (chips: readonly MapCluster[]): number =>
