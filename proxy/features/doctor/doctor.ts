@@ -15,7 +15,7 @@ import { type Finding, reporterFor } from './finding.ts';
 import { examineHistory } from './history.ts';
 import { examineNames } from './names.ts';
 import { examineProvider } from './provider.ts';
-import { examinePublicUrl } from './public-url.ts';
+import { withPublicUrl } from './public-url.ts';
 import { examineSettings } from './settings.ts';
 
 /**
@@ -102,9 +102,8 @@ export async function runChecks({
   ];
   const https = tls === null ? [] : examineHttpsCertificate(tls, now());
   return [
-    ...examineSettings(settings),
+    ...withPublicUrl(examineSettings(settings), config, configOption),
     ...(await Promise.all(parts)).flat(),
     ...https,
-    ...examinePublicUrl(config, configOption),
   ];
 }

@@ -7,6 +7,7 @@ export type Level = (typeof LEVELS)[number];
 /** All checks, in report order. They are described in docs/troubleshooting.md. */
 export const CHECKS = [
   'settings',
+  'public-url',
   'files',
   'data',
   'lock',
@@ -33,7 +34,6 @@ export const CHECKS = [
   'metrics-certificate',
   'cluster-certificate',
   'https-certificate',
-  'public-url',
   'provider',
   'time',
 ] as const;

@@ -1,4 +1,5 @@
 import type { Config } from '../../core/config/config.ts';
+import { describeUncovered } from '../../core/config/options/tls.ts';
 import {
   checkAddress,
   checkCoverage,
@@ -7,13 +8,23 @@ import {
 } from '../setup/service/public-url.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
-/** `configOption` is the value of `--config`, which a suggested command needs too. */
-export function examinePublicUrl(config: Config, configOption: string | undefined): Finding[] {
+/**
+ * Adds to the findings about the settings, and replaces the one about the URL's name with one that names the command.
+ * `configOption` is the value of `--config`, which that command needs too.
+ */
+export function withPublicUrl(
+  ofSettings: readonly Finding[],
+  config: Config,
+  configOption: string | undefined,
+): Finding[] {
   const setup = setupCommandFor(config, configOption);
   const reporter = reporterFor(config.publicUrl ?? 'listen');
-  // The check of the settings already compares the certificate with every host name.
-  const isName = config.hosts.includes(URL.parse(config.publicUrl ?? '')?.hostname ?? '');
-  return [checkAddress(config, readHostAddresses(), setup), isName ? null : checkCoverage(config, setup)]
-    .filter((concern) => concern !== null)
-    .map(({ level, what, remedy }) => reporter[level]('public-url', what, remedy));
+  const coverage = checkCoverage(config, setup);
+  const duplicate = coverage && describeUncovered(URL.parse(config.publicUrl ?? '')?.hostname ?? '');
+  return [
+    ...ofSettings.filter(({ what }) => what !== duplicate),
+    ...[checkAddress(config, readHostAddresses(), setup), coverage]
+      .filter((concern) => concern !== null)
+      .map(({ level, what, remedy }) => reporter[level]('public-url', what, remedy)),
+  ];
 }

@@ -237,13 +237,13 @@ export function warnOfUncoveredHosts(
 ): void {
   for (const host of hosts) {
     if (certificate.checkHost(host, { subject: 'never' }) !== undefined) continue;
-    const what = `does not cover ${quote(host)}, which is listed in hosts or publicUrl, so browsers will show a warning`;
     findings.warning(
       written.spot('cert'),
-      what,
-      written.cert === SELF_SIGNED.cert
-        ? `run ${INVOCATION.publicCommand} setup to create a certificate with this name, or remove the name`
-        : 'reissue the certificate with this name, or remove the name',
+      describeUncovered(host),
+      'reissue the certificate with this name, or remove the name',
     );
   }
 }
+
+export const describeUncovered = (host: string): string =>
+  `does not cover ${quote(host)}, which is listed in hosts or publicUrl, so browsers will show a warning`;
