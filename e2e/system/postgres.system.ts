@@ -303,7 +303,7 @@ describe.skipIf(whyNot !== undefined)(
       await settings(store());
       const watch = await watchFrom();
       await firstRecorded(watch);
-      expect((await doctor()).output).toMatch(/^ok +history proxies +postgres:/m);
+      expect((await doctor()).output).toMatch(/^ok +history retention proxies +postgres:/m);
       expect(watch.output()).not.toContain('pool_mode');
     });
 
@@ -332,7 +332,7 @@ describe.skipIf(whyNot !== undefined)(
       expect((await recorded(follower)).map(({ after }) => after)).toEqual(expect.arrayContaining(values));
       const members = `select from rollcall.live where part like 'member %'`;
       expect(await second.query({ database }, members)).toHaveLength(3);
-      expect((await doctor()).output).toMatch(/^ok +history proxies +postgres:/m);
+      expect((await doctor()).output).toMatch(/^ok +history retention proxies +postgres:/m);
     });
 
     it('supports the history commands or names an alternative', async () => {
@@ -346,7 +346,7 @@ describe.skipIf(whyNot !== undefined)(
       const backup = await command('history', 'backup', 'rollcall.dump');
       expect(backup).toEqual({ code: 1, output: expect.stringContaining('pg_dump --schema=rollcall') });
       expect((await doctor()).output).toMatch(
-        /^ok +history proxies +postgres:.* readable, .* polls the clusters on behalf of /m,
+        /^ok +history retention proxies +postgres:.* readable, .* polls the clusters on behalf of /m,
       );
       await server.stop();
       expect((await doctor()).output).toMatch(/^problem +history +postgres:.*ECONNREFUSED/m);
