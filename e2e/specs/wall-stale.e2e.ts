@@ -181,13 +181,14 @@ test.describe('with instances on the tiles', () => {
     async ({ page, rollcall, sim }) => {
       const tile = wallOf(page).tiles.filter({ hasText: 'node-3' });
       await page.goto('/wall');
-      await expect(tile).toContainText('running');
+      // The browser drops the number of running instances if it does not fit beside this one.
+      await expect(tile).toContainText(/1 in error.*memory/);
       await sim.control.kill('node-3');
       await expect(wallOf(page).title).toContainText('The daemon of node-3 is not running');
       await rollcall.kill();
       await expectStale(page);
       await expect(tile).toContainText(/was (?:Offline|Unreachable)/);
-      await expect(wallOf(page).members).not.toContainText(/running|memory/);
+      await expect(wallOf(page).members).not.toContainText(/running|in error|memory/);
     },
   );
 });
