@@ -32,7 +32,7 @@ const FAILED: ClusterTotals = {
 
 const headlineOf = (...clusters: ClusterTotals[]): string[] => [
   countAllIncidents({ ...RANGE, clusters }),
-  describeTotals({ ...RANGE, clusters }, RANGE),
+  describeTotals({ ...RANGE, clusters }, RANGE, true),
 ];
 const tableOf = (...clusters: ClusterTotals[]) => (
   <ClusterTotalsTable totals={{ ...RANGE, clusters }} bounds={RANGE} rolling={null} names={new Map()} />
@@ -47,6 +47,12 @@ it('adds up the clusters', () => {
 
 it('says how many incidents are still open', () => {
   expect(headlineOf({ ...FAILED, open: 1 }, FAILED)[1]).toMatch(/^1 is still open\./);
+});
+
+it('does not call an incident open if the totals are outdated', () => {
+  expect(describeTotals({ ...RANGE, clusters: [{ ...FAILED, open: 1 }] }, RANGE, false)).not.toContain(
+    'open',
+  );
 });
 
 it('counts the instances in an unknown state beside those that were down', () => {

@@ -39,7 +39,8 @@ function describeLength(count: number, open: number, longest: string): string {
   return `${formatCount(open)} ${open === 1 ? 'is' : 'are'} still open. The longest so far lasted ${longest}.`;
 }
 
-export function describeTotals(totals: IncidentTotals, bounds: Bounds): string {
+/** Unless the totals are current, an incident that was open may have ended. */
+export function describeTotals(totals: IncidentTotals, bounds: Bounds, isCurrent: boolean): string {
   const { clusters } = totals;
   const count = sum(clusters.map(({ incidents }) => incidents.length));
   if (count === 0) {
@@ -51,7 +52,7 @@ export function describeTotals(totals: IncidentTotals, bounds: Bounds): string {
   const unknown = sum(clusters.map(({ instances }) => instances.unknown));
   const bound = clusters.some(({ instances }) => instances.isLowerBound) ? 'At least ' : '';
   return [
-    describeLength(count, sum(clusters.map(({ open }) => open)), longest),
+    describeLength(count, isCurrent ? sum(clusters.map(({ open }) => open)) : 0, longest),
     ...(down === 0 ? [] : [`${bound}${counted(down, 'instance')} ${down === 1 ? 'was' : 'were'} down.`]),
     ...(unknown === 0
       ? []
