@@ -59,3 +59,10 @@ it('shows the failed rack of the most urgent cluster before the cells of another
   expect(excerpt?.cluster.usage.at(-1)).toBe('23 of 24');
   expect(domainsIn(9)).toEqual([]);
 });
+
+it('gives no empty card to a large cluster whose problem concerns no member', () => {
+  const clusters = [{ ...cluster('prod', 60), isHealthy: false }, cluster('lab', 3, 'degraded')];
+  const { columns, chips } = layOutMap(clusters, { widthEm: 20, heightEm: 13 });
+  expect(chips).toMatchObject([{ name: 'prod' }]);
+  expect(columns).toMatchObject([{ cards: [{ cluster: { name: 'lab' } }] }]);
+});

@@ -106,6 +106,8 @@ const excerptOf = (cluster: MapCluster): MapCluster => ({
   usage: cluster.figure.map((figure) => `${figure} · healthy rows hidden`).concat(cluster.figure),
 });
 
+const hasExcerpt = (cluster: MapCluster): boolean => excerptOf(cluster).rows.length > 0;
+
 const chipEm = (chips: readonly MapCluster[]): number =>
   longestNameEm(['10 other clusters', ...chips.map(({ name }) => name)]) * CHIP.title + CHIP.besideTitle;
 
@@ -146,7 +148,7 @@ export function layOutMap(clusters: readonly MapCluster[], room: Room): MapLayou
   // What matters more gets its room first.
   const wishes = [
     ...as('chip', troubled),
-    ...troubled.flatMap((each) => [...as('card', [each]), ...as('excerpt', [each])]),
+    ...troubled.flatMap((each) => [...as('card', [each]), ...as('excerpt', [each].filter(hasExcerpt))]),
     ...as('card', troubled.some(hasCard) ? [] : healthy.slice(0, 1)),
     ...as('chip', healthy),
     ...as('card', healthy),
@@ -155,8 +157,10 @@ export function layOutMap(clusters: readonly MapCluster[], room: Room): MapLayou
   const arrangeWith = (own: ReadonlyMap<MapCluster, Form>) =>
     arrange(clusters, (each) => own.get(each) ?? 'counted', room, 1);
   for (const { cluster, form } of wishes) {
-    // The cells of one cluster must not outshine a more urgent one that has none.
-    const moreUrgent = cluster.isHealthy ? troubled : troubled.slice(0, troubled.indexOf(cluster));
+    // A card would draw attention away from a more urgent cluster that has none.
+    const moreUrgent = cluster.isHealthy
+      ? troubled
+      : troubled.slice(0, troubled.indexOf(cluster)).filter(hasExcerpt);
     const mustYield =
       showsCells(form) && moreUrgent.some((each) => hasCard(each) && !showsCells(forms.get(each)));
     if (!mustYield && !showsCells(forms.get(cluster)) && arrangeWith(new Map(forms).set(cluster, form)).fits)
