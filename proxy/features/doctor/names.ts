@@ -22,9 +22,15 @@ async function readNames(
   const client = createLxdClient(cluster);
   const options = { deadlineMs: timeouts.listMs, signal };
   try {
-    // Asking in turn would spend the time limit on former members.
-    const responses = await Promise.all(origins.map((origin) => fetchServer(client, origin, options)));
-    for (const origin of origins.filter((_, index) => responses[index]?.ok)) {
+    // Start with the first server that responds, so that former members do not use up the time limit.
+    const responding = await Promise.any(
+      origins.map(async (origin) => {
+        const server = await fetchServer(client, origin, options);
+        if (!server.ok) throw new Error(server.error.message);
+        return [origin];
+      }),
+    ).catch(() => []);
+    for (const origin of new Set([...responding, ...cluster.endpoints])) {
       const [members, instances] = await Promise.all([
         fetchMembers(client, origin, options),
         fetchInstanceNames(client, origin, options),
