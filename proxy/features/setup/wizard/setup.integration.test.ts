@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { parseCommandLine } from '../../../core/cli/command-line.ts';
+import { editConfigFile } from '../../../core/config/edit-file.ts';
 import type { Environment } from '../../../core/config/environment.ts';
 import { systemFiles } from '../../../core/config/files.ts';
 import { type ConfigResult, parseConfig } from '../../../core/config/parse-config.ts';
@@ -176,4 +177,23 @@ it('says that clients need a certificate that it replaced', async () => {
   write('rollcall-https.crt', 'damaged');
   expect(await setup(OPEN)).toContain(REPLACED);
   expect(await setup(OPEN, ['--tls-cert', 'own.crt', '--tls-key', 'own.key'])).toContain(REPLACED);
+});
+
+it('reads the cluster through a discovered member if no endpoint responds', async () => {
+  const env = { ...LOCAL, ROLLCALL_DATA: cwd };
+  await setup(env);
+  const retired = await scene('lxd-5.21', { members: 1 });
+  editConfigFile(join(cwd, 'rollcall.yaml'), [
+    { set: ['clusters', 0, 'endpoints'], value: [...retired.sim.endpoints] },
+  ]);
+  await retired.sim.close();
+  await expect(setup(env)).rejects.toThrow('cannot be read');
+  write('lxd.endpoints.json', JSON.stringify({ endpoints: cluster.sim.endpoints }));
+  expect(await setup(env)).toContain('Members: 3');
+});
+
+it("keeps the user's certificate if it does not cover the URL, and names the command", async () => {
+  const printed = await setup(OWN_TLS, ['--public-url', 'https://other.example.org:8484']);
+  expect(printed).toMatch(/does not cover other\.example\.org.*--tls-cert FILE/s);
+  expect(atStart(OWN_TLS)).toMatchObject({ config: { tls: { pair: { names: ['own.example.org'] } } } });
 });

@@ -127,17 +127,18 @@ async function report(setup: Setup, target: Target, isCertificateReplaced: boole
     dialog.section('The certificate was replaced', [
       'Programs and kiosks that trust only the old one need the new one.',
     ]);
-  reportUrl(setup);
-  const isUrlOutdated = checkAddress(config, readHostAddresses(), '')?.level === 'warning';
+  const { isUrlOutdated } = reportUrl(setup);
   dialog.close(
     isUrlOutdated ? 'Run the command above to update the address.' : describeNextStep(setup, config),
   );
 }
 
 /** Setup only names the command, because a new URL can replace the certificate that kiosks trust. */
-function reportUrl(setup: Setup): void {
+function reportUrl(setup: Setup): { isUrlOutdated: boolean } {
   const config = readConfig(setup);
   const command = setupCommandFor(config, setup.given.values.config);
-  for (const concern of [checkAddress(config, readHostAddresses(), command), checkCoverage(config, command)])
+  const address = checkAddress(config, readHostAddresses(), command);
+  for (const concern of [address, checkCoverage(config, command)])
     if (concern !== null) setup.dialog.section('Check the address', [`${concern.what};`, concern.remedy]);
+  return { isUrlOutdated: address?.level === 'warning' };
 }
