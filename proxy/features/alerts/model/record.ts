@@ -107,7 +107,7 @@ function limit<T extends Problem | EndedProblem>(problems: T[]): T[] {
   return [...new Set([first, last, ...problems.toSorted(compareSeriousness)])].slice(0, MAX_PROBLEMS);
 }
 
-/** Also keeps one outage of every other instance, because messages and the title count those. */
+/** Exceeds the limit by one outage for each remaining instance, because messages and the title count instances. */
 function limitTracked(ended: EndedProblem[]): EndedProblem[] {
   const kept = limit(ended);
   const keys = new Set(kept.map(({ key }) => key));

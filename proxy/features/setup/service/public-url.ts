@@ -10,7 +10,7 @@ import { shellArg } from '../../../core/domain/text/shell.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { ownAddresses } from './urls.ts';
 
-/** A `note` is something that NAT or a proxy may explain. */
+/** The level is `note` if NAT or a proxy could explain the mismatch. */
 export type UrlConcern = { level: 'note' | 'warning'; what: string; remedy: string };
 
 /** `reachable` are those of `all` that other machines may use, best first. */

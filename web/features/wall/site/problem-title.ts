@@ -6,8 +6,8 @@ export const outageTitleOf = (cluster: string, { standing }: ProblemSummary): st
   standing.outage === 'unreachable' ? `${cluster} is unreachable` : null;
 
 /**
- * Returns what to show if the cluster's name and the title do not both fit, longest first. A title about several
- * subjects may only count them, and would then read as part of the problem above it.
+ * Returns fallback texts for a line that is too long, longest first. A problem with several subjects keeps the
+ * cluster's name, because a title such as "2 members are unreachable" does not identify the cluster.
  */
 export function shortTitlesOf(
   cluster: string,
