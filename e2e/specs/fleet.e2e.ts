@@ -102,3 +102,30 @@ test.describe('two clusters', () => {
     },
   );
 });
+
+test.describe('the timeline of all clusters', () => {
+  test.use({ failedRequestsExpected: true });
+
+  test(
+    'keeps an incident open in a zoomed range and without a connection',
+    { tag: '@slow' },
+    async ({ page, rollcall, sim }) => {
+      await page.clock.install();
+      await sim.control.kill('node-3');
+      await page.goto('/timeline?range=1h');
+      await expect(page.getByText(/^It has been open for/)).toBeVisible({ timeout: 60_000 });
+      await page.getByRole('button', { name: 'Zoom in' }).click();
+      await expect(page.getByText('1 incident in this range')).toBeVisible();
+      await expect(page.getByText(/^It has been open for/)).toBeVisible();
+      await page.getByRole('navigation', { name: 'Time range' }).getByRole('link', { name: '1 h' }).click();
+      await expect(page.getByText('1 incident in the last hour')).toBeVisible();
+
+      await rollcall.kill();
+      const outdated = page.getByText(/^At the last update, it had been open for/);
+      await expect(outdated).toBeVisible({ timeout: 60_000 });
+      await page.clock.fastForward(120_000);
+      await expect(page.getByText('Could not update the incidents')).toBeVisible();
+      await expect(outdated).toBeVisible();
+    },
+  );
+});

@@ -39,6 +39,13 @@ const RANGE_PHRASES: Readonly<Record<Range, string>> = {
   all: 'in the recorded history',
 };
 
+/** While `isHeld`, returns the time at which it became true. */
+function useHeldTime(nowMs: number, isHeld: boolean): number {
+  const [heldMs, setHeldMs] = useState<number | null>(null);
+  if (isHeld !== (heldMs !== null)) setHeldMs(isHeld ? nowMs : null);
+  return heldMs ?? nowMs;
+}
+
 /** Sums up the incidents of all clusters up to the selected time. */
 export function FleetTimelinePage() {
   const at = useAt();
@@ -53,9 +60,11 @@ export function FleetTimelinePage() {
   );
   const view = useTimelineView(DEFAULT_PERIOD);
   const { period } = view;
-  const extent = { firstMs: nowMs - MAX_RANGE_MS, nowMs };
-  const bounds = boundsOf(period, extent);
   const rolling = period.kind === 'last' && at === 'live' ? period.range : null;
+  // A range that kept moving without a connection would replace the last totals with an error.
+  const endMs = useHeldTime(nowMs, rolling !== null && proxyLost);
+  const extent = { firstMs: endMs - MAX_RANGE_MS, nowMs: endMs };
+  const bounds = boundsOf(period, extent);
   const revision = clusters
     .flatMap(({ incident }) => incident?.id ?? [])
     .toSorted()
@@ -68,7 +77,8 @@ export function FleetTimelinePage() {
   const firstMs = totals && period.kind === 'last' && period.range === 'all' ? firstDataOf(totals) : null;
   const counted = totals && { fromMs: firstMs ?? totals.fromMs, toMs: totals.toMs };
   const names = new Map(clusters.map(({ key, name }) => [key, name]));
-  const isCurrent = rolling !== null && !proxyLost && error === null;
+  const isFresh = !proxyLost && error === null;
+  const isCurrent = rolling !== null && isFresh;
   const previousMonth: PeriodChoice = {
     value: { kind: 'between', ...lastMonth(nowMs, zone) },
     text: 'last month',
@@ -92,7 +102,7 @@ export function FleetTimelinePage() {
             {isCurrent ? RANGE_PHRASES[rolling] : 'in this range'}
           </p>
           <p className="min-h-6 text-soft md:text-lg">
-            {totals && counted && keepUnits(describeTotals(totals, counted, isCurrent))}
+            {totals && counted && keepUnits(describeTotals(totals, counted, isFresh))}
           </p>
         </div>
         {/* "All" is displayed from the first data on, so zooming starts from that range. */}

@@ -49,9 +49,12 @@ it('says how many incidents are still open', () => {
   expect(headlineOf({ ...FAILED, open: 1 }, FAILED)[1]).toMatch(/^1 is still open\./);
 });
 
-it('does not call an incident open if the totals are outdated', () => {
-  expect(describeTotals({ ...RANGE, clusters: [{ ...FAILED, open: 1 }] }, RANGE, false)).not.toContain(
-    'open',
+it('dates the state of an open incident if the totals are outdated', () => {
+  const outdated = (cluster: ClusterTotals) =>
+    describeTotals({ ...RANGE, clusters: [cluster] }, RANGE, false);
+  expect(outdated({ ...FAILED, open: 1 })).toMatch(/^At the last update, 1 was open\./);
+  expect(outdated({ ...FAILED, open: 1, incidents: FAILED.incidents.slice(1) })).toMatch(
+    /^At the last update, it had been open for 1 min\./,
   );
 });
 

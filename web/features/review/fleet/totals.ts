@@ -33,14 +33,19 @@ export function countAllIncidents(totals: IncidentTotals): string {
   return count === 0 ? 'No incidents' : counted(count, 'incident');
 }
 
-function describeLength(count: number, open: number, longest: string): string {
+function describeLength(count: number, open: number, longest: string, isFresh: boolean): string {
   if (open === 0) return `${count === 1 ? 'It' : 'The longest'} took ${longest}.`;
+  if (!isFresh) {
+    return count === 1
+      ? `At the last update, it had been open for ${longest}.`
+      : `At the last update, ${formatCount(open)} ${open === 1 ? 'was' : 'were'} open. The longest had lasted ${longest}.`;
+  }
   if (count === 1) return `It has been open for ${longest}.`;
   return `${formatCount(open)} ${open === 1 ? 'is' : 'are'} still open. The longest so far lasted ${longest}.`;
 }
 
-/** Unless the totals are current, an incident that was open may have ended. */
-export function describeTotals(totals: IncidentTotals, bounds: Bounds, isCurrent: boolean): string {
+/** Unless the totals are fresh, an incident that was open may have ended. */
+export function describeTotals(totals: IncidentTotals, bounds: Bounds, isFresh: boolean): string {
   const { clusters } = totals;
   const count = sum(clusters.map(({ incidents }) => incidents.length));
   if (count === 0) {
@@ -52,7 +57,7 @@ export function describeTotals(totals: IncidentTotals, bounds: Bounds, isCurrent
   const unknown = sum(clusters.map(({ instances }) => instances.unknown));
   const bound = clusters.some(({ instances }) => instances.isLowerBound) ? 'At least ' : '';
   return [
-    describeLength(count, isCurrent ? sum(clusters.map(({ open }) => open)) : 0, longest),
+    describeLength(count, sum(clusters.map(({ open }) => open)), longest, isFresh),
     ...(down === 0 ? [] : [`${bound}${counted(down, 'instance')} ${down === 1 ? 'was' : 'were'} down.`]),
     ...(unknown === 0
       ? []
