@@ -56,7 +56,7 @@ it('shows the failed rack of the most urgent cluster before the cells of another
       .map((card) => card.cluster.rows.map(({ domain }) => domain));
   expect(domainsIn(13)).toEqual([['rack-3']]);
   const [excerpt] = layOutMap(clusters, { widthEm: 20, heightEm: 13 }).columns.flatMap(({ cards }) => cards);
-  expect(excerpt?.cluster.usage.at(-1)).toBe('23 of 24');
+  expect(excerpt?.cluster.usage).toEqual(['23 of 24 up · healthy rows hidden', '23 of 24 up']);
   expect(domainsIn(9)).toEqual([]);
 });
 

@@ -103,7 +103,7 @@ const excerptOf = (cluster: MapCluster): MapCluster => ({
   rows: cluster.rows.filter(({ cells }) => cells.some(({ state }) => state !== 'online')),
   // A long name leaves no room for the count beside it, and the cluster would then look entirely down.
   figure: [],
-  usage: cluster.figure.map((figure) => `${figure} · healthy rows hidden`).concat(cluster.figure),
+  usage: cluster.excerptNote,
 });
 
 const hasExcerpt = (cluster: MapCluster): boolean => excerptOf(cluster).rows.length > 0;

@@ -23,6 +23,8 @@ export type MapCluster = {
   /** Each of these lists has alternative texts, from longest to shortest. */
   figure: string[];
   usage: string[];
+  /** Replaces `usage` on a card that omits the healthy rows. */
+  excerptNote: string[];
 };
 
 function rowsOf(groups: readonly MemberGroup[]): MapRow[] {
@@ -73,6 +75,7 @@ export function mapClusterOf(summary: WallSummary, showsNumbers: boolean): MapCl
   const up = memberCount - countIn(rows, 'offline') - countIn(rows, 'evacuated');
   const isCountKnown = up < memberCount && countIn(rows, 'unknown') === 0;
   const trouble = isCountKnown ? `${formatCount(up)} of ${formatCount(memberCount)}` : status.word;
+  const spelledOut = isCountKnown ? `${trouble} up` : trouble;
   return {
     key,
     name,
@@ -82,5 +85,6 @@ export function mapClusterOf(summary: WallSummary, showsNumbers: boolean): MapCl
     rows,
     figure: isHealthy ? (running === null ? [] : [`${formatCount(running)} running`]) : [trouble],
     usage: showsNumbers ? usageTexts(usage) : [],
+    excerptNote: [`${spelledOut} · healthy rows hidden`, spelledOut],
   };
 }
