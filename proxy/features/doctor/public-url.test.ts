@@ -1,10 +1,12 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { SELF_SIGNED } from '../../core/config/options/tls.ts';
 import { P256, selfSigned } from '../../core/util/self-signed.ts';
 import { createInstallation } from './testing/installation.ts';
 
-test('warns once about a name in publicUrl that the certificate lacks, and names the command', async ({
-  onTestFinished,
-}) => {
+const OWN = { cert: 'own.crt', key: 'own.key' };
+
+/** Returns the findings about names that a certificate for old.example.org lacks. */
+async function uncoveredNames(tls: typeof OWN, settings: object) {
   const installation = await createInstallation();
   onTestFinished(() => installation.dispose());
   const { certPem, keyPem } = await selfSigned({
@@ -15,15 +17,29 @@ test('warns once about a name in publicUrl that the certificate lacks, and names
     years: 1,
     hosts: ['old.example.org'],
   });
-  await installation.write('own.crt', certPem);
-  await installation.write('own.key', keyPem);
-  const settings = {
-    listen: '0.0.0.0:8484',
-    publicUrl: 'https://new.example.org:8484',
-    tls: { cert: 'own.crt', key: 'own.key' },
-  };
-  await installation.write('rollcall.yaml', JSON.stringify(settings));
-  expect((await installation.examine()).filter(({ what }) => what.includes('does not cover'))).toMatchObject([
+  await installation.write(tls.cert, certPem);
+  await installation.write(tls.key, keyPem);
+  await installation.write('rollcall.yaml', JSON.stringify({ listen: '0.0.0.0:8484', tls, ...settings }));
+  return (await installation.examine()).filter(({ what }) => what.includes('does not cover'));
+}
+
+test('warns once about a name in publicUrl that the certificate lacks, and names the command', async () => {
+  expect(await uncoveredNames(OWN, { publicUrl: 'https://new.example.org:8484' })).toMatchObject([
     { check: 'public-url', finding: 'warning', remedy: expect.stringContaining('setup --tls-cert') },
+  ]);
+});
+
+test.each([{ hosts: ['new.example.org'] }, { publicUrl: 'https://new.example.org' }])(
+  "names the command that renews setup's certificate for %j",
+  async (settings) => {
+    expect(await uncoveredNames(SELF_SIGNED, settings)).toMatchObject([
+      { finding: 'warning', remedy: expect.stringMatching(/ setup$/) },
+    ]);
+  },
+);
+
+test("does not suggest that setup can add a name to the user's certificate", async () => {
+  expect(await uncoveredNames(OWN, { hosts: ['new.example.org'] })).toMatchObject([
+    { finding: 'warning', remedy: expect.not.stringContaining('setup') },
   ]);
 });

@@ -46,7 +46,7 @@ function directUrl({ publicUrl, listen, tls, trustedProxies }: UrlSettings): URL
   return isSameService && (!isLoopback(listen.host) || isLoopback(hostOf(url))) ? url : null;
 }
 
-const isSelfSigned = ({ tls }: UrlSettings): boolean => tls?.written.cert === SELF_SIGNED.cert;
+export const isSelfSigned = ({ tls }: UrlSettings): boolean => tls?.written.cert === SELF_SIGNED.cert;
 
 /**
  * Setup's certificate lists the URL's host and every address that this host had then. Behind NAT, it therefore has
