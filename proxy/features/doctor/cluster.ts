@@ -6,7 +6,7 @@ import type { ClusterConfig } from '../../core/config/config.ts';
 import { type LxdClient, createLxdClient } from '../../core/lxd/client.ts';
 import { type KnownAddresses, knownOrigins, originOf } from '../../core/lxd/endpoints.ts';
 import { findMember } from '../../core/lxd/find-member.ts';
-import { type ServerInfo, fetchMembers } from '../../core/lxd/read/cluster.ts';
+import type { ServerInfo } from '../../core/lxd/read/cluster.ts';
 import { IDENTITIES_EXTENSION, fetchGrant } from '../../core/lxd/read/grant.ts';
 import { checkPermissions } from '../../core/lxd/read/permissions.ts';
 import { examineActions } from './actions.ts';
@@ -22,6 +22,7 @@ import { examineEndpoint } from './endpoint.ts';
 import { examineExtensions } from './extensions.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { type Membership, asFormerMember, mayLeadToMember, presentsPin } from './former-members.ts';
+import { raceForMemberList } from './member-list.ts';
 import { examineEach } from './members.ts';
 import { examineMetrics } from './metrics.ts';
 import { evaluatePermissions } from './permissions.ts';
@@ -62,6 +63,7 @@ async function examineAll(
   /** Null until the member list has been read. */
   let membership: (Membership & { via: string }) | null = null;
   const first = Promise.withResolvers<TrustingServer | null>();
+  const race = raceForMemberList(client, { deadlineMs: tools.timeouts.listMs, signal: tools.signal });
 
   const examine = (origin: string, expected: string | null): Promise<Finding[]> => {
     const server = reporterFor([name, ...(expected === null ? [] : [expected]), origin].join(' '), name);
@@ -72,6 +74,7 @@ async function examineAll(
       trusted(info: ServerInfo) {
         extensionsByServer.set(info.serverName, info.apiExtensions);
         first.resolve({ origin, server: info });
+        if (info.clustered) race.ask(origin);
       },
     };
     return collect(server, tools.signal, (report) =>
@@ -87,11 +90,12 @@ async function examineAll(
   });
   // If no endpoint trusts the certificate, skip the cluster-wide checks.
   void endpointFindings.then(() => first.resolve(null));
+  void endpointFindings.then(() => race.close());
 
   const clusterFindings = first.promise.then(async (trusting) => {
     if (trusting === null) return [];
     const parts = [
-      examineMembers(trusting),
+      examineMembers(trusting.server),
       examineRights(trusting),
       examineActions(cluster, trusting.origin, tools),
       examineMetrics(cluster, trusting.origin, tools),
@@ -100,13 +104,11 @@ async function examineAll(
   });
 
   /** Checks the members that are not configured as endpoints. */
-  async function examineMembers({ origin, server }: TrustingServer): Promise<Finding[]> {
-    if (!server.clustered)
+  async function examineMembers(server: ServerInfo): Promise<Finding[]> {
+    const attempt = server.clustered ? await race.result : null;
+    if (attempt === null)
       return [reporter.ok('members', 'standalone server, shown as one member', { members: 1 })];
-    const list = await fetchMembers(client, origin, {
-      deadlineMs: tools.timeouts.listMs,
-      signal: tools.signal,
-    });
+    const { origin, list } = attempt;
     if (!list.ok) {
       const remedy = 'start any members that are down: the cluster database needs a majority of its voters';
       const unread = reporter.problem(

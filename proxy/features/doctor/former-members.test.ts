@@ -46,6 +46,14 @@ test('omits a former member that is only remembered', async () => {
   expect(await faults({ endpoints })).toEqual([`warning pin prod ${last}`]);
 });
 
+test('recognizes a former member although another one is cut off from the cluster', async () => {
+  const [, second = '', third = ''] = sim.endpoints;
+  await sim.control.remove('node-4');
+  await sim.control.partition('node-3', true);
+  await sim.control.slow('node-2', 300);
+  expect(await faults({ endpoints: [third, second] })).toEqual([`warning pin prod ${last}`]);
+});
+
 test('reports a member that is down as a problem', async () => {
   await sim.control.stop('node-4');
   expect(await faults()).toEqual([`problem tcp prod ${last}`]);

@@ -43,6 +43,15 @@ test('reads the names from a discovered member if the configured one has left', 
   expect(await unmatchedMembers()).toEqual(['node-4', 'node-9']);
 });
 
+test('reads the names from another member if the fastest one is cut off from the cluster', async () => {
+  const [, second = '', third = ''] = sim.endpoints;
+  await discover([third, second]);
+  await sim.control.remove('node-4');
+  await sim.control.partition('node-3', true);
+  await sim.control.slow('node-2', 300);
+  expect(await unmatchedMembers()).toEqual(['node-4', 'node-9']);
+});
+
 test('does not call a name wrong if no server responds', async () => {
   await sim.control.stop('node-4');
   expect(await unmatchedMembers()).toEqual([]);

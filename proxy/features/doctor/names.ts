@@ -5,10 +5,11 @@ import type { AlertChannel, ClusterConfig } from '../../core/config/config.ts';
 import { type ClusterNames, unmatchedFilters, unmatchedPatterns } from '../../core/domain/unmatched-names.ts';
 import { createLxdClient } from '../../core/lxd/client.ts';
 import { knownOrigins } from '../../core/lxd/endpoints.ts';
-import { fetchMembers, fetchServer } from '../../core/lxd/read/cluster.ts';
+import { fetchServer } from '../../core/lxd/read/cluster.ts';
 import { fetchInstanceNames } from '../../core/lxd/read/instances.ts';
 import type { DoctorContext } from './context.ts';
 import { type Finding, reporterFor } from './finding.ts';
+import { raceForMemberList } from './member-list.ts';
 
 const REMEDY = 'correct the name in the configuration, or remove it';
 
@@ -22,29 +23,23 @@ async function readNames(
   const client = createLxdClient(cluster);
   const options = { deadlineMs: timeouts.listMs, signal };
   try {
-    // Start with the first server that responds, so that former members do not use up the time limit.
-    const responding = await Promise.any(
-      origins.map(async (origin) => {
-        const server = await fetchServer(client, origin, options);
-        if (!server.ok) throw new Error(server.error.message);
-        return [origin];
-      }),
-    ).catch(() => []);
-    for (const origin of new Set([...responding, ...cluster.endpoints])) {
-      const [members, instances] = await Promise.all([
-        fetchMembers(client, origin, options),
-        fetchInstanceNames(client, origin, options),
-      ]);
-      if (!members.ok && !instances.ok) continue;
-      return {
-        key,
-        members: members.ok ? members.value.value.map(({ server_name }) => server_name) : null,
-        // The list is also empty for a certificate that may not see the instances.
-        instances: instances.ok && instances.value.value.length > 0 ? instances.value.value : null,
-      };
-    }
+    // Ask all servers at once, so that former members do not use up the time limit.
+    const race = raceForMemberList(client, options);
+    const askIfResponding = async (origin: string): Promise<void> => {
+      if ((await fetchServer(client, origin, options)).ok) race.ask(origin);
+    };
+    void Promise.all(origins.map(askIfResponding)).then(() => race.close());
+    const attempt = await race.result;
     // The other checks report why.
-    return { key, members: null, instances: null };
+    if (attempt === null) return { key, members: null, instances: null };
+    const { origin, list } = attempt;
+    const instances = await fetchInstanceNames(client, origin, options);
+    return {
+      key,
+      members: list.ok ? list.value.value.map(({ server_name }) => server_name) : null,
+      // The list is also empty for a certificate that may not see the instances.
+      instances: instances.ok && instances.value.value.length > 0 ? instances.value.value : null,
+    };
   } finally {
     await client.close();
   }
