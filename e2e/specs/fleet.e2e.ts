@@ -116,7 +116,12 @@ test.describe('the timeline of all clusters', () => {
       await expect(page.getByText(/^It has been open for/)).toBeVisible({ timeout: 60_000 });
       await page.getByRole('button', { name: 'Zoom in' }).click();
       await expect(page.getByText('1 incident in this range')).toBeVisible();
-      await expect(page.getByText(/^It has been open for/)).toBeVisible();
+      const headline = page.getByText(/^It has been open for/);
+      const first = await headline.innerText();
+      await expect(async () => {
+        await page.clock.fastForward(30_000);
+        expect(await headline.innerText()).not.toBe(first);
+      }).toPass({ timeout: 60_000 });
       await page.getByRole('navigation', { name: 'Time range' }).getByRole('link', { name: '1 h' }).click();
       await expect(page.getByText('1 incident in the last hour')).toBeVisible();
 

@@ -23,13 +23,19 @@ const REFETCH_MS = 30 * SECOND_MS;
 /** The first request after an upgrade reads what each incident affected from the history. */
 const TIMEOUT_MS = MINUTE_MS;
 
-function totalsQuery<T extends Bounds>(path: string, { cluster, bounds, isRolling, revision }: TotalsScope) {
+function totalsQuery<T extends Bounds>(
+  path: string,
+  { cluster, bounds, isRolling, revision }: TotalsScope,
+  hasOpenIncident: (data: T) => boolean = () => false,
+) {
   // Whole minutes keep the key from changing every second.
   const range = isRolling
     ? { fromMs: Math.floor(bounds.fromMs / MINUTE_MS) * MINUTE_MS, toMs: null }
     : bounds;
   const url = urlOf(withBasePath(path), { cluster, ...rangeParams(range) });
   const series = `${path} ${cluster} ${range.toMs}`;
+  // A response ends at the present, so it is incomplete if the range ends later. An open incident keeps growing.
+  const isIncomplete = (data: T): boolean => data.toMs < bounds.toMs || hasOpenIncident(data);
   return queryOptions({
     queryKey: [...INCIDENTS_KEY, series, range.fromMs, revision],
     queryFn: ({ signal }) => request<T>(url, { signal, timeoutMs: TIMEOUT_MS }),
@@ -40,16 +46,17 @@ function totalsQuery<T extends Bounds>(path: string, { cluster, bounds, isRollin
       Math.abs(previous.fromMs - range.fromMs) <= MINUTE_MS
         ? previous
         : undefined,
-    // A response ends at the present, so it is incomplete if the range ends later.
     refetchInterval: ({ state: { status, data } }) =>
-      (isRolling || status === 'error' || (data?.toMs ?? Infinity) < bounds.toMs) && REFETCH_MS,
+      (isRolling || status === 'error' || (data !== undefined && isIncomplete(data))) && REFETCH_MS,
     staleTime: 0,
     gcTime: 0,
   });
 }
 
 export const incidentTotalsQuery = (scope: TotalsScope) =>
-  totalsQuery<IncidentTotals>('/api/incident-totals', scope);
+  totalsQuery<IncidentTotals>('/api/incident-totals', scope, ({ clusters }) =>
+    clusters.some(({ open }) => open > 0),
+  );
 
 export const repeatedSubjectsQuery = (scope: TotalsScope) =>
   totalsQuery<RepeatedSubjects>('/api/incident-subjects', scope);
