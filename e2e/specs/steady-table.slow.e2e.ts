@@ -66,6 +66,18 @@ for (const viewport of [LAPTOP, { width: 1280, height: 720 }, PHONE]) {
       await expect(board.table).not.toContainText('version');
       expect(await resizes()).toEqual([]);
     });
+
+    test('keeps its sizes when a blocked member becomes unreachable', async ({ board, page, sim }) => {
+      await board.open();
+      await expect(board.cell(ONE, 'Instances').getByRole('link').first()).toBeVisible();
+      const resizes = await recordResizes(page);
+      await sim.control.upgrade(FOUR);
+      await sim.control.block(THREE);
+      await expect(board.statusCell(THREE)).toContainText(/Blocked.*version \d/);
+      await sim.control.blockPath(THREE, true);
+      await expect(board.statusCell(THREE)).toContainText(/reports Blocked.*version \d/);
+      expect(await resizes()).toEqual([]);
+    });
   });
 }
 

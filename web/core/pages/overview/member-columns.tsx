@@ -220,7 +220,7 @@ function historyCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-/** A longer note takes the second line, and leaves room only for a version's number. */
+/** A longer note takes the second line, and leaves room only for a version's number, or none on a phone. */
 const SHORT_NOTE_CHARS = 15;
 
 /** Adds an unusual message, and the version while versions are mixed, unless they have their own columns. */
@@ -235,13 +235,14 @@ function statusCell(
   // LXD can report an upgrade before the probe sees it. Its whole sentence has no room beside a note.
   const reported = note === null ? undefined : /^LXD version is (newer|older) than/.exec(message)?.[1];
   const hasVersion = isMixed && versionOf(row.member) !== null && reported === undefined;
+  const isNoteLong = (note ?? '').length > SHORT_NOTE_CHARS;
   const details = (
     <>
       {hasVersion && (
         <span
-          className={`float-left text-xs text-soft not-last:mr-1 ${columns.includes('version') ? 'md:hidden' : ''}`}
+          className={`float-left text-xs text-soft not-last:mr-1 ${columns.includes('version') ? 'md:hidden' : ''} ${isNoteLong ? 'max-md:sr-only' : ''}`}
         >
-          <span className={(note ?? '').length > SHORT_NOTE_CHARS ? 'sr-only' : undefined}> version </span>
+          <span className={isNoteLong ? 'sr-only' : undefined}> version </span>
           {versionCell(row)}
         </span>
       )}
