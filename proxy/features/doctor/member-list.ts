@@ -13,7 +13,7 @@ export type MemberListRace = {
   ask(origin: string): void;
   /** Signals that no other server will be asked. */
   close(): Promise<void>;
-  /** The first success, or else the failure of the first server. Null if no server was asked. */
+  /** Resolves to the first successful attempt, or to the first attempt if all fail. Null if there was none. */
   result: Promise<Attempt | null>;
 };
 

@@ -23,7 +23,7 @@ async function readNames(
   const client = createLxdClient(cluster);
   const options = { deadlineMs: timeouts.listMs, signal };
   try {
-    // Ask all servers at once, so that former members do not use up the time limit.
+    // Query the servers concurrently, so that a former member does not delay the others by its timeout.
     const race = raceForMemberList(client, options);
     const askIfResponding = async (origin: string): Promise<void> => {
       if ((await fetchServer(client, origin, options)).ok) race.ask(origin);

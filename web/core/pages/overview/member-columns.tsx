@@ -220,7 +220,7 @@ function historyCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-/** A longer note takes the second line, and leaves room only for a version's number, or none on a phone. */
+/** A longer note wraps to the second line. Only the version number fits beside it, and not on a phone. */
 const SHORT_NOTE_CHARS = 15;
 
 /** Adds an unusual message, and the version while versions are mixed, unless they have their own columns. */
