@@ -81,6 +81,18 @@ for (const viewport of [LAPTOP, { width: 1280, height: 720 }, PHONE]) {
   });
 }
 
+test('a phone shows the version beside a long note that leaves room for it', async ({ board, page, sim }) => {
+  await page.setViewportSize({ ...PHONE, width: 430 });
+  await board.open();
+  await sim.control.upgrade(FOUR);
+  await sim.control.block(THREE);
+  await sim.control.blockPath(THREE, true);
+  await expect(board.statusCell(THREE)).toContainText(/reports Blocked.*version \d/);
+  const version = board.statusCell(THREE).getByText(/^\d+\.\d+/);
+  await version.scrollIntoViewIfNeeded();
+  await expect(version).toBeInViewport({ ratio: 0.9 });
+});
+
 test("a down member's readings and their ages fit 360 px", async ({ board, page, sim }) => {
   await page.setViewportSize({ ...PHONE, width: 360 });
   await board.open();
