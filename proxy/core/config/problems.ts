@@ -13,6 +13,8 @@ export type Problem = {
   what: string;
   /** The suggested fix, as an imperative. */
   remedy: string;
+  /** Set if the warning is about a host name that the HTTPS certificate does not cover. */
+  uncoveredHost?: string;
 };
 
 export type ConfigLocation = Pick<Problem, 'where' | 'key'>;
@@ -27,8 +29,8 @@ export class ConfigDiagnostics {
     this.problems.push({ ...spot, what, remedy });
   }
 
-  warning(spot: ConfigLocation, what: string, remedy: string): void {
-    this.warnings.push({ ...spot, what, remedy });
+  warning(spot: ConfigLocation, what: string, remedy: string, about?: Pick<Problem, 'uncoveredHost'>): void {
+    this.warnings.push({ ...spot, what, remedy, ...about });
   }
 }
 

@@ -15,8 +15,7 @@ import { type Finding, reporterFor } from './finding.ts';
 import { examineHistory } from './history.ts';
 import { examineNames } from './names.ts';
 import { examineProvider } from './provider.ts';
-import { withPublicUrl } from './public-url.ts';
-import { examineSettings } from './settings.ts';
+import { examineSettingsAndPublicUrl } from './public-url.ts';
 
 /**
  * Assumed cluster size for estimating a history that does not exist yet. Each endpoint counts as a member,
@@ -102,7 +101,7 @@ export async function runChecks({
   ];
   const https = tls === null ? [] : examineHttpsCertificate(tls, now());
   return [
-    ...withPublicUrl(examineSettings(settings), config, configOption),
+    ...examineSettingsAndPublicUrl(settings, configOption),
     ...(await Promise.all(parts)).flat(),
     ...https,
   ];

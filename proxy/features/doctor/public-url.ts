@@ -1,5 +1,5 @@
-import type { Config } from '../../core/config/config.ts';
-import { describeUncovered } from '../../core/config/options/tls.ts';
+import type { ConfigResult } from '../../core/config/parse-config.ts';
+import type { Problem } from '../../core/config/problems.ts';
 import {
   checkAddress,
   checkCoverage,
@@ -8,27 +8,29 @@ import {
   setupCommandFor,
 } from '../setup/service/public-url.ts';
 import { type Finding, reporterFor } from './finding.ts';
+import { examineSettings } from './settings.ts';
 
 /**
- * Adds to the findings about the settings. Those about a name that the certificate lacks get the command that fixes
- * them. `configOption` is the value of `--config`, which that command needs too.
+ * Reports each name that the certificate lacks once, with the command that fixes it. `configOption` is the value
+ * of `--config`, which that command needs too.
  */
-export function withPublicUrl(
-  ofSettings: readonly Finding[],
-  config: Config,
+export function examineSettingsAndPublicUrl(
+  settings: ConfigResult,
   configOption: string | undefined,
 ): Finding[] {
+  const config = settings.ok ? settings.config : settings.partial;
   const setup = setupCommandFor(config, configOption);
   const reporter = reporterFor(config.publicUrl ?? 'listen');
   const coverage = checkCoverage(config, setup);
-  const duplicate = coverage && describeUncovered(URL.parse(config.publicUrl ?? '')?.hostname ?? '');
-  const fixedBySetup = isSelfSigned(config) ? config.hosts.map(describeUncovered) : [];
-  const withCommand = (finding: Finding): Finding =>
-    fixedBySetup.includes(finding.what)
-      ? { ...finding, remedy: `remove the name, or create a certificate that covers it: ${setup}` }
-      : finding;
+  const isDuplicate = ({ uncoveredHost }: Problem): boolean =>
+    coverage !== null && uncoveredHost === (URL.parse(config.publicUrl ?? '')?.hostname ?? '');
+  const withCommand = (warning: Problem): Problem =>
+    warning.uncoveredHost !== undefined && isSelfSigned(config)
+      ? { ...warning, remedy: `remove the name, or create a certificate that covers it: ${setup}` }
+      : warning;
+  const warnings = settings.warnings.filter((warning) => !isDuplicate(warning)).map(withCommand);
   return [
-    ...ofSettings.filter(({ what }) => what !== duplicate).map(withCommand),
+    ...examineSettings({ ...settings, warnings }),
     ...[checkAddress(config, readHostAddresses(), setup), coverage]
       .filter((concern) => concern !== null)
       .map(({ level, what, remedy }) => reporter[level]('public-url', what, remedy)),

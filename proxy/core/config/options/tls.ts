@@ -239,11 +239,9 @@ export function warnOfUncoveredHosts(
     if (certificate.checkHost(host, { subject: 'never' }) !== undefined) continue;
     findings.warning(
       written.spot('cert'),
-      describeUncovered(host),
+      `does not cover ${quote(host)}, which is listed in hosts or publicUrl, so browsers will show a warning`,
       'reissue the certificate with this name, or remove the name',
+      { uncoveredHost: host },
     );
   }
 }
-
-export const describeUncovered = (host: string): string =>
-  `does not cover ${quote(host)}, which is listed in hosts or publicUrl, so browsers will show a warning`;
