@@ -7,9 +7,10 @@ import { subjectKey, subjectsOf } from '../../core/domain/summary/lead-up.ts';
 import { readInstanceNames } from '../../core/history/read/instance-names.ts';
 import { readRenames } from '../../core/history/read/member-names.ts';
 import type { HistoryStore } from '../../core/history/store.ts';
-import type { Incident, IncidentSummary } from '../../core/wire/incident.ts';
+import type { Incident, IncidentSummary, ProblemSubject } from '../../core/wire/incident.ts';
 import type { InstanceRef } from '../../core/wire/instance-problem.ts';
 import type { Instance } from '../../core/wire/instance.ts';
+import type { MemberRename } from '../../core/wire/series.ts';
 
 export type NameStore = Pick<HistoryStore, 'changes' | 'at' | 'over'>;
 type Period = { fromMs: number; toMs: number };
@@ -43,6 +44,19 @@ const instancesOf = (incident: Incident): InstanceRef[] =>
     kind === 'instance' && name !== null ? { project, name } : [],
   );
 
+/** Returns null for a removed member whose name another one has taken. */
+export function underLastName(
+  subject: ProblemSubject,
+  renames: readonly MemberRename[],
+  period: Period,
+): ProblemSubject | null {
+  if (subject.member === null || subject.kind === 'instance') return subject;
+  const member = followName(renames, subject.member, period);
+  return member === null
+    ? null
+    : { ...subject, member, name: subject.kind === 'member' ? member : subject.name };
+}
+
 /** Returns a function that tells whether an earlier incident shares a subject with this one. */
 export async function matchSubjects(
   store: NameStore,
@@ -53,12 +67,8 @@ export async function matchSubjects(
   const hasInstance = await matchInstances(store, range, instancesOf(incident));
   const keysOf = (each: Incident): string[] =>
     subjectsOf(each).flatMap((subject) => {
-      if (subject.kind === 'instance') return [];
-      if (subject.member === null) return subjectKey(subject);
-      const member = followName(renames, subject.member, periodOf(each));
-      return member === null
-        ? []
-        : subjectKey({ ...subject, member, name: subject.kind === 'member' ? member : subject.name });
+      const last = subject.kind === 'instance' ? null : underLastName(subject, renames, periodOf(each));
+      return last === null ? [] : subjectKey(last);
     });
   const keys = new Set(keysOf(incident));
   return (earlier) =>

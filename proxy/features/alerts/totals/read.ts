@@ -1,7 +1,6 @@
 /** Derives the totals of one cluster from all of its incidents in a range. Call within `catchStoreErrors`. */
 
 import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { followName } from '../../../core/domain/members/renames.ts';
 import type { IncidentImpact } from '../../../core/domain/summary/incident-impact.ts';
 import { lengthOf, longestOf } from '../../../core/domain/summary/incident-span.ts';
 import { subjectKey, subjectsOf } from '../../../core/domain/summary/lead-up.ts';
@@ -13,7 +12,7 @@ import { INCIDENT_KIND, PastIncident } from '../../../core/history/stored/incide
 import type { Range } from '../../../core/http/request/range.ts';
 import type { ClusterTotals, RepeatedSubject } from '../../../core/wire/incident-totals.ts';
 import type { Incident, IncidentSummary, ProblemSubject } from '../../../core/wire/incident.ts';
-import type { MemberRename } from '../../../core/wire/series.ts';
+import { underLastName } from '../former-names.ts';
 import type { ImpactSources } from '../impact/search.ts';
 import { countInstances, coveredTime } from './sums.ts';
 
@@ -96,19 +95,6 @@ async function readFull(sources: TotalsSources, batch: readonly IncidentSummary[
     if (incident !== null) found.push(incident);
   }
   return found;
-}
-
-/** Returns null for a removed member whose name another one has taken. */
-function underLastName(
-  subject: ProblemSubject,
-  renames: readonly MemberRename[],
-  period: Range,
-): ProblemSubject | null {
-  if (subject.member === null || subject.kind === 'instance') return subject;
-  const member = followName(renames, subject.member, period);
-  return member === null
-    ? null
-    : { ...subject, member, name: subject.kind === 'member' ? member : subject.name };
 }
 
 export async function readRepeatedSubjects(
