@@ -92,6 +92,7 @@ export function createWatchChoices({ clusters, store, log, now }: WatchChoicesDe
     cluster.setWatchChoices(choices);
     const list = cluster.members.instances.annotated();
     const { status, failure } = cluster.view().snapshot.rings.instances;
+    // An incomplete list does not show that an instance was deleted.
     if (list === null || status !== 'ok' || failure !== null) return;
     const locate = createTargetLocator(list, now());
     const changed = choices.flatMap((choice) => {
