@@ -89,7 +89,18 @@ test('a phone shows the version beside a long note that leaves room for it', asy
   await sim.control.blockPath(THREE, true);
   await expect(board.statusCell(THREE)).toContainText(/reports Blocked.*version \d/);
   const version = board.statusCell(THREE).getByText(/^\d+\.\d+/);
-  await version.scrollIntoViewIfNeeded();
+  await board.row(THREE).scrollIntoViewIfNeeded();
+  await expect(version).toBeInViewport({ ratio: 0.9 });
+});
+
+test('a narrow phone shows the versions during an upgrade', async ({ board, page, sim }) => {
+  await page.setViewportSize({ ...PHONE, width: 360 });
+  await board.open();
+  await sim.control.upgrade(FOUR);
+  await expect(board.statusCell(FOUR)).toContainText('for the upgrade');
+  const version = board.statusCell(FOUR).getByText('version newer');
+  // Scrolling to the version itself would also scroll a cell that clips it.
+  await board.row(FOUR).scrollIntoViewIfNeeded();
   await expect(version).toBeInViewport({ ratio: 0.9 });
 });
 

@@ -223,8 +223,8 @@ function historyCell(row: MemberRow, nowMs: number): ReactNode {
 /** A longer note wraps to the second line, where only the version number fits beside it. */
 const SHORT_NOTE_CHARS = 15;
 
-/** On a phone, a trailing version adds no height, so the cell clips it if it wraps to a third line. */
-const STATUS_VERSION = 'float-left text-xs text-soft not-last:mr-1 max-md:last:-mb-(--line-height)';
+/** Adds no height on a phone, so the cell clips a version that does not fit beside a long note. */
+const BESIDE_LONG_NOTE = 'max-md:last:-mb-(--line-height)';
 
 /** Adds an unusual message, and the version while versions are mixed, unless they have their own columns. */
 function statusCell(
@@ -242,7 +242,9 @@ function statusCell(
   const details = (
     <>
       {hasVersion && (
-        <span className={`${STATUS_VERSION} ${columns.includes('version') ? 'md:hidden' : ''}`}>
+        <span
+          className={`float-left text-xs text-soft not-last:mr-1 ${columns.includes('version') ? 'md:hidden' : ''} ${isNoteLong ? BESIDE_LONG_NOTE : ''}`}
+        >
           <span className={isNoteLong ? 'sr-only' : undefined}> version </span>
           {versionCell(row)}
         </span>
