@@ -5,7 +5,7 @@ import { createInstallation } from './testing/installation.ts';
 
 const OWN = { cert: 'own.crt', key: 'own.key' };
 
-/** Returns the findings about names that a certificate for old.example.org lacks. */
+/** Returns the findings about names that a certificate for old.example.org and 192.0.2.7 lacks. */
 async function uncoveredNames(tls: typeof OWN, settings: object) {
   const installation = await createInstallation();
   onTestFinished(() => installation.dispose());
@@ -15,7 +15,7 @@ async function uncoveredNames(tls: typeof OWN, settings: object) {
     algorithm: P256,
     fromMs: Date.now(),
     years: 1,
-    hosts: ['old.example.org'],
+    hosts: ['old.example.org', '192.0.2.7'],
   });
   await installation.write(tls.cert, certPem);
   await installation.write(tls.key, keyPem);
@@ -35,6 +35,21 @@ test.each([{ hosts: ['new.example.org'] }, { publicUrl: 'https://new.example.org
     expect(await uncoveredNames(SELF_SIGNED, settings)).toMatchObject([
       { finding: 'warning', remedy: expect.stringMatching(/ setup$/) },
     ]);
+  },
+);
+
+test.each([
+  { publicUrl: 'https://new.example.org.:8484' },
+  { publicUrl: 'https://new.example.org', hosts: ['new.example.org'] },
+  { hosts: ['192.0.2.8'] },
+])('warns once for %j', async (settings) => {
+  expect(await uncoveredNames(SELF_SIGNED, settings)).toHaveLength(1);
+});
+
+test.each([{ publicUrl: 'https://old.example.org.:8484' }, { hosts: ['192.0.2.7'] }])(
+  'accepts the certificate for %j',
+  async (settings) => {
+    expect(await uncoveredNames(SELF_SIGNED, settings)).toEqual([]);
   },
 );
 

@@ -1,3 +1,4 @@
+import { hostNameOf } from '../../core/config/addresses.ts';
 import type { ConfigResult } from '../../core/config/parse-config.ts';
 import type { Problem } from '../../core/config/problems.ts';
 import {
@@ -22,11 +23,12 @@ export function examineSettingsAndPublicUrl(
   const setup = setupCommandFor(config, configOption);
   const reporter = reporterFor(config.publicUrl ?? 'listen');
   const coverage = checkCoverage(config, setup);
+  const publicNames = hostNameOf(URL.parse(config.publicUrl ?? '')?.hostname ?? '');
   const isDuplicate = ({ uncoveredHost }: Problem): boolean =>
-    coverage !== null && uncoveredHost === (URL.parse(config.publicUrl ?? '')?.hostname ?? '');
+    coverage !== null && publicNames.some((name) => name === uncoveredHost);
   const withCommand = (warning: Problem): Problem =>
     warning.uncoveredHost !== undefined && isSelfSigned(config)
-      ? { ...warning, remedy: `remove the name, or create a certificate that covers it: ${setup}` }
+      ? { ...warning, remedy: `${warning.remedy}; to reissue it, run: ${setup}` }
       : warning;
   const warnings = settings.warnings.filter((warning) => !isDuplicate(warning)).map(withCommand);
   return [

@@ -2,6 +2,7 @@
 
 import type { X509Certificate } from 'node:crypto';
 import { createRequire } from 'node:module';
+import { isIP } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import type * as X509 from '@peculiar/x509';
 import { z } from 'zod';
@@ -235,8 +236,10 @@ export function warnOfUncoveredHosts(
   hosts: readonly string[],
   findings: ConfigDiagnostics,
 ): void {
-  for (const host of hosts) {
-    if (certificate.checkHost(host, { subject: 'never' }) !== undefined) continue;
+  for (const host of new Set(hosts)) {
+    const match =
+      isIP(host) === 0 ? certificate.checkHost(host, { subject: 'never' }) : certificate.checkIP(host);
+    if (match !== undefined) continue;
     findings.warning(
       written.spot('cert'),
       `does not cover ${quote(host)}, which is listed in hosts or publicUrl, so browsers will show a warning`,

@@ -3,6 +3,7 @@
 import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { hostNameOf } from '../../../core/config/addresses.ts';
 import type { Config } from '../../../core/config/config.ts';
 import { SELF_SIGNED } from '../../../core/config/options/tls.ts';
 import { formatListen, isLoopback } from '../../../core/config/values.ts';
@@ -23,8 +24,11 @@ export const readHostAddresses = (): HostAddresses => ({
   reachable: ownAddresses(),
 });
 
-export const covers = (certificate: X509Certificate, host: string): boolean =>
-  (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined;
+export function covers(certificate: X509Certificate, host: string): boolean {
+  if (isIP(host) !== 0) return certificate.checkIP(host) !== undefined;
+  // Browsers ignore the trailing dot of a fully qualified name.
+  return [host, ...hostNameOf(host)].some((name) => certificate.checkHost(name) !== undefined);
+}
 
 const hostOf = ({ hostname }: URL): string => hostname.replaceAll(/[[\]]/g, '');
 const portOf = ({ port, protocol }: URL): number => Number(port || (protocol === 'https:' ? 443 : 80));
