@@ -335,6 +335,15 @@ describe.skipIf(whyNot !== undefined)(
       expect((await doctor()).output).toMatch(/^ok +history retention proxies +postgres:/m);
     });
 
+    it('tells doctor that a process polls before that process has registered', async () => {
+      await settings(store());
+      await firstRecorded(await watchFrom());
+      // A switchover empties this table. The constraint keeps it empty while doctor runs.
+      await server.query(place, 'alter table rollcall.proxies add check (false) not valid');
+      await server.query(place, 'delete from rollcall.proxies');
+      expect((await doctor()).output).toMatch(/^ok +history retention proxies +postgres:/m);
+    });
+
     it('supports the history commands or names an alternative', async () => {
       await settings(store());
       const watch = await watchFrom();
