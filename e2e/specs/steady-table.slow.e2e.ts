@@ -75,19 +75,19 @@ for (const viewport of [LAPTOP, { width: 1280, height: 720 }, PHONE]) {
       await sim.control.block(THREE);
       await expect(board.statusCell(THREE)).toContainText(/Blocked.*version \d/);
       await sim.control.blockPath(THREE, true);
-      await expect(board.statusCell(THREE)).toContainText(/reports Blocked.*version \d/);
+      await expect(board.statusCell(THREE)).toContainText(/version \d.*reports Blocked/);
       expect(await resizes()).toEqual([]);
     });
   });
 }
 
-test('a phone shows the version beside a long note that leaves room for it', async ({ board, page, sim }) => {
-  await page.setViewportSize({ ...PHONE, width: 430 });
+test('a narrow phone shows the version as well as a long note', async ({ board, page, sim }) => {
+  await page.setViewportSize({ ...PHONE, width: 360 });
   await board.open();
   await sim.control.upgrade(FOUR);
   await sim.control.block(THREE);
   await sim.control.blockPath(THREE, true);
-  await expect(board.statusCell(THREE)).toContainText(/reports Blocked.*version \d/);
+  await expect(board.statusCell(THREE)).toContainText(/version \d.*reports Blocked/);
   const version = board.statusCell(THREE).getByText(/^\d+\.\d+/);
   await board.row(THREE).scrollIntoViewIfNeeded();
   await expect(version).toBeInViewport({ ratio: 0.9 });

@@ -220,11 +220,8 @@ function historyCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-/** A longer note wraps to the second line, where only the version number fits beside it. */
+/** A longer note can fill the second line, so the version number then goes at the end of the first. */
 const SHORT_NOTE_CHARS = 15;
-
-/** Adds no height on a phone, so the cell clips a version that does not fit beside a long note. */
-const BESIDE_LONG_NOTE = 'max-md:last:-mb-(--line-height)';
 
 /** Adds an unusual message, and the version while versions are mixed, unless they have their own columns. */
 function statusCell(
@@ -239,16 +236,17 @@ function statusCell(
   const reported = note === null ? undefined : /^LXD version is (newer|older) than/.exec(message)?.[1];
   const hasVersion = isMixed && versionOf(row.member) !== null && reported === undefined;
   const isNoteLong = (note ?? '').length > SHORT_NOTE_CHARS;
+  const version = hasVersion && (
+    <span
+      className={`text-xs text-soft ${isNoteLong ? 'float-right' : 'float-left not-last:mr-1'} ${columns.includes('version') ? 'md:hidden' : ''}`}
+    >
+      <span className={isNoteLong ? 'sr-only' : undefined}> version </span>
+      {versionCell(row)}{' '}
+    </span>
+  );
   const details = (
     <>
-      {hasVersion && (
-        <span
-          className={`float-left text-xs text-soft not-last:mr-1 ${columns.includes('version') ? 'md:hidden' : ''} ${isNoteLong ? BESIDE_LONG_NOTE : ''}`}
-        >
-          <span className={isNoteLong ? 'sr-only' : undefined}> version </span>
-          {versionCell(row)}
-        </span>
-      )}
+      {!isNoteLong && version}
       <UntrustedText
         text={reported ? `version ${reported}` : abridge(message, MAX_MESSAGE_CHARS)}
         className="block text-xs text-soft"
@@ -260,6 +258,7 @@ function statusCell(
       shape={shape}
       word={word}
       strong={shape !== 'online' && shape !== 'unknown'}
+      aside={isNoteLong && version}
       details={details}
     >
       {note === null ? since && <ElapsedTime since={since} nowMs={nowMs} /> : <UntrustedText text={note} />}
@@ -307,12 +306,13 @@ type StatusLabelProps = {
   shape: StatusShapeKind;
   word: string;
   strong: boolean;
+  aside?: ReactNode;
   details?: ReactNode;
   children: ReactNode;
 };
 
 /** The parts float, so that each wraps as a whole and a message fills the rest of the row's two lines. */
-function StatusLabel({ shape, word, strong, details, children }: StatusLabelProps) {
+function StatusLabel({ shape, word, strong, aside, details, children }: StatusLabelProps) {
   return (
     <span className="flex gap-2">
       <span className="flex h-(--line-height) shrink-0 items-center">
@@ -323,6 +323,7 @@ function StatusLabel({ shape, word, strong, details, children }: StatusLabelProp
           text={word}
           className={`float-left mr-2 line-clamp-2 ${strong ? 'font-semibold' : ''}`}
         />
+        {aside}
         <span className="float-left mr-1 text-sm text-faint">{children}</span>
         {details}
       </span>
