@@ -23,7 +23,7 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
       await expect(board.statusCell(member)).toContainText('Waiting');
       await expect(board.statusCell(member)).toContainText('version newer');
     }
-    await expect(board.statusCell('node-1')).toHaveAccessibleName(/version [\d.]+$/);
+    await expect(board.statusCell('node-1')).toHaveText(/version [\d.]+\s*$/, { useInnerText: true });
   };
   await expectWaitingRows();
   await expect(board.cell('node-1', 'Load')).toContainText('%');
