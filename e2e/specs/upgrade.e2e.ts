@@ -27,7 +27,9 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
   };
   await expectWaitingRows();
   await expect(board.cell('node-1', 'Load')).toContainText('%');
-  await expect(board.activity).toContainText('node-3 stopped responding and is now waiting');
+  // A row says Waiting before its probe times out, but the reports need the failed probe of each member.
+  for (const member of WAITING)
+    await expect(board.activity).toContainText(`${member} stopped responding and is now waiting`);
   // The status above the table still changes its height, which could move the button away during a click.
   await board.statusFilter.getByRole('button', { name: 'Waiting 2' }).press('Enter');
   await expect(board.names).toHaveText(WAITING);
