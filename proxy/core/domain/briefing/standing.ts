@@ -9,6 +9,7 @@ import type { Detected } from '../problems/finding.ts';
 import { DATABASE_KEY, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
 import { silenceFinder } from '../problems/silence.ts';
 import { type Situation, cannotSeeInstances } from '../problems/situation.ts';
+import { isTotalOutage } from '../verdict/look.ts';
 import { isFaultItem } from './statement.ts';
 
 export type Explained = { item: BriefingItem; problems: readonly Detected[] };
@@ -16,8 +17,7 @@ export type Explained = { item: BriefingItem; problems: readonly Detected[] };
 /** `causedBy` is the key of a problem's cause, if that is still open. */
 type ItemProblem = Detected & { causedBy: string | undefined; isSilenced: boolean };
 
-const isTotalOutage = (problem: Detected): boolean =>
-  problem.level === 'unknown' && (problem.key === UNREACHABLE_KEY || isMemberOutage(problem));
+const isUnreachable = (problem: Detected): boolean => isTotalOutage(problem, problem.level);
 
 const isOutage = (problem: Detected): boolean =>
   problem.key === DATABASE_KEY || problem.key === UNREACHABLE_KEY || isMemberOutage(problem);
@@ -64,7 +64,7 @@ function isUnconfirmed(
   if (confirmed.includes(DATABASE_KEY)) return false;
   const isInIncident = ({ key }: ItemProblem): boolean => confirmed.includes(key);
   // An earlier outage of one member confirms nothing about the others.
-  const outages = problems.filter(problems.some(isTotalOutage) ? isTotalOutage : isOutage);
+  const outages = problems.filter(problems.some(isUnreachable) ? isUnreachable : isOutage);
   return !(outages.length > 0 ? outages.every(isInIncident) : problems.some(isInIncident));
 }
 
@@ -77,7 +77,7 @@ function standingOf(
 ): Standing {
   const { members, incident, lastRunning = 0 } = situation.snapshot;
   const hasLostQuorum = problems.some(({ code }) => code === 'quorum-lost');
-  const outage = problems.some(isTotalOutage) ? 'unreachable' : hasLostQuorum ? 'quorum' : undefined;
+  const outage = problems.some(isUnreachable) ? 'unreachable' : hasLostQuorum ? 'quorum' : undefined;
   const failed = new Set(problems.filter(isMemberOutage).map(({ subject }) => subject.member));
   const lost = outage === undefined ? members.filter(({ server_name }) => failed.has(server_name)) : members;
   // The groups keep the instances that are back, so the count does not shrink during a recovery.
