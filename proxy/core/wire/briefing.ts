@@ -12,7 +12,10 @@ export const Standing = z.object({
   members: z.number(),
   /** Null until somebody acknowledges or silences it. */
   handling: z.nullable(z.enum(['acknowledged', 'silenced'])),
-  /** Set if the whole cluster is out of service. The counts then cover all of it. */
+  /**
+   * Set if the whole cluster is out of service. The counts then cover all of it. `quorum` stands for every critical
+   * problem of the database.
+   */
   outage: z.exactOptional(z.enum(['quorum', 'unreachable'])),
   /** Set while Rollcall has lost sight of the cluster and no incident confirms a fault. That is often brief. */
   unconfirmed: z.exactOptional(z.literal(true)),

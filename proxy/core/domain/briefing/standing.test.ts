@@ -1,7 +1,17 @@
 import { expect, it } from 'vitest';
 import type { SilenceScope } from '../../wire/incident.ts';
 import { NO_INSTANCES } from '../instances/instance.ts';
-import { MINUTE, offline, online, silent, snapshotOf, vitals } from '../testing/snapshots.ts';
+import { listFailing } from '../testing/reasons.ts';
+import {
+  type SnapshotOverrides,
+  MINUTE,
+  SECOND,
+  offline,
+  online,
+  silent,
+  snapshotOf,
+  vitals,
+} from '../testing/snapshots.ts';
 import { rankedFaults } from '../verdict/attention.ts';
 import { assessmentOf } from './assessment.ts';
 
@@ -34,3 +44,20 @@ it.each([null, NO_INSTANCES])(
     ]);
   },
 );
+
+it.each<[string, SnapshotOverrides, number]>([
+  ['lost quorum', listFailing('lxd-error', 1, 4 * MINUTE), 40],
+  ['a database that is silent although its voters respond', listFailing('lxd-error', 3, 4 * MINUTE), 40],
+  [
+    "a partition of Rollcall's host",
+    {
+      ...listFailing('lxd-error', 1, 4 * MINUTE),
+      cluster: { ...snapshotOf().cluster, ownHost: { member: 'node-1' } },
+    },
+    40,
+  ],
+  ['an election', listFailing('blocked', 3, 30 * SECOND), 0],
+])('counts the instances that %s puts at stake', (_case, scene, instances) => {
+  const [first] = rankedFaults(assessmentOf(snapshotOf({ ...scene, lastRunning: 40 })).briefing);
+  expect(first?.standing.instances ?? 0).toBe(instances);
+});

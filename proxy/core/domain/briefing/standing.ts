@@ -76,8 +76,8 @@ function standingOf(
   situation: Situation,
 ): Standing {
   const { members, incident, lastRunning = 0 } = situation.snapshot;
-  const hasLostQuorum = problems.some(({ code }) => code === 'quorum-lost');
-  const outage = problems.some(isUnreachable) ? 'unreachable' : hasLostQuorum ? 'quorum' : undefined;
+  const hasNoDatabase = problems.some(({ key, level }) => key === DATABASE_KEY && level === 'critical');
+  const outage = problems.some(isUnreachable) ? 'unreachable' : hasNoDatabase ? 'quorum' : undefined;
   const failed = new Set(problems.filter(isMemberOutage).map(({ subject }) => subject.member));
   const lost = outage === undefined ? members.filter(({ server_name }) => failed.has(server_name)) : members;
   // The groups keep the instances that are back, so the count does not shrink during a recovery.
