@@ -26,7 +26,7 @@ import { QueryStatusNote } from '../QueryStatusNote.tsx';
 import { RowTools } from '../slots.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { TextFilter } from '../TextFilter.tsx';
-import { affectedRows, describeScope } from './affected-rows.ts';
+import { describeScope } from './affected-rows.ts';
 import { findingsOf } from './findings.ts';
 import {
   HAS_PROBLEM,
@@ -47,6 +47,7 @@ import { InstanceShape } from './InstanceStatus.tsx';
 import { InstanceTable } from './InstanceTable.tsx';
 import { InstancesDenied, NoInstances } from './NoInstances.tsx';
 import { UsageNote } from './UsageNote.tsx';
+import { useAffectedRows } from './useAffectedRows.ts';
 import { useInstanceFilter } from './useInstanceFilter.ts';
 import { WatchMenu } from './WatchMenu.tsx';
 
@@ -102,11 +103,9 @@ export function InstanceList({
       metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, findings, isUsageLastKnown),
     [metricsOnly, instances, readings, findings, isUsageLastKnown],
   );
+  const at = useAt();
   const [scope, setScope] = useParam(AFFECTED);
-  const inScope = useMemo(
-    () => (scope ? affectedRows(all, findings.briefing, scope) : all),
-    [all, findings, scope],
-  );
+  const inScope = useAffectedRows(all, findings, scope, at);
   const { rows, textMatches, isSettled, caveat } = useInstanceFilter(cluster.key, inScope, filter);
   const shown = useMemo(() => sortInstances(rows, sort), [rows, sort]);
   const count =
@@ -126,7 +125,7 @@ export function InstanceList({
     available.filter((column) => chosen.includes(column) || column === sort.column),
   );
   const hasData = metricsOnly || (query.data !== undefined && query.data.value !== null);
-  const maySelect = useAt() === 'live' && !metricsOnly;
+  const maySelect = at === 'live' && !metricsOnly;
   const mayAct = useCanAct(cluster.key);
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
   const onSelect = useCallback(

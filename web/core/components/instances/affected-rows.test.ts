@@ -1,8 +1,9 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { instanceId } from '~domain/instances/instance.ts';
 import { instance } from '~domain/testing/snapshots.ts';
 import type { InstanceGroup } from '~wire/account.ts';
 import type { AffectedScope } from '../../url/affected.ts';
-import { affectedRows } from './affected-rows.ts';
+import { affectedRows, rowsInScope } from './affected-rows.ts';
 import type { InstanceRow } from './instance-rows.ts';
 
 const unknown = (name: string, member: string, project: string, status = 'Running'): InstanceRow =>
@@ -41,4 +42,27 @@ it.each<[string, Partial<AffectedScope>, string[]]>([
   const scope = { affected: 'unknown', problem: 'outage', ...differs };
   const found = affectedRows(rows, [{ key: 'outage', instances: [group] }], scope);
   expect(found.map(({ name }) => name)).toEqual(expected);
+});
+
+describe('once the problem of a link is gone', () => {
+  const scope = { affected: 'unknown', problem: 'outage', project: 'shop' };
+  const namesOf = (all: InstanceRow[], isListCurrent: boolean, earlier: InstanceRow[] | null): string[] =>
+    rowsInScope(all, { briefing: [], isListCurrent }, scope, earlier && new Set(earlier.map(instanceId))).map(
+      ({ name }) => name,
+    );
+
+  it('keeps the rows that have not been seen running', () => {
+    const back = rows.with(0, instance('named', 'h3', { project: 'shop' }));
+    expect(namesOf(rows, false, rows.slice(0, 2))).toEqual(['named', 'unnamed']);
+    expect(namesOf(back, true, rows.slice(0, 2))).toEqual(['unnamed']);
+  });
+
+  it('does not bring back recovered rows when the cluster fails later', () => {
+    expect(namesOf(rows, false, [])).toEqual([]);
+  });
+
+  it('lists what was running on a new page only if the cluster cannot be read', () => {
+    expect(namesOf(rows.slice(0, 4), false, null)).toEqual(['named', 'unnamed']);
+    expect(namesOf(rows, true, null)).toEqual([]);
+  });
 });

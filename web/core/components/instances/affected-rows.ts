@@ -7,6 +7,7 @@ import type { InstanceGroup } from '~wire/account.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { AffectedScope } from '../../url/affected.ts';
 import { parseList } from '../../url/lists.ts';
+import type { Findings } from './findings.ts';
 import type { InstanceRow } from './instance-rows.ts';
 
 /** A group records only some names. The others are recognized by their project, their member and their status. */
@@ -42,6 +43,28 @@ export function affectedRows(
     const state = stateById.get(instanceId(row));
     return state === undefined ? own.some((group) => isAmongUnnamed(row, group)) : state === affected;
   });
+}
+
+/**
+ * Adds the rows that the problem no longer lists, but that have not been seen running. `earlier` are the IDs that the
+ * page showed before. It is null on a page that has just opened, which cannot tell them from the other unknown rows.
+ */
+export function rowsInScope(
+  rows: readonly InstanceRow[],
+  { briefing, isListCurrent }: Pick<Findings, 'briefing' | 'isListCurrent'>,
+  scope: AffectedScope,
+  earlier: ReadonlySet<string> | null,
+): InstanceRow[] {
+  const listed = new Set(affectedRows(rows, briefing, scope));
+  const projects = parseList(scope.project ?? '');
+  const mayBeAffected = ({ project, location, status, lastKnown, down }: InstanceRow): boolean =>
+    (projects.length === 0 || projects.includes(project)) &&
+    (scope.member ?? location) === location &&
+    (down !== undefined || isRunningStatus(lastKnown?.status ?? status));
+  if (earlier === null) return listed.size > 0 || isListCurrent ? [...listed] : rows.filter(mayBeAffected);
+  return rows.filter(
+    (row) => listed.has(row) || (earlier.has(instanceId(row)) && !isRunningStatus(row.status)),
+  );
 }
 
 /** Returns a sentence such as `Only the affected instances in shop are listed.` */
