@@ -46,6 +46,8 @@ export const ClusterSummary = z.object({
   /** The problem or maintenance with which `sentence` begins. Omitted if there is none. */
   leadingReason: z.exactOptional(z.object({ code: ReasonCode, text: z.string() })),
   quorumSentence: z.string(),
+  /** How many more voters may fail. Set only while a member is missing and the database still works. */
+  spareVoters: z.exactOptional(z.number()),
   memberCount: z.number(),
   /** The number of members in each status, as reported by the cluster. */
   statuses: z.record(z.string(), z.number()),

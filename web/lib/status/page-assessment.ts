@@ -77,6 +77,7 @@ export function pageSummary(
     leadingReason: _reason,
     usage: _usage,
     problems: _problems,
+    spareVoters: _spareVoters,
     ...rest
   } = summary;
   return {

@@ -169,3 +169,11 @@ describe('the summary for a map of the site', () => {
     });
   });
 });
+
+it.each([
+  ['all members are up', threeHealthy(), undefined],
+  ['one of three voters is down', threeHealthy().with(1, offline('node-2')), 0],
+  ['a member without a vote is down', [...threeHealthy(), offline('node-4', MINUTE, { roles: [] })], 1],
+])('says how many more voters may fail if %s', (_case, members, spareVoters) => {
+  expect(summaryOf(snapshotOf({ members }), NOW_MS).spareVoters).toBe(spareVoters);
+});

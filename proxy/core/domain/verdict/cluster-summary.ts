@@ -2,6 +2,7 @@ import type { ClusterSummary } from '../../wire/api.ts';
 import type { ProblemSummary } from '../../wire/briefing.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Verdict } from '../../wire/verdict.ts';
+import { spareVotersOf } from '../account/spare-voters.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import { briefingOf } from '../briefing/briefing.ts';
 import { isSnapshotCurrent } from '../freshness.ts';
@@ -11,6 +12,7 @@ import { situationOf } from '../problems/situation.ts';
 import { assess, leadingReason } from './assess.ts';
 import { confirmedFaults } from './attention.ts';
 import { usageOf } from './cluster-usage.ts';
+import { lookOfCluster } from './look.ts';
 
 /** The cluster list is sent with every poll. */
 const MAX_PROBLEMS = 10;
@@ -41,7 +43,8 @@ export function summaryOf(
   const { level, sentence, quorum } = verdict;
   const reason = leadingReason(verdict.reasons);
   const problems = level === 'ok' ? [] : problemsOf(snapshot, nowMs);
-  const isUnreachable = problems.some(({ standing }) => standing.outage === 'unreachable');
+  const isUnreachable = lookOfCluster({ level, problems }) === 'unreachable';
+  const spareVoters = quorum.state === 'holds' ? spareVotersOf(situationOf(snapshot, nowMs)) : undefined;
   const states = memberStates(snapshot, nowMs, verdict, isUnreachable);
   const statuses: Record<string, number> = {};
   for (const member of members) {
@@ -58,6 +61,7 @@ export function summaryOf(
     sentence,
     ...(reason !== undefined && { leadingReason: { code: reason.code, text: reason.text } }),
     quorumSentence: quorum.sentence,
+    ...(spareVoters !== undefined && { spareVoters }),
     memberCount: members.length,
     statuses,
     members: listedMembers(isUnreachable ? memberStates(snapshot, nowMs, verdict, false) : states),

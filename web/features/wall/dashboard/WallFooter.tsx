@@ -20,7 +20,7 @@ export function WallFooter({ board }: { board: ClusterDashboard }) {
     show.includes('quorum') && isAtRisk && !isHeadline && !stale && !isStandalone(view.snapshot);
   return (
     <footer className="wall-small flex shrink-0 flex-wrap items-center justify-end gap-x-[1.5em] px-[0.3em]">
-      {showsQuorum && <QuorumNote quorum={verdict.quorum} />}
+      {showsQuorum && <QuorumNote {...describeQuorum(verdict.quorum)} />}
       {!showsQuorum && show.includes('activity') && <WallLastIncident board={board} />}
       <WallAge board={board} />
       {show.includes('clock') && <Clock nowMs={nowMs} />}
@@ -28,21 +28,24 @@ export function WallFooter({ board }: { board: ClusterDashboard }) {
   );
 }
 
-function QuorumNote({ quorum: { state, present, voters, headroom } }: { quorum: Quorum }) {
+/** `texts` are alternatives, from longest to shortest. */
+type QuorumNoteProps = { shape: 'unknown' | 'attention'; texts: string[] };
+
+function describeQuorum({ state, present, voters, headroom }: Quorum): QuorumNoteProps {
   const shape = state === 'unknown' ? 'unknown' : 'attention';
   const count = `${present} of ${voters} ${voters === 1 ? 'voter' : 'voters'}`;
   const outlook = headroom === 0 ? 'no other may fail' : `${headroom} more may fail`;
+  return { shape, texts: state === 'holds' ? [`${count}: ${outlook}`, count] : [`Quorum: ${state}`] };
+}
+
+export function QuorumNote({ shape, texts }: QuorumNoteProps) {
   return (
     <section
       aria-label="Cluster database"
       className={`flex min-w-0 flex-[1_1_16em] items-center gap-[0.3em] text-[1.4em] text-tone ${TONES[shape]}`}
     >
       <StatusShape shape={shape} className="size-[0.9em]" />
-      <FittingText
-        plain
-        texts={state === 'holds' ? [`${count}: ${outlook}`, count] : [`Quorum: ${state}`]}
-        className="flex-1"
-      />
+      <FittingText plain texts={texts} className="flex-1" />
     </section>
   );
 }

@@ -3,11 +3,12 @@ import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { DataAge } from '../dashboard/WallAge.tsx';
-import { Clock } from '../dashboard/WallFooter.tsx';
+import { Clock, QuorumNote } from '../dashboard/WallFooter.tsx';
 import { lastIncidentQuery } from '../dashboard/WallLastIncident.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 import { useWallDisplay } from '../wall-display.ts';
 import type { WallSummary } from '../wall-summary.ts';
+import { voterWarnings } from './voter-warning.ts';
 
 type SiteFooterProps = { clusters: readonly WallSummary[]; listedAtMs: number; isCutOff: boolean };
 
@@ -15,9 +16,13 @@ export function SiteFooter({ clusters, listedAtMs, isCutOff }: SiteFooterProps) 
   const { show } = useWallDisplay();
   const nowMs = useNow();
   const isCalm = clusters.every(({ level, incident }) => level === 'ok' && incident === undefined);
+  const warnings = show.includes('quorum') ? voterWarnings(clusters) : [];
   return (
     <footer className="site-footer">
-      {isCalm && show.includes('activity') && <LastIncident clusters={clusters} nowMs={nowMs} />}
+      {warnings.length > 0 && <QuorumNote shape="attention" texts={warnings} />}
+      {warnings.length === 0 && isCalm && show.includes('activity') && (
+        <LastIncident clusters={clusters} nowMs={nowMs} />
+      )}
       <DataAge
         observedAtMs={listedAtMs}
         rollCallIntervalMs={Math.min(...clusters.map(({ rollCallIntervalMs }) => rollCallIntervalMs))}
