@@ -165,6 +165,8 @@ export type IncidentRow = z.infer<typeof IncidentRow>;
 export const ListedIncident = z.extend(IncidentSummary, {
   impact: z.exactOptional(z.string()),
   row: z.exactOptional(IncidentRow),
+  /** Set if it includes an outage of the whole cluster, which has the severity `unknown`. */
+  unreachable: z.exactOptional(z.literal(true)),
 });
 export type ListedIncident = z.infer<typeof ListedIncident>;
 

@@ -1,9 +1,11 @@
 /** Reads open incidents from memory and resolved ones from the store. */
 
+import { isUnreachableIncident } from '../../core/domain/verdict/look.ts';
 import {
   type IncidentFilter,
   listResolvedIncidents,
   readIncident,
+  readResolvedIncident,
 } from '../../core/history/read/incidents.ts';
 import type { RecordParser } from '../../core/history/read/record-parser.ts';
 import type { StoreResult } from '../../core/history/store.ts';
@@ -14,6 +16,7 @@ import type {
   IncidentResponse,
   IncidentsResponse,
   IncidentSummary,
+  ListedIncident,
 } from '../../core/wire/incident.ts';
 import { summaryOf } from './model/engine.ts';
 import type { RecordBuffer } from './record-buffer.ts';
@@ -45,6 +48,15 @@ const matches = (incident: Incident, { clusters, severities, toMs }: IncidentFil
   (toMs === undefined || incident.startedAtMs < toMs);
 
 export function createIncidentQueries({ buffer, parse, openIncidents }: Deps): IncidentQueries {
+  /** A summary has no problems, so the few incidents that were worse than degraded are read in full. */
+  async function listed(summary: IncidentSummary, open: readonly Incident[]): Promise<ListedIncident> {
+    if (summary.severity === 'degraded') return summary;
+    const known = open.find(({ id }) => id === summary.id);
+    const read = known ? ok(known) : await readResolvedIncident(buffer, summary.id, parse);
+    return read.ok && read.value && isUnreachableIncident(read.value)
+      ? { ...summary, unreachable: true }
+      : summary;
+  }
   return {
     async list(query) {
       const { state, limit, cursor } = query;
@@ -57,17 +69,18 @@ export function createIncidentQueries({ buffer, parse, openIncidents }: Deps): I
         .map(summaryOf)
         .toSorted((a, b) => (summaryId(a) < summaryId(b) ? 1 : -1));
       if (state !== 'open' && items.length <= limit) {
-        const page = {
+        const paging = {
           afterId: section === 'resolved' ? afterId : undefined,
           limit: limit + 1 + open.length,
         };
-        const resolved = await listResolvedIncidents(buffer, query, page, parse);
+        const resolved = await listResolvedIncidents(buffer, query, paging, parse);
         if (!resolved.ok) return resolved;
         // An incident can be resolved during the read.
         items.push(...resolved.value.filter(({ id }) => open.every((each) => each.id !== id)));
       }
       const last = items.length > limit ? items[limit - 1] : undefined;
-      return ok({ items: items.slice(0, limit), next: last === undefined ? null : formatCursor(last) });
+      const page = await Promise.all(items.slice(0, limit).map((each) => listed(each, open)));
+      return ok({ items: page, next: last === undefined ? null : formatCursor(last) });
     },
     async lastEnd(cluster) {
       const endFrom = async (fromMs: number | undefined, limit: number): StoreResult<number | null> => {

@@ -1,8 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation, useParams } from 'react-router';
 import { isFresh } from '~domain/freshness.ts';
+import { lookOfCluster, worstLook } from '~domain/verdict/look.ts';
 import { useConnection, useNow, useViewer } from '../../core/api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../core/api/queries.ts';
+import { useLevelIcon } from '../../core/components/frame/useLevelIcon.ts';
 import { useIncidentCluster } from '../../core/components/incidents/useIncidentCluster.ts';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { useCluster } from '../../core/components/useCluster.tsx';
@@ -48,11 +50,15 @@ export function AppHeader() {
   const snapshot = view?.snapshot;
   const name = (snapshot ?? historicalView?.snapshot)?.cluster.name ?? listed?.name;
   const demo = snapshot?.cluster.demo ?? clusters.some((summary) => summary.demo);
-  const level = view === undefined ? listed?.level : pageAssessment(view, nowMs, proxyLost).verdict.level;
+  const assessment = view && pageAssessment(view, nowMs, proxyLost);
+  const status = assessment ? { level: assessment.verdict.level, problems: assessment.briefing } : listed;
+  const look = status && lookOfCluster(status);
+  const isAboutOneCluster = pageCluster !== '' || incidentCluster === key;
+  useLevelIcon((isAboutOneCluster ? look : worstLook(clusters)) ?? 'ok', 'header');
   const membersPart = snapshot?.parts.members;
   const listIsFresh =
     snapshot === undefined || membersPart === undefined || isFresh(membersPart, snapshot, nowMs);
-  const isOld = isBehind || (!listIsFresh && level === 'unknown');
+  const isOld = isBehind || (!listIsFresh && status?.level === 'unknown');
   const freshness = isOld ? 'old' : listIsFresh ? 'live' : 'probes';
   // A phone has room for one state, and a warning about the data matters more than the cluster's level.
   const isLive = at === 'live' && connection.state === 'live' && freshness !== 'old';
@@ -75,13 +81,13 @@ export function AppHeader() {
             name={coversAll ? 'All clusters' : name}
             clusters={clusters}
           />
-          {level !== undefined && !coversAll && (
+          {look !== undefined && !coversAll && (
             <span
               className={`flex shrink-0 items-center gap-1.5 text-sm text-soft md:min-w-20 ${isLive ? 'max-[22rem]:sr-only' : 'max-sm:sr-only'}`}
             >
               {at !== 'live' && 'now '}
-              <StatusShape shape={LEVEL_STYLES[level].shape} />
-              {LEVEL_STYLES[level].label}
+              <StatusShape shape={LEVEL_STYLES[look].shape} />
+              {LEVEL_STYLES[look].label}
             </span>
           )}
         </div>

@@ -1,5 +1,5 @@
 import { lazy } from 'react';
-import { Outlet, useParams } from 'react-router';
+import { Outlet, useMatch, useParams } from 'react-router';
 import type { Recording } from '~wire/history-point.ts';
 import { useFollow } from '../../core/api/live-context.tsx';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
@@ -11,6 +11,7 @@ import { DocLink } from '../../ui/DocLink.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { MaintenanceRunLine } from './MaintenanceRunLine.tsx';
+import { OutageBanner } from './OutageBanner.tsx';
 import { StaleBanner } from './StaleBanner.tsx';
 
 const ActionRuns = lazy(async () => ({
@@ -22,21 +23,26 @@ const ActionRuns = lazy(async () => ({
  * stale.
  */
 export function ClusterFrame() {
-  const { cluster = '', run: openRun } = useParams();
+  const { cluster = '', run: openRun, member } = useParams();
   useFollow(cluster);
   const live = useAt() === 'live';
   const dashboard = useDashboard(cluster);
   const { snapshot } = dashboard.view;
   const { recording, cluster: identity, actions = [], maintenanceRun } = snapshot;
+  const isUnreachable = dashboard.look === 'unreachable';
+  const hasBand =
+    useMatch('/clusters/:cluster') !== null || snapshot.members.some((each) => each.server_name === member);
   return (
     <div
-      data-stale={dashboard.stale || undefined}
+      // As without quorum, the values of an unreachable cluster show their own age.
+      data-stale={(dashboard.stale && !isUnreachable) || undefined}
       className="cluster-frame flex w-full flex-1 flex-col gap-4 px-3 py-3 md:px-6 md:py-4"
     >
       <p role="status" className="sr-only">
-        {`Cluster ${identity.name}: ${LEVEL_STYLES[dashboard.verdict.level].label}`}
+        {`Cluster ${identity.name}: ${LEVEL_STYLES[dashboard.look].label}`}
       </p>
-      {live && <StaleBanner board={dashboard} />}
+      {live && !isUnreachable && <StaleBanner board={dashboard} hasBand={hasBand} />}
+      {live && isUnreachable && !hasBand && <OutageBanner board={dashboard} />}
       {live && recording.state === 'failing' && (
         <RecordingNote recording={recording} nowMs={dashboard.nowMs} />
       )}

@@ -2,7 +2,7 @@ import type { ClusterSummary } from '~wire/api.ts';
 import { useInstallation } from '../../core/api/installation.ts';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { usePaths } from '../../core/url/paths.ts';
-import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { styleOfCluster } from '../../lib/status/cluster-style.ts';
 import { Button, ButtonLink } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { Popover, closePopover } from '../../ui/Popover.tsx';
@@ -35,9 +35,9 @@ export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
             aria-current={cluster.key === current || undefined}
             onClick={closePopover}
           >
-            <StatusShape shape={LEVEL_STYLES[cluster.level].shape} />
+            <StatusShape shape={styleOfCluster(cluster).shape} />
             <UntrustedText text={cluster.name} className="one-line min-w-0 flex-1" />
-            <span className="text-sm font-normal text-faint">{LEVEL_STYLES[cluster.level].label}</span>
+            <span className="text-sm font-normal text-faint">{styleOfCluster(cluster).label}</span>
           </ButtonLink>
         ))}
         <div className="sticky -bottom-1.5 mt-1 border-t border-line bg-surface py-1 empty:hidden">

@@ -1,4 +1,3 @@
-import { useMatch, useParams } from 'react-router';
 import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { useConnection } from '../../core/api/live-context.tsx';
@@ -9,12 +8,8 @@ import { cannotReach } from '../../lib/status/page-assessment.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 /** Warns that the data is stale, with the time of the last update and the connection that failed. */
-export function StaleBanner({ board }: { board: ClusterDashboard }) {
+export function StaleBanner({ board, hasBand }: { board: ClusterDashboard; hasBand: boolean }) {
   const { view, verdict, stale, nowMs, proxyLost } = board;
-  const { member } = useParams();
-  const hasBand =
-    useMatch('/clusters/:cluster') !== null ||
-    view.snapshot.members.some((each) => each.server_name === member);
   const connection = useConnection();
   const code = verdict.reasons[0]?.code;
   const sinceMs = view.snapshot.parts.members.observedAtMs;

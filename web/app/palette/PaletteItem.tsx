@@ -8,7 +8,7 @@ import { useConnection, useNow } from '../../core/api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../core/api/queries.ts';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { useAt } from '../../core/url/at.tsx';
-import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { styleOfCluster } from '../../lib/status/cluster-style.ts';
 import { pageSummary } from '../../lib/status/page-assessment.ts';
 import { Icon, type IconName } from '../../ui/Icon.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
@@ -82,6 +82,6 @@ function ClusterIcon({ cluster }: { cluster: string }) {
   const { data: list } = useQuery({ ...clustersQuery(), enabled: false });
   const summary = list?.clusters.find(({ key }) => key === cluster);
   if (list === undefined || summary === undefined || at !== 'live') return null;
-  const { level } = pageSummary(summary, list.nowMs, nowMs, proxyLost);
-  return <StatusShape shape={LEVEL_STYLES[level].shape} />;
+  const { shape } = styleOfCluster(pageSummary(summary, list.nowMs, nowMs, proxyLost));
+  return <StatusShape shape={shape} />;
 }

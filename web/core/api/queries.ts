@@ -5,7 +5,10 @@
 
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
 import type { ClusterResponse, ClustersResponse } from '~wire/api.ts';
+import type { IncidentsResponse } from '~wire/incident.ts';
+import { rangeParams, urlOf } from '../../lib/url.ts';
 import type { At } from '../url/at.tsx';
+import { withBasePath } from '../url/base-path.ts';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
 
@@ -47,3 +50,14 @@ const newer = (cached: ClusterResponse | undefined, fetched: ClusterResponse): C
 
 export const INCIDENTS_KEY = ['incidents'];
 export const incidentKey = (id: string): string[] => [...INCIDENTS_KEY, 'one', id];
+
+/** The incident that was going on at a past time, which a past snapshot does not name. */
+export const pastIncidentQuery = (cluster: string, atMs: number) =>
+  queryOptions({
+    queryKey: [...INCIDENTS_KEY, 'at', cluster, atMs],
+    async queryFn({ signal }) {
+      const query = { cluster, ...rangeParams({ fromMs: atMs, toMs: atMs + 1 }), limit: 1 };
+      const { items } = await get<IncidentsResponse>(urlOf(withBasePath('/api/incidents'), query), signal);
+      return items[0] ?? null;
+    },
+  });

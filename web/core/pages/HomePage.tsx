@@ -1,4 +1,4 @@
-import { CLUSTER_RANK } from '~domain/verdict/attention.ts';
+import { worstLook } from '~domain/verdict/look.ts';
 import { clustersSentence } from '../../lib/status/clusters-sentence.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { formatCount } from '../../lib/text/units.ts';
@@ -23,10 +23,10 @@ export function HomePage() {
   const [requestedLabel, setGrouping] = useGrouping();
   const labels = labelNames(clusters);
   const label = labels.includes(requestedLabel) ? requestedLabel : '';
-  const [worst] = clusters.toSorted((a, b) => CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level]);
-  const levelStyle = LEVEL_STYLES[worst?.level ?? 'unknown'];
+  const worst = worstLook(clusters);
+  const levelStyle = LEVEL_STYLES[worst ?? 'unknown'];
   usePageTitle(...(worst === undefined ? [] : [`${levelStyle.glyph} ${levelStyle.label}`]), 'Clusters');
-  useLevelIcon(worst?.level ?? 'ok');
+  useLevelIcon(worst ?? 'ok');
 
   if (worst === undefined) return <NoClusters />;
   const members = clusters.reduce((sum, { memberCount }) => sum + memberCount, 0);

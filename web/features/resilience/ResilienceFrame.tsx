@@ -9,9 +9,9 @@ type ResilienceFrameProps = { title: string; namesCluster?: boolean; children: R
 /** The heading of the resilience and maintenance pages. */
 export function ResilienceFrame({ title, namesCluster = false, children }: ResilienceFrameProps) {
   const { cluster = '' } = useParams();
-  const { view, verdict } = useDashboard(cluster);
+  const { view, look } = useDashboard(cluster);
   const { name } = view.snapshot.cluster;
-  useLevelTitle(verdict.level, title, name);
+  useLevelTitle(look, title, name);
   return (
     <main className="flex flex-col gap-3">
       {!namesCluster ? (

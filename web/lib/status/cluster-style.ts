@@ -1,21 +1,12 @@
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { lookOfCluster, lookOfProblem } from '~domain/verdict/look.ts';
+import type { ClusterSummary } from '~wire/api.ts';
 import type { ProblemSummary } from '~wire/briefing.ts';
-import type { Level } from '~wire/verdict.ts';
 import { LEVEL_STYLES } from './levels.ts';
 
 export type ClusterStyle = { label: string; shape: StatusShapeKind };
 
-const UNREACHABLE: ClusterStyle = { label: 'Unreachable', shape: 'offline' };
+export const styleOfProblem = (problem: ProblemSummary): ClusterStyle => LEVEL_STYLES[lookOfProblem(problem)];
 
-export const styleOfProblem = ({ level, standing }: ProblemSummary): ClusterStyle =>
-  standing.outage === 'unreachable' ? UNREACHABLE : LEVEL_STYLES[level];
-
-/** The level of an unreachable cluster is unknown. Once it has an incident, it looks like the fault that it is. */
-export const styleOfCluster = ({
-  level,
-  problems = [],
-}: {
-  level: Level;
-  problems?: readonly ProblemSummary[];
-}): ClusterStyle =>
-  problems.some(({ standing }) => standing.outage === 'unreachable') ? UNREACHABLE : LEVEL_STYLES[level];
+export const styleOfCluster = (cluster: Pick<ClusterSummary, 'level' | 'problems'>): ClusterStyle =>
+  LEVEL_STYLES[lookOfCluster(cluster)];

@@ -22,7 +22,7 @@ test.each([
 test('calls a cluster unreachable once it has an incident', () => {
   const standing = { instances: 5, members: 1, handling: null, outage: 'unreachable' } as const;
   const problems = [{ key: 'unreachable', level: 'unknown', title: '', sinceMs: 0, standing } as const];
-  expect(clustersSentence([{ level: 'unknown', problems }, { level: 'ok' }], false)).toBe(
-    '1 cluster unreachable.',
+  expect(clustersSentence([{ level: 'degraded' }, { level: 'unknown', problems }], false)).toBe(
+    '1 cluster unreachable, 1 degraded.',
   );
 });

@@ -1,6 +1,6 @@
-import { CLUSTER_RANK } from '~domain/verdict/attention.ts';
+import { lookOfCluster, worstFirst } from '~domain/verdict/look.ts';
 import type { ClusterSummary } from '~wire/api.ts';
-import { styleOfCluster } from './cluster-style.ts';
+import { LEVEL_STYLES } from './levels.ts';
 
 /** Summarizes several clusters in one sentence, worst level first. */
 export function clustersSentence(
@@ -10,9 +10,10 @@ export function clustersSentence(
   if (proxyLost && clusters.every(({ level }) => level === 'unknown'))
     return 'No data. This page cannot reach Rollcall.';
   const unhealthy = clusters
-    .filter(({ level }) => level !== 'ok')
-    .toSorted((a, b) => CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level])
-    .map((each) => styleOfCluster(each).label.toLowerCase());
+    .map(lookOfCluster)
+    .filter((look) => look !== 'ok')
+    .toSorted(worstFirst)
+    .map((look) => LEVEL_STYLES[look].label.toLowerCase());
   if (unhealthy.length === 0) {
     if (clusters.length === 1) return 'The cluster is fine.';
     return `${clusters.length === 2 ? 'Both' : `All ${clusters.length}`} clusters are fine.`;

@@ -4,9 +4,10 @@
  */
 
 import type { BriefingItem, ProblemSummary } from '../../wire/briefing.ts';
-import type { Problem } from '../../wire/incident.ts';
+import type { Incident, Problem } from '../../wire/incident.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
+import { CLUSTER_RANK } from './attention.ts';
 
 export type Look = Level | 'unreachable';
 
@@ -37,3 +38,18 @@ export const lookOfCluster = (cluster: {
 export const includesTotalOutage = (
   problems: readonly Pick<Problem, 'key' | 'subject' | 'severity'>[],
 ): boolean => problems.some((problem) => isTotalOutage(problem, problem.severity));
+
+/** While an incident's severity is unknown, only its open problems tell why. The cluster may be back, but not trust Rollcall. */
+export const isUnreachableIncident = ({
+  problems,
+  currentSeverity,
+}: Pick<Incident, 'problems' | 'currentSeverity'>): boolean =>
+  includesTotalOutage(
+    currentSeverity === 'unknown' ? problems.filter(({ endedAtMs }) => endedAtMs === null) : problems,
+  );
+
+export const worstFirst = (a: Look, b: Look): number => CLUSTER_RANK[toneOf(b)] - CLUSTER_RANK[toneOf(a)];
+
+/** The look of several clusters together. Undefined if there are none. */
+export const worstLook = (clusters: readonly Parameters<typeof lookOfCluster>[0][]): Look | undefined =>
+  clusters.map(lookOfCluster).toSorted(worstFirst)[0];

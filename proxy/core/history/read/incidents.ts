@@ -57,7 +57,14 @@ async function findIncident(
   const states = await store.records({ kinds: [STATE_KIND] });
   if (!states.ok) return states;
   const open = parse(StoredClusterState, states.value).find(({ state }) => state.incident?.id === id);
-  if (open?.state.incident) return ok(open.state.incident);
+  return open?.state.incident ? ok(open.state.incident) : readResolvedIncident(store, id, parse);
+}
+
+export async function readResolvedIncident(
+  store: Records,
+  id: string,
+  parse: RecordParser,
+): StoreResult<Incident | undefined> {
   const past = await store.records({ kinds: [INCIDENT_KIND], id });
   return past.ok ? ok(parse(PastIncident, past.value)[0]) : past;
 }

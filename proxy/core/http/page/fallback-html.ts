@@ -4,17 +4,18 @@ import { instanceCount } from '../../domain/problems/phrases.ts';
 import { timePartsOf } from '../../domain/text/local-time.ts';
 import { reformatTimestamps } from '../../domain/text/utc.ts';
 import { clustersByAttention } from '../../domain/verdict/attention.ts';
+import { type Look, lookOfCluster } from '../../domain/verdict/look.ts';
 import type { ClusterSummary } from '../../wire/api.ts';
 import { type Standing } from '../../wire/briefing.ts';
-import type { Level } from '../../wire/verdict.ts';
 
 const MAX_CLUSTERS = 10;
 
-const LEVEL_LABELS: Readonly<Record<Level, string>> = {
+const LEVEL_LABELS: Readonly<Record<Look, string>> = {
   ok: 'OK',
   degraded: 'Degraded',
   critical: 'Critical',
   unknown: 'Unknown',
+  unreachable: 'Unreachable',
 };
 
 function describeStanding({ outage, instances, handling }: Partial<Standing> = {}): string {
@@ -32,8 +33,8 @@ export function fallbackHtml(clusters: readonly ClusterSummary[], nowMs: number,
   const items = clustersByAttention(clusters)
     .slice(0, MAX_CLUSTERS)
     .map(
-      ({ name, level, sentence, demo, problems: [first] = [] }) =>
-        `<li><strong>${first?.standing.outage === 'unreachable' ? 'Unreachable' : LEVEL_LABELS[level]}: <bdi>${escapeHtml(name)}</bdi>${demo ? ' (DEMO)' : ''}</strong> <bdi>${escapeHtml(reformatTimestamps(sentence, nowMs, formatTime))}</bdi>${describeStanding(first?.standing)}</li>`,
+      ({ name, level, sentence, demo, problems = [] }) =>
+        `<li><strong>${LEVEL_LABELS[lookOfCluster({ level, problems })]}: <bdi>${escapeHtml(name)}</bdi>${demo ? ' (DEMO)' : ''}</strong> <bdi>${escapeHtml(reformatTimestamps(sentence, nowMs, formatTime))}</bdi>${describeStanding(problems[0]?.standing)}</li>`,
     );
   const more = clusters.length - items.length;
   if (more > 0) items.push(`<li>and ${more} more</li>`);

@@ -1,5 +1,6 @@
 import { type ReactNode, lazy, useLayoutEffect, useRef } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
+import { lookOf, toneOf } from '~domain/verdict/look.ts';
 import type { Level } from '~wire/verdict.ts';
 import { splitReferences } from '../../../lib/manual.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
@@ -39,14 +40,15 @@ export function Band(props: BandProps) {
   useLayoutEffect(() => (heldFor !== null && band.current ? holdHeight(band.current) : undefined), [heldFor]);
   if (headline === undefined) return null;
   const { title, detail, members, subjects, sinceMs, problems } = headline;
-  const { label, shape } = LEVEL_STYLES[level];
+  const look = lookOf(level, board.look === 'unreachable');
+  const { label, shape } = LEVEL_STYLES[look];
   const Heading = member === undefined ? 'h1' : 'h2';
   const names = { members, subjects, unlinked: member };
   return (
     <section
       ref={band}
       aria-label="Verdict"
-      className={`${TONES[shape]} ${level === 'unknown' ? 'hatched' : ''} ${level === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} flex min-w-0 flex-col rounded-md border border-line border-l-4 border-l-(--glow) not-print:min-h-[min(var(--held),50svh)]`}
+      className={`${TONES[shape]} ${look === 'unknown' ? 'hatched' : ''} ${toneOf(look) === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} flex min-w-0 flex-col rounded-md border border-line border-l-4 border-l-(--glow) not-print:min-h-[min(var(--held),50svh)]`}
     >
       <div className="grid grid-cols-[minmax(0,1fr)_fit-content(50%)] items-start py-3.5 pr-5 pl-4 max-md:contents">
         <div className="min-w-0 max-md:px-4 max-md:py-3 md:contents">

@@ -17,6 +17,7 @@ import { SinceWhen, Timestamp } from '../time/Timestamp.tsx';
 import type { ClusterDashboard } from '../useDashboard.ts';
 import { AffectedInstances } from './AffectedInstances.tsx';
 import { Evidence } from './Evidence.tsx';
+import { LastRunning } from './LastRunning.tsx';
 import { NextStepButton, NextStepText } from './NextStep.tsx';
 import { PastIncident } from './PastIncident.tsx';
 
@@ -45,6 +46,9 @@ function Consequences({ board, item, member, children }: ItemProps & { children?
   return (
     <>
       <div className="flex flex-col gap-2 empty:hidden md:pr-48">
+        {member === undefined && item.instances.length === 0 && (
+          <LastRunning cluster={board.view.snapshot.cluster.key} standing={item.standing} />
+        )}
         <AffectedInstances
           cluster={board.view.snapshot.cluster.key}
           problem={item.key}

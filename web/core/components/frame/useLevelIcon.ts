@@ -1,4 +1,5 @@
 import { use, useEffect } from 'react';
+import { type Look, toneOf } from '~domain/verdict/look.ts';
 import type { Level } from '~wire/verdict.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import critical from '../../../ui/mark-critical.svg';
@@ -18,22 +19,31 @@ export function preloadIcons(): void {
   for (const icon of Object.values(ICONS)) fetch(icon).catch(() => {});
 }
 
-/** Shows the status level in the favicon, with a distinct shape for each level. */
-export function useLevelIcon(level: Level): void {
+type IconSource = 'page' | 'header';
+
+const looks = new Map<IconSource, Look>();
+
+/** Shows the status in the favicon, with a distinct shape for each level. The header's applies if the page has none. */
+export function useLevelIcon(look: Look, source: IconSource = 'page'): void {
   const hasWindow = use(TitleContext) !== null;
   useEffect(() => {
     const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');
     if (icon === null || !hasWindow) return undefined;
-    icon.href = ICONS[level];
-    return () => {
-      icon.href = ok;
+    const draw = (): void => {
+      icon.href = ICONS[toneOf(looks.get('page') ?? looks.get('header') ?? 'ok')];
     };
-  }, [level, hasWindow]);
+    looks.set(source, look);
+    draw();
+    return () => {
+      looks.delete(source);
+      draw();
+    };
+  }, [look, source, hasWindow]);
 }
 
-/** Shows the status level in the document title and the favicon. */
-export function useLevelTitle(level: Level, ...parts: readonly string[]): void {
-  const { glyph, label } = LEVEL_STYLES[level];
+/** Shows the status in the document title and the favicon. */
+export function useLevelTitle(look: Look, ...parts: readonly string[]): void {
+  const { glyph, label } = LEVEL_STYLES[look];
   usePageTitle(`${glyph} ${label}`, ...parts);
-  useLevelIcon(level);
+  useLevelIcon(look);
 }

@@ -2,6 +2,7 @@
 
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import { formatDuration } from '~domain/text/duration.ts';
+import { includesTotalOutage, lookOf } from '~domain/verdict/look.ts';
 import type { Incident, IncidentSummary } from '~wire/incident.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { type Zone, formatInstant } from '../../../lib/time/instant.ts';
@@ -60,7 +61,7 @@ export function describeIncident(
   if (acknowledgment !== null)
     sentences.push(acknowledgment.by === null ? 'Acknowledged.' : `Acknowledged by ${acknowledgment.by}.`);
   return {
-    title: `${clusterName}: ${LEVEL_STYLES[currentSeverity ?? severity].label}`,
+    title: `${clusterName}: ${LEVEL_STYLES[lookOf(currentSeverity ?? severity, includesTotalOutage(open))].label}`,
     body: sentences.join(' '),
   };
 }

@@ -52,7 +52,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
   const at = useAt();
   const [range] = useParam(INSTANCE_RANGE);
   const dashboard = useDashboard(cluster);
-  const { view, verdict, briefing, nowMs } = dashboard;
+  const { view, look, briefing, nowMs } = dashboard;
   const { snapshot } = view;
   const query = useQuery({
     ...instanceHistoryQuery(cluster, instance, range, at),
@@ -69,7 +69,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
   const own = readings.data?.value?.filter((each) => instanceId(each) === instanceId(instance)) ?? [];
   const [row] = toRows(value === null ? [] : [value], own, findings);
   const usage = row === undefined ? own[0] : row.usage;
-  useLevelTitle(verdict.level, instanceLabel(instance), snapshot.cluster.name);
+  useLevelTitle(look, instanceLabel(instance), snapshot.cluster.name);
   if (view.moment?.state === 'before')
     return <NoHistory firstMs={view.moment.firstMs} cluster={snapshot.cluster.name} />;
   if (history === null) return <InstanceNotFound instance={instance} snapshot={snapshot} nowMs={nowMs} />;

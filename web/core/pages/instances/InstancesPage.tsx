@@ -17,10 +17,10 @@ export const loadClusterInstances = prefetchLoader(({ queryClient, cluster, at }
 /** Lists the instances on all members at the selected time. */
 export function InstancesPage() {
   const { cluster = '' } = useParams();
-  const { view, verdict, briefing, nowMs } = useDashboard(cluster);
+  const { view, look, briefing, nowMs } = useDashboard(cluster);
   const at = useAt();
   const identity = view.snapshot.cluster;
-  useLevelTitle(verdict.level, 'Instances', identity.name);
+  useLevelTitle(look, 'Instances', identity.name);
   return (
     <InstanceList
       query={useQuery(clusterInstancesQuery(cluster, at))}

@@ -13,7 +13,7 @@ export function MemberPage() {
   const at = useAt();
   const dashboard = useDashboard(cluster);
   const { snapshot, changes: allChanges } = dashboard.view;
-  useLevelTitle(dashboard.verdict.level, name, snapshot.cluster.name);
+  useLevelTitle(dashboard.look, name, snapshot.cluster.name);
   const member = snapshot.members.find(({ server_name }) => server_name === name);
   if (member === undefined) {
     const changes = allChanges.filter((change) => change.member === name);

@@ -50,7 +50,7 @@ export function OverviewPage() {
   const board = useDashboard(cluster);
   const { view, verdict, briefing, nowMs } = board;
   const { snapshot, changes, moment } = view;
-  useLevelTitle(verdict.level, snapshot.cluster.name);
+  useLevelTitle(board.look, snapshot.cluster.name);
   const hasNoMembers = snapshot.members.length === 0;
   // While the incident is open, this link would push Acknowledge to where View incident was.
   const outlook = verdict.level === 'ok' && snapshot.incident === undefined && !isStandalone(snapshot) && (

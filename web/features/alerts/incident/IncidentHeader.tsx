@@ -1,4 +1,5 @@
 import { describeIncidentLength, describePeriod, subtitleOf } from '~domain/summary/incident-facts.ts';
+import { isUnreachableIncident, lookOf } from '~domain/verdict/look.ts';
 import type { Incident } from '~wire/incident.ts';
 import type { ReviewResponse } from '~wire/review.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
@@ -44,8 +45,9 @@ export function IncidentHeader({ incident, review, summary, nowMs, isStale }: In
       member,
       ...(kind === 'instance' && own !== null && { instance: { project, name: own } }),
     }));
-  const { shape, label } = LEVEL_STYLES[currentSeverity ?? severity];
-  const worst = LEVEL_STYLES[severity].label.toLowerCase();
+  const isUnreachable = isUnreachableIncident(incident);
+  const { shape, label } = LEVEL_STYLES[lookOf(currentSeverity ?? severity, isUnreachable)];
+  const worst = LEVEL_STYLES[lookOf(severity, isUnreachable)].label.toLowerCase();
   const startZone = zoneName(startedAtMs, zone);
   // After a change to or from daylight saving time, the end names its own zone.
   const sharedZone = zoneName(endedAtMs ?? startedAtMs, zone) === startZone ? startZone : '';

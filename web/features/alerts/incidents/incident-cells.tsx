@@ -1,5 +1,6 @@
 /** The cells of an incident's row. */
 
+import { lookOf } from '~domain/verdict/look.ts';
 import type { ListedIncident } from '~wire/incident.ts';
 import { AcknowledgedBy } from '../../../core/components/incidents/AcknowledgedBy.tsx';
 import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
@@ -19,7 +20,9 @@ type CauseProps = CellProps & { cluster: string | null; stale: boolean; isSearch
 
 export function Cause({ incident, cluster, stale, isSearch }: CauseProps) {
   const { id, severity, currentSeverity, title, pastTitle, row, impact = '' } = incident;
-  const { shape, label } = LEVEL_STYLES[currentSeverity ?? 'ok'];
+  const isUnreachable = incident.unreachable === true;
+  const { shape, label } = LEVEL_STYLES[lookOf(currentSeverity ?? 'ok', isUnreachable)];
+  const worst = LEVEL_STYLES[lookOf(severity, isUnreachable)];
   const wasWorse = severity !== currentSeverity && (severity !== 'degraded' || currentSeverity !== null);
   return (
     <div
@@ -34,9 +37,7 @@ export function Cause({ incident, cluster, stale, isSearch }: CauseProps) {
         </TextLink>
         {currentSeverity !== null && <span className="font-normal text-soft"> · {label}</span>}
         {wasWorse && (
-          <span className={`font-normal text-tone ${TONES[LEVEL_STYLES[severity].shape]}`}>
-            {` · was ${LEVEL_STYLES[severity].label}`}
-          </span>
+          <span className={`font-normal text-tone ${TONES[worst.shape]}`}>{` · was ${worst.label}`}</span>
         )}
         {isSearch && <UntrustedText text={impact} className="block text-sm font-normal text-soft" />}
       </p>

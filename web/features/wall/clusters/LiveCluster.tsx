@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { lookOfCluster } from '~domain/verdict/look.ts';
 import { useFollow } from '../../../core/api/live-context.tsx';
 import { clusterQuery } from '../../../core/api/queries.ts';
 import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
@@ -22,7 +23,7 @@ export function LiveCluster({ summary }: { summary: WallSummary }) {
 
 /** Shows the summary from the cluster list until the full data arrives. */
 function ClusterPlaceholder({ summary }: { summary: WallSummary }) {
-  useLevelTitle(summary.level, summary.name);
+  useLevelTitle(lookOfCluster(summary), summary.name);
   useSummaryWatchdog(summary);
   const { shape, past, word } = levelAppearance(summary);
   return (

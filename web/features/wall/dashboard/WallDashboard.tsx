@@ -32,7 +32,7 @@ export function WallDashboard({ cluster }: { cluster: string }) {
   const { maintenanceRun: run, actions = [] } = view.snapshot;
   // The line of the maintenance run stands for its actions.
   const otherActions = actions.filter((action) => action.maintenanceRun === undefined);
-  useLevelTitle(verdict.level, name);
+  useLevelTitle(board.look, name);
   useWatchdog(board);
   return (
     <>

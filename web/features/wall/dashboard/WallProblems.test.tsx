@@ -12,6 +12,7 @@ import {
   threeHealthy,
   vitals,
 } from '~domain/testing/snapshots.ts';
+import { lookOfCluster } from '~domain/verdict/look.ts';
 import type { Acknowledgment, IncidentSummary } from '~wire/incident.ts';
 import { pageAssessment } from '../../../lib/status/page-assessment.ts';
 import { WallProblems } from './WallProblems.tsx';
@@ -20,7 +21,8 @@ function textOf(scene: SnapshotOverrides, nowMs = NOW_MS): string {
   const view = responseOf(snapshotOf(scene));
   const stale = nowMs > NOW_MS;
   const { verdict, briefing } = pageAssessment(view, nowMs, stale);
-  const board = { view, verdict, briefing, stale, nowMs, proxyLost: stale };
+  const look = lookOfCluster({ level: verdict.level, problems: briefing });
+  const board = { view, verdict, briefing, stale, look, nowMs, proxyLost: stale };
   return renderToStaticMarkup(<WallProblems board={board} />)
     .replaceAll(/<[^>]*>/g, '')
     .replaceAll('\u00a0', ' ');

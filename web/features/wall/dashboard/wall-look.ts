@@ -1,7 +1,9 @@
-import { confirmedFaults, rankedFaults } from '~domain/verdict/attention.ts';
+import { rankedFaults } from '~domain/verdict/attention.ts';
+import { toneOf } from '~domain/verdict/look.ts';
 import type { Level } from '~wire/verdict.ts';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { type ClusterStyle, styleOfCluster } from '../../../lib/status/cluster-style.ts';
+import type { ClusterStyle } from '../../../lib/status/cluster-style.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 
 export type WallLook = ClusterStyle & {
   /** The level whose colors the wall takes. */
@@ -10,11 +12,10 @@ export type WallLook = ClusterStyle & {
   isCutOff: boolean;
 };
 
-export function wallLookOf({ verdict: { level }, briefing }: ClusterDashboard): WallLook {
-  const style = styleOfCluster({ level, problems: confirmedFaults(briefing) });
+export function wallLookOf({ verdict: { level }, briefing, look }: ClusterDashboard): WallLook {
   return {
-    ...style,
-    level: style.shape === 'offline' ? 'critical' : level,
+    ...LEVEL_STYLES[look],
+    level: toneOf(look),
     isCutOff: level === 'unknown' && rankedFaults(briefing).length === 0,
   };
 }

@@ -1,11 +1,6 @@
 import { staleAfterMs } from '~domain/freshness.ts';
-import {
-  CLUSTER_RANK,
-  inOrderOfAttention,
-  isUnhandled,
-  leadingConcern,
-  seriousnessOf,
-} from '~domain/verdict/attention.ts';
+import { inOrderOfAttention, isUnhandled, leadingConcern, seriousnessOf } from '~domain/verdict/attention.ts';
+import { worstLook } from '~domain/verdict/look.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
 import { TONES } from '../../../core/components/StatusShape.tsx';
@@ -53,8 +48,7 @@ export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
   const mapped = useStableValue(clusters.map((each) => mapClusterOf(each, display.show.includes('numbers'))));
   const headline: SiteHeadline = cutOff ? noDataHeadline(cutOff) : siteHeadline(clusters);
   const levels = clusters.map(({ level }) => level);
-  const [worst = 'unknown'] = levels.toSorted((a, b) => CLUSTER_RANK[b] - CLUSTER_RANK[a]);
-  useLevelTitle(worst, 'All clusters');
+  useLevelTitle(worstLook(clusters) ?? 'unknown', 'All clusters');
   const limitMs = Math.max(...clusters.map(staleAfterMs));
   useHeartbeat({ cluster: '', observedAtMs: listedAtMs, fresh: !cutOff, staleAfterMs: limitMs }, nowMs);
   return (

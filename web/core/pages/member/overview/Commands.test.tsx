@@ -43,7 +43,15 @@ function offered({ at = 'live', ...scene }: SnapshotOverrides & { at?: At }, inc
   const moment =
     at === 'live' ? null : ({ atMs: at, state: 'recorded', blind: null, firstMs: 0, unreadable: 0 } as const);
   const view = { ...response, snapshot: { ...snapshot, problems: [outage] }, moment };
-  const board = { view, verdict, briefing, stale: false, nowMs: NOW_MS, proxyLost: false };
+  const board = {
+    view,
+    verdict,
+    briefing,
+    stale: false,
+    look: verdict.level,
+    nowMs: NOW_MS,
+    proxyLost: false,
+  };
   const item = { ...statementOf('degraded', ''), members: ['node-3'], problems: [outage.key] };
   const page = renderToStaticMarkup(
     <QueryClientProvider client={queries}>
