@@ -9,7 +9,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { createClusterCalls } from '../core/cluster/calls.ts';
 import { memberRow, online, snapshotOf } from '../core/domain/testing/snapshots.ts';
-import { OPERATION_FRAME, SECRET } from '../core/routes/forward/redact/testing/frames.ts';
+import { OPERATION_FRAME, SECRET } from '../core/lxd/redact/testing/frames.ts';
 import { type HostileRequest, hostileRequest } from '../core/routes/forward/testing/hostile-requests.ts';
 import { FORWARDED } from '../core/routes/forward/testing/hostile-urls.ts';
 import { listen, makeApp } from './app.ts';

@@ -5,8 +5,8 @@
 
 import { type LxdClient, createLxdClient } from '../core/lxd/client.ts';
 import { type Endpoints, createEndpoints } from '../core/lxd/endpoints.ts';
+import { JOIN_TOKEN, SECRET, UNPACKING } from '../core/lxd/redact/testing/frames.ts';
 import { httpResponse, startTlsServer } from '../core/lxd/testing/servers.ts';
-import { JOIN_TOKEN, SECRET, UNPACKING } from '../core/routes/forward/redact/testing/frames.ts';
 import { type CertifiedKey, selfSigned } from '../core/util/self-signed.ts';
 
 export type LeakyCluster = {

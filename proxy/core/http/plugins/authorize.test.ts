@@ -9,7 +9,7 @@ import { openStream } from '../../../testing/stream-client.ts';
 import { createOpenAuthenticator } from '../../auth/authenticator.ts';
 import { VIEWERS, VIEWER_HEADER, namedAccess } from '../../auth/testing/named-authenticator.ts';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
-import { LIFECYCLE_FRAME } from '../../routes/forward/redact/testing/frames.ts';
+import { LIFECYCLE_FRAME } from '../../lxd/redact/testing/frames.ts';
 import { ok } from '../../util/result.ts';
 import { ApiError, ClustersResponse } from '../../wire/api.ts';
 import { registerAuthorization } from './authorize.ts';

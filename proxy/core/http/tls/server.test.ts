@@ -9,7 +9,7 @@ import { listen, makeApp } from '../../../testing/app.ts';
 import { createTestClusters } from '../../../testing/clusters.ts';
 import { exchange } from '../../../testing/raw-http.ts';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
-import { LIFECYCLE_FRAME } from '../../routes/forward/redact/testing/frames.ts';
+import { LIFECYCLE_FRAME } from '../../lxd/redact/testing/frames.ts';
 import { createPlainHttpHandler } from './plain-http.ts';
 import { type TlsServer, createTlsServer } from './server.ts';
 import { fetchServerFingerprint, connectTls } from './testing/handshake.ts';

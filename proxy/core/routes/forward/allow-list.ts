@@ -4,8 +4,8 @@
  */
 
 import { isName } from '../../lxd/names.ts';
+import { UUID } from '../../lxd/redact/operation.ts';
 import { type Parameter, formatQuery, parseParameters } from './query.ts';
-import { UUID } from './redact/operation.ts';
 
 /** The kind, path and allowed query parameters of each endpoint. NAME and UUID are placeholders. */
 const ENDPOINTS = [

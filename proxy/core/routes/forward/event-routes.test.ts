@@ -10,7 +10,7 @@ import { createTestClusters, type TestClusters } from '../../../testing/clusters
 import { exchange } from '../../../testing/raw-http.ts';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
 import { SECURITY_HEADERS } from '../../http/plugins/headers.ts';
-import { LIFECYCLE_FRAME, OPERATION_FRAME, SECRET } from './redact/testing/frames.ts';
+import { LIFECYCLE_FRAME, OPERATION_FRAME, SECRET } from '../../lxd/redact/testing/frames.ts';
 
 let clusters: TestClusters;
 let app: FastifyInstance;

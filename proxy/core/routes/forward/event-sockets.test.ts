@@ -7,9 +7,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
 import { type EventSource, createEventFrames } from '../../cluster/event-frames.ts';
+import { LIFECYCLE_FRAME, OPERATION_FRAME, UNPACKING } from '../../lxd/redact/testing/frames.ts';
 import type { EventFilter } from './allow-list.ts';
 import { type EventSockets, type EventSocketsOptions, createEventSockets } from './event-sockets.ts';
-import { LIFECYCLE_FRAME, OPERATION_FRAME, UNPACKING } from './redact/testing/frames.ts';
 
 // These tests send tens of megabytes, possibly on a busy machine.
 vi.setConfig({ testTimeout: 30_000 });

@@ -5,10 +5,10 @@ import { versions } from '../../../sim/versions.ts';
 import { type TestTime, startTime } from '../../../testing/time.ts';
 import { type Upstream, type UpstreamOptions, startUpstream } from '../../../testing/upstream.ts';
 import type { ClusterCalls } from '../../cluster/calls.ts';
+import { JOIN_TOKEN, SECRET } from '../../lxd/redact/testing/frames.ts';
 import { ok } from '../../util/result.ts';
 import { type ForwardRequest, parseForward } from './allow-list.ts';
 import { type Forwarder, createForwarder } from './forwarder.ts';
-import { JOIN_TOKEN, SECRET } from './redact/testing/frames.ts';
 
 const MEMBERS = '/1.0/cluster/members?recursion=1';
 const TTL_MS = 2000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { JOIN_TOKEN, SECRET, UNPACKING } from '../../../lxd/redact/testing/frames.ts';
 import { REDACTIONS, redactBody } from './response.ts';
-import { JOIN_TOKEN, SECRET, UNPACKING } from './testing/frames.ts';
 
 const redact = (kind: 'server' | 'operations' | 'operation', json: unknown): unknown => {
   const redaction = REDACTIONS[kind];
