@@ -161,9 +161,27 @@ describe('a time from a log', () => {
     ['2026/11/20 03:12 UTC', 'Europe/Berlin', '2026-11-20T03:12:00.000Z'],
     ['2026/11/20 03:12 -03', 'utc', '2026-11-20T06:12:00.000Z'],
     ['2026/11/20 03:12 JST', 'Asia/Tokyo', '2026-11-19T18:12:00.000Z'],
+    ['Fri 2026-11-20 03:12:07 CST', 'Asia/Shanghai', '2026-11-19T19:12:07.000Z'],
+    ['2026/11/20 03:12 CST', 'PRC', '2026-11-19T19:12:00.000Z'],
+    ['2026/11/20 03:12 CST', 'America/Chicago', '2026-11-20T09:12:00.000Z'],
+    ['2026/11/20 03:12 KST', 'Asia/Seoul', '2026-11-19T18:12:00.000Z'],
+    ['2026/11/20 03:12 MSK', 'Europe/Moscow', '2026-11-20T00:12:00.000Z'],
+    ['2026/11/20 03:12 ChST', 'Pacific/Guam', '2026-11-19T17:12:00.000Z'],
+    ['2026/10/25 01:30 IDT', 'Asia/Jerusalem', '2026-10-24T22:30:00.000Z'],
+    ['2026/10/25 01:30 IST', 'Asia/Jerusalem', '2026-10-24T23:30:00.000Z'],
     ['Sun 2026-11-01 01:30:00 EST', 'America/New_York', '2026-11-01T06:30:00.000Z'],
   ])('%s is accepted in %s', (typed, zone, expected) => {
     expect(parseTimeInput(typed, zone, nowMs)).toEqual({ kind: 'at', atMs: Date.parse(expected) });
+  });
+
+  it.each([
+    ['CST', 'Asia/Singapore'],
+    ['PST', 'Asia/Shanghai'],
+    ['IST', 'Europe/Athens'],
+    ['IDT', 'Asia/Jerusalem'],
+    ['CST', 'utc'],
+  ])('%s is rejected in %s in November', (name, zone) => {
+    expect(parseTimeInput(`2026/11/20 03:12 ${name}`, zone, nowMs)).toEqual({ kind: 'senseless' });
   });
 
   it.each(['2026/11/20 03:12 CST', 'Nov 31 03:12:07', '11/20/2026 03:12'])('%s is rejected', (typed) => {

@@ -3,6 +3,7 @@
 import { parseRfc3339 } from '~domain/text/rfc3339.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 import { type Zone, zoneOffsetMs } from './instant.ts';
+import { isAbbreviationOf } from './zone-abbreviations.ts';
 import { instantsOf } from './zone-clock.ts';
 
 /**
@@ -110,19 +111,6 @@ export function parseTimeInput(
   return shifted.kind === 'at' ? { kind: 'at', atMs: shifted.atMs - offsetMs } : shifted;
 }
 
-/** These locales have the abbreviations of the zones in their regions, which is what a host there prints. */
-const ABBREVIATING_LOCALES = [
-  'en-US',
-  'en-CA',
-  'en-AU',
-  'en-IN',
-  'en-IE',
-  'en-ZA',
-  'en-SG',
-  'en-HK',
-  'ja-JP',
-];
-
 /** An abbreviation such as `CST` or `IST` has several meanings, so it is accepted only if it is that of `zone`. */
 function parseInOwnZone(
   clock: string,
@@ -133,16 +121,7 @@ function parseInOwnZone(
 ): ParsedTime {
   const parsed = parseLocalTime(clock, zone, nowMs, viewedClockMs);
   if (parsed.kind !== 'at' && parsed.kind !== 'twice') return { kind: 'senseless' };
-  const atMs = [parsed.atMs].flat().find((each) =>
-    ABBREVIATING_LOCALES.some((locale) =>
-      new Intl.DateTimeFormat(locale, {
-        timeZone: zone === 'local' ? undefined : zone,
-        timeZoneName: 'short',
-      })
-        .formatToParts(each)
-        .some(({ type, value }) => type === 'timeZoneName' && value === name.toUpperCase()),
-    ),
-  );
+  const atMs = [parsed.atMs].flat().find((each) => isAbbreviationOf(zone, name, each));
   return atMs === undefined ? { kind: 'senseless' } : { kind: 'at', atMs };
 }
 
