@@ -37,7 +37,7 @@ beforeEach(async () => {
 });
 
 /** With `typed`, the command runs in a terminal. */
-async function unenroll(args: string[], typed?: string) {
+async function unenroll(args: string[], typed?: string, whileWaiting = (): void => {}) {
   const line = parseCommandLine(['unenroll', '--client', 'lxc', ...args], '1.0.0');
   if (line.kind !== 'run') throw new Error(line.output.stderr);
   const stream = () => Object.assign(new PassThrough(), { isTTY: typed !== undefined, setRawMode() {} });
@@ -47,7 +47,10 @@ async function unenroll(args: string[], typed?: string) {
   const readSettings = (files = systemFiles) =>
     parseConfig({ env, flags: {}, cwd, files, nowMs: Date.now() });
   let filesWhileWaiting: string[] = [];
-  const pause = async () => void (filesWhileWaiting = readdirSync(cwd));
+  const pause = async () => {
+    filesWhileWaiting = readdirSync(cwd);
+    whileWaiting();
+  };
   const output = await unenrollCommand({ given: line.given, env, cwd, stdin, stdout, readSettings, pause });
   return { ...output, filesWhileWaiting, plan: String(stdout.read()) };
 }
@@ -77,6 +80,45 @@ it('keeps the record of the removal until a running Rollcall has read the config
   const { filesWhileWaiting } = await unenroll(['--yes', '--no-revoke']);
   expect(filesWhileWaiting).toContainEqual(expect.stringContaining('removal'));
   expect(readdirSync(cwd)).not.toContainEqual(expect.stringContaining('removal'));
+});
+
+async function interruptRemovalOfProd(): Promise<void> {
+  const run = unenroll(['prod', '--yes', '--no-revoke'], undefined, () => {
+    throw new Error('interrupted');
+  });
+  await expect(run).rejects.toThrow('interrupted');
+}
+
+it.each([[['prod']], [[]]])('finishes an interrupted removal of the last cluster, given %j', async (name) => {
+  const fingerprint = fingerprintOf(readFileSync(join(cwd, 'prod.crt'), 'utf8'));
+  await interruptRemovalOfProd();
+  expect(await unenroll([...name, '--yes', '--no-revoke'])).toMatchObject({
+    exitCode: 0,
+    plan: expect.stringContaining(fingerprint),
+  });
+  expect(readdirSync(cwd).toSorted()).toEqual(['lxc', 'rollcall.yaml']);
+});
+
+it('finishes an interrupted removal instead of removing the cluster that is left', async () => {
+  await enroll('lab');
+  await interruptRemovalOfProd();
+  await unenroll(['--yes', '--no-revoke']);
+  expect([filesOf('prod').length, filesOf('lab').length]).toEqual([0, 3]);
+});
+
+it('does not finish the removal of another cluster than the named one', async () => {
+  await interruptRemovalOfProd();
+  expect(await unenroll(['lab', '--yes', '--no-revoke'])).toMatchObject({ exitCode: 2 });
+  expect(filesOf('prod')).toHaveLength(3);
+});
+
+it('keeps the files of an interrupted removal if the configuration uses them again', async () => {
+  const path = join(cwd, 'rollcall.yaml');
+  const text = readFileSync(path, 'utf8');
+  await interruptRemovalOfProd();
+  writeFileSync(path, text.replace('name: prod', 'name: main'));
+  expect(await unenroll(['prod', '--yes', '--no-revoke'])).toMatchObject({ exitCode: 2 });
+  expect(filesOf('prod')).toHaveLength(3);
 });
 
 it('does not ask after a mistyped remote', async () => {

@@ -4,6 +4,8 @@ import type { editConfigFile } from '../../../core/config/edit-file.ts';
 export type EnrollFileSystem = {
   /** Returns null if the file does not exist. */
   read(path: string): string | null;
+  /** Returns the names in a directory. */
+  list(directory: string): string[];
   /** Creates a private file for the user who owns `configPath` or the directory. Throws EEXIST if it exists. */
   create(path: string, text: string, configPath?: string): void;
   /** Replaces the file atomically. */

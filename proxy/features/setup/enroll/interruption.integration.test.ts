@@ -16,6 +16,7 @@ function killedAt(step: number, place: EnrollFileSystem): EnrollFileSystem {
   }
   return {
     read: (path) => place.read(path),
+    list: (directory) => place.list(directory),
     create(path, text) {
       check(() => place.create(path, ''));
       place.create(path, text);

@@ -3,6 +3,7 @@
  * before it runs, so the same command can complete the work after the process was killed.
  */
 
+import { basename, dirname } from 'node:path';
 import { z } from 'zod';
 import { progressFile } from '../../../core/config/progress-file.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
@@ -67,6 +68,22 @@ export function progressOf(
       if (Object.keys(read()).length > 0) place.remove(path);
     },
   };
+}
+
+/** Finds the clusters with a record of `task`. Returns the start of each fingerprint, which `progressOf` accepts. */
+export function clustersInProgress(
+  { place, configPath }: { place: EnrollFileSystem; configPath: string },
+  task: Task,
+): string[] {
+  try {
+    return place.list(dirname(configPath)).flatMap((file) => {
+      const [, fingerprint] = /-([0-9a-f]+)\.tmp$/.exec(file) ?? [];
+      return fingerprint && file === basename(progressFile(configPath, task, fingerprint)) ? fingerprint : [];
+    });
+  } catch {
+    // The caller goes on to read the configuration, and reports what is wrong with its path.
+    return [];
+  }
 }
 
 /** A failure keeps the record only if it has a key, which the server may already trust. */

@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { editConfigFile } from '../../../core/config/edit-file.ts';
 import { systemFiles } from '../../../core/config/files.ts';
@@ -18,6 +18,7 @@ export const systemFileSystem: EnrollFileSystem = {
       throw error;
     }
   },
+  list: (directory) => readdirSync(directory),
   create(path, text, configPath) {
     createFile(path, text, [...(configPath === undefined ? [] : [configPath]), dirname(path)]);
   },

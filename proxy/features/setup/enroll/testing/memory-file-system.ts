@@ -1,3 +1,4 @@
+import { basename, dirname } from 'node:path';
 import { editConfigText } from '../../../../core/config/edit-file.ts';
 import { err, ok } from '../../../../core/util/result.ts';
 import type { EnrollFileSystem } from '../file-system.ts';
@@ -20,6 +21,8 @@ export function memoryFileSystem(files: Record<string, string> = {}): MemoryFile
     files: contents,
     full,
     read: (path) => contents.get(path) ?? null,
+    list: (directory) =>
+      [...contents.keys()].filter((path) => dirname(path) === directory).map((path) => basename(path)),
     create(path, text) {
       if (contents.has(path)) fail('EEXIST');
       write(path, text);

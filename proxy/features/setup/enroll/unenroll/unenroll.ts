@@ -3,13 +3,13 @@
 import { idFromName } from '../../../../core/config/values.ts';
 import { type Result, err, ok } from '../../../../core/util/result.ts';
 import type { AdminClient } from '../admin/client.ts';
-import { type AdminServer, inspectServer } from '../admin/server.ts';
+import { inspectServer } from '../admin/server.ts';
 import { findCluster, readRequired } from '../configured-cluster.ts';
 import { clusterIn, clustersIn } from '../edit-config.ts';
 import { type ClusterChoice, reachCluster } from '../enroll-with-client.ts';
 import { readConfig } from '../enroll.ts';
 import { type EnrollFailure, configFailure, reasonOf, serverFailure } from '../failure.ts';
-import { progressOf } from '../progress.ts';
+import { clustersInProgress, progressOf } from '../progress.ts';
 import { readInventory } from './inventory.ts';
 import { type LocalPlan, pathsIn, planLocal } from './local-plan.ts';
 import { type ServerPlan, planServer } from './server-plan.ts';
@@ -23,26 +23,23 @@ export async function planUnenroll(
 ): Promise<Result<UnenrollPlan, EnrollFailure>> {
   const server = await inspectServer(client);
   if (!server.ok) return server;
-  return (await planRest(client, server.value, choice)) ?? planAll(client, choice);
+  const rest = planRest(choice, server.value.fingerprint);
+  if (rest === null) return planAll(client, choice);
+  const inventory = await readInventory(client, server.value);
+  if (!inventory.ok) return inventory;
+  return ok({ ...rest, ...planServer(inventory.value, new Set(rest.fingerprints)) });
 }
 
 /** Returns null unless an earlier run stopped after it had edited the configuration. */
-async function planRest(
-  client: AdminClient,
-  server: AdminServer,
-  choice: ClusterChoice,
-): Promise<Result<UnenrollPlan, EnrollFailure> | null> {
-  const { name, fingerprints = [], files = [] } = progressOf(choice, 'removal', server.fingerprint).read();
+function planRest(choice: ClusterChoice, serverFingerprint: string): LocalPlan | null {
+  const { name, fingerprints = [], files = [] } = progressOf(choice, 'removal', serverFingerprint).read();
   if (name === undefined || idFromName(choice.name ?? name) !== idFromName(name)) return null;
   const text = readRequired(choice.place, choice.configPath);
   if (!text.ok || !clustersIn(text.value).ok || clusterIn(text.value, name).ok) return null;
   // The cluster may have been added again under another name.
   const used = pathsIn(text.value, choice.configPath);
   if (files.some((path) => used.has(path))) return null;
-  const inventory = await readInventory(client, server);
-  if (!inventory.ok) return inventory;
-  const plan = planServer(inventory.value, new Set(fingerprints));
-  return ok({ ...plan, name, serverFingerprint: server.fingerprint, fingerprints, config: null, files });
+  return { name, serverFingerprint, fingerprints, config: null, files, kept: [] };
 }
 
 async function planAll(
@@ -60,8 +57,25 @@ async function planAll(
   return ok({ ...local.value, ...plan, kept: [...plan.kept, ...local.value.kept] });
 }
 
-/** Plans the removal of a cluster that is gone for good. Without a name, it takes the only configured one. */
+/**
+ * Plans the removal of a cluster that is gone for good. Without a name, it takes one whose removal was interrupted, or
+ * else the only configured one.
+ */
 export function planWithoutServer(choice: ClusterChoice): Result<UnenrollPlan, EnrollFailure> {
+  const [rest] = clustersInProgress(choice, 'removal').flatMap((each) => planRest(choice, each) ?? []);
+  const local = rest === undefined ? planConfigured(choice) : ok(rest);
+  if (!local.ok) return local;
+  const { fingerprints, kept } = local.value;
+  const trusted = fingerprints.map((each) => `certificate ${each}: it stays trusted on the cluster`);
+  return ok({
+    ...local.value,
+    removals: [],
+    kept: [...trusted, 'any group, pending token and scriptlet that Rollcall added to the cluster', ...kept],
+    followUp: ['Nothing was revoked. If the cluster comes back, see docs/enrollment.md#remove-a-cluster.'],
+  });
+}
+
+function planConfigured(choice: ClusterChoice): Result<LocalPlan, EnrollFailure> {
   const { place, configPath, dataDir = null } = choice;
   const config = readConfig({ ...choice, name: null });
   if (!config.ok) return config;
@@ -74,16 +88,7 @@ export function planWithoutServer(choice: ClusterChoice): Result<UnenrollPlan, E
     );
   const cluster = findCluster(place, configPath, choice.name ?? only, dataDir);
   if (!cluster.ok) return cluster;
-  const local = planLocal(choice, cluster.value);
-  if (!local.ok) return local;
-  const { fingerprints, kept } = local.value;
-  const trusted = fingerprints.map((each) => `certificate ${each}: it stays trusted on the cluster`);
-  return ok({
-    ...local.value,
-    removals: [],
-    kept: [...trusted, 'any group, pending token and scriptlet that Rollcall added to the cluster', ...kept],
-    followUp: ['Nothing was revoked. If the cluster comes back, see docs/enrollment.md#remove-a-cluster.'],
-  });
+  return planLocal(choice, cluster.value);
 }
 
 /**
