@@ -115,7 +115,10 @@ export async function serve(deps: ServeDeps): Promise<Service> {
 
   const auth = await startAuth({ config, store, peers, demo: demo !== null, log, now });
   const served = { hosts: new Set(config.hosts), root: auth.access.root };
-  const tls = config.tls === null ? null : createTlsServer(config.tls.pair, createPlainHttpHandler(served));
+  const tls =
+    config.tls === null
+      ? null
+      : createTlsServer(config.tls.pair, createPlainHttpHandler(served, { log, now }));
   let reloading: ConfigReloader | null = null;
   const app = await buildApp({
     ...(demo !== null && { demoFeature: demo.feature }),

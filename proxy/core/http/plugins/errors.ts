@@ -71,14 +71,14 @@ export function rejectConnection(error: { code?: string }, socket: Socket): void
   respondOnSocket(socket, status, apiError('bad-request', STATUS_CODES[status] ?? ''));
 }
 
-/** Writes an HTTP response directly to the socket and closes it. */
+/** Writes an HTTP response directly to the socket and closes it. A string is sent as it is, and an object as JSON. */
 export function respondOnSocket(
   socket: Duplex,
   status: number,
-  error: object,
+  error: object | string,
   extraHeaders: Record<string, string> = {},
 ): void {
-  const body = JSON.stringify(error);
+  const body = typeof error === 'string' ? error : JSON.stringify(error);
   const headers = {
     ...SECURITY_HEADERS,
     'cache-control': 'no-store',

@@ -3,7 +3,8 @@
 import type { IncomingMessage } from 'node:http';
 import { isIPv4, isIPv6 } from 'node:net';
 import type { FastifyInstance } from 'fastify';
-import { UNKNOWN_HOST_HEADERS, unknownHostPage } from '../page/unknown-host.ts';
+import { REJECTION_HEADERS } from '../page/rejection.ts';
+import { unknownHostPage } from '../page/unknown-host.ts';
 import { apiError, isPagePath, sendError } from './errors.ts';
 
 /** With duplicate Host headers, a reverse proxy and Rollcall could each use a different one. */
@@ -59,7 +60,7 @@ export function registerHost(app: FastifyInstance, names: ReadonlySet<string>): 
     if (host === undefined || isAllowedHost(host, names)) return undefined;
     const { name } = parseHost(host);
     if (name !== '' && isPagePath(request) && request.headers.accept?.includes('text/html') === true)
-      return reply.code(MISDIRECTED).headers(UNKNOWN_HOST_HEADERS).send(unknownHostPage(name));
+      return reply.code(MISDIRECTED).headers(REJECTION_HEADERS).send(unknownHostPage(name));
     return sendError(request, reply, MISDIRECTED, apiError('foreign-host', unknownHostMessage(host), REMEDY));
   });
 }

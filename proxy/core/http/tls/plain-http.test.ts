@@ -4,12 +4,18 @@ import { text } from 'node:stream/consumers';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { listen, makeApp } from '../../../testing/app.ts';
 import { exchange } from '../../../testing/raw-http.ts';
+import { HOUR_MS } from '../../domain/time.ts';
 import { createPlainHttpHandler } from './plain-http.ts';
 import { createTlsServer } from './server.ts';
 import { makeTlsPair } from './testing/pairs.ts';
 
 const HOST = 'rollcall.example.org:8484';
-const handler = createPlainHttpHandler({ hosts: new Set(['rollcall.example.org']), root: '/base' });
+const warn = vi.fn<() => void>();
+let nowMs = 0;
+const handler = createPlainHttpHandler(
+  { hosts: new Set(['rollcall.example.org']), root: '/base' },
+  { log: { warn }, now: () => nowMs },
+);
 const app = await makeApp({ tls: createTlsServer(await makeTlsPair(), handler) });
 const port = await listen(app);
 afterAll(() => app.close());
@@ -49,15 +55,49 @@ it.each([
   ['two hosts', page('/', HOST, 'Host: other.example')],
   ['an absolute URL', page('http://other.example/')],
   ['a malformed request', 'HELLO\r\n\r\n'],
+])('returns the error for %s', async (_name, request) => {
+  expect(await exchange(port, request)).toMatchObject([
+    { status: 400, body: expect.stringContaining('plain-http') },
+  ]);
+});
+
+it.each([
   ['a proxy that adds a header', page('/', HOST, 'X-Forwarded-Proto: https')],
   ['a proxy that uses HTTP/1.0', page('/').replace('1.1', '1.0')],
   ['a proxy on the default port', page('/', 'rollcall.example.org')],
   ['a proxy that only removes TLS', page('/', `rollcall.example.org:${port}`, NAVIGATE)],
   ['a local proxy that only removes TLS', page('/', 'localhost:444', NAVIGATE)],
-])('returns the error for %s', async (_name, request) => {
-  expect(await exchange(port, request)).toMatchObject([
-    { status: 400, body: expect.stringContaining('plain-http') },
-  ]);
+  ['a proxy with an unknown host', page('/', 'other.example')],
+])('explains the upstream on a page for %s', async (_name, request) => {
+  const [response] = await exchange(port, request);
+  expect(response).toMatchObject({ status: 400, body: expect.stringMatching(/upstream.*<code>tls</s) });
+  expect(response?.headers.get('content-type')).toContain('text/html');
+});
+
+it.each([
+  ['a token', page('/1.0', HOST, 'X-Forwarded-Proto: https', 'Authorization: Bearer token')],
+  ['a health check', 'OPTIONS * HTTP/1.0\r\n\r\n'],
+])('explains the upstream in JSON for %s from a proxy', async (_name, request) => {
+  const [response] = await exchange(port, request);
+  expect(response?.status).toBe(400);
+  expect(JSON.parse(response?.body ?? '')).toMatchObject({
+    code: 'plain-http',
+    remedy: expect.stringContaining('upstream'),
+  });
+});
+
+it('logs a proxy once an hour, and a direct client never', async () => {
+  const proxied = page('/', HOST, 'Via: 1.1 proxy');
+  const linesAfter = async (ms: number, request: string): Promise<number> => {
+    warn.mockClear();
+    nowMs += ms;
+    await exchange(port, request);
+    return warn.mock.calls.length;
+  };
+  expect(await linesAfter(HOUR_MS, page('/api/clusters'))).toBe(0);
+  expect(await linesAfter(0, proxied)).toBe(1);
+  expect(await linesAfter(HOUR_MS - 1, proxied)).toBe(0);
+  expect(await linesAfter(1, proxied)).toBe(1);
 });
 
 it('responds once to pipelined requests', async () => {

@@ -24,7 +24,10 @@ let port: number;
 const clusters = createTestClusters([snapshotOf()]);
 
 beforeEach(async () => {
-  front = createTlsServer(old, createPlainHttpHandler({ hosts: new Set(), root: '' }));
+  front = createTlsServer(
+    old,
+    createPlainHttpHandler({ hosts: new Set(), root: '' }, { log: { warn() {} }, now: Date.now }),
+  );
   app = await makeApp({ tls: front, hosts: old.names, clusters, beatMs: 50 });
   port = await listen(app);
 });
@@ -117,9 +120,9 @@ describe('a TLS server', () => {
 
   it('returns an explanatory 400 to plain HTTP requests', async () => {
     for (const request of [
-      'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n',
-      'OPTIONS * HTTP/1.0\r\n\r\n',
-      `POST /api HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\n${'x'.repeat(100_000)}`,
+      'GET / HTTP/1.1\r\nHost: localhost:8484\r\n\r\n',
+      'OPTIONS * HTTP/1.1\r\n\r\n',
+      `POST /api HTTP/1.1\r\nHost: x:8484\r\nContent-Length: 100000\r\n\r\n${'x'.repeat(100_000)}`,
     ]) {
       const answers = await exchange(port, request);
       expect(answers).toHaveLength(1);

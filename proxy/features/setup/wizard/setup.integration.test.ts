@@ -143,6 +143,13 @@ it('keeps HTTP on loopback', async () => {
   expect(atStart(LOCAL)).toMatchObject(HTTP);
 });
 
+it('tells a reverse proxy which scheme a loopback address has', async () => {
+  expect(await setup(LOCAL)).toMatch(/Without tls.*http:\/\/127\.0\.0\.1:8484/);
+  expect(await setup({}, ['--listen', '0.0.0.0:8484'])).not.toContain('Reverse proxy');
+  expect(await setup({}, ['--listen', '127.0.0.1:8484'])).toMatch(/https:\/\/127\.0\.0\.1:8484.*remove tls/s);
+  expect(atStart({})).toMatchObject(HTTPS);
+});
+
 it('switches a working HTTP installation to HTTPS only on request', async () => {
   await setup(LOCAL);
   const printed = await setup(OPEN);

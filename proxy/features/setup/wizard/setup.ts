@@ -22,7 +22,7 @@ import { planInstances } from './instances.ts';
 import { planNetwork } from './network.ts';
 import { planOperator } from './operator.ts';
 import { describeNextStep, ensureServing } from './service.ts';
-import { describeSelfSigned, summarize } from './summary.ts';
+import { describeSelfSigned, describeUpstream, summarize } from './summary.ts';
 import { type Target, askName, enrolled, planEnrollment, selectTarget } from './target.ts';
 
 type SetupRequest = Pick<Setup, 'given' | 'env' | 'cwd' | 'configCwd'> & {
@@ -123,6 +123,7 @@ async function report(setup: Setup, target: Target, isCertificateReplaced: boole
   if (missing.length > 0) dialog.section('Not monitored', missing);
   if (config.tls !== null && usesSelfSigned(setup))
     dialog.section('Self-signed certificate', describeSelfSigned(setup, config.tls));
+  if (isLoopback(config.listen.host)) dialog.section('Reverse proxy', describeUpstream(config));
   if (isCertificateReplaced)
     dialog.section('The certificate was replaced', [
       'Programs and kiosks that trust only the old one need the new one.',

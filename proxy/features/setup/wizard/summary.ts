@@ -3,6 +3,7 @@
 import { toDay, toFingerprint } from '../../../core/config/certificates.ts';
 import type { ClusterConfig, Config, TlsConfig } from '../../../core/config/config.ts';
 import { SELF_SIGNED } from '../../../core/config/options/tls.ts';
+import { formatListen } from '../../../core/config/values.ts';
 import {
   SCRIPTLET_EXTENSION,
   isLimitedToProjects,
@@ -72,6 +73,15 @@ function accessAdvice({ key, name }: ClusterConfig, { server, grant }: Coverage,
   const alternative = other === undefined ? '' : ` (recommended) or ${other.method}`;
   return `Read docs/enrollment.md#which-token, then add --instance-access ${best.method}${alternative}.`;
 }
+
+/** A loopback address usually means that a reverse proxy will connect, and its scheme must match `tls`. */
+export const describeUpstream = ({ listen, tls }: Config): string[] =>
+  tls === null
+    ? [`Without tls in the configuration, a proxy connects to http://${formatListen(listen)}.`]
+    : [
+        `The configuration has tls, so a proxy must connect to https://${formatListen(listen)}.`,
+        'For an http:// upstream, remove tls and restart Rollcall.',
+      ];
 
 export function describeSelfSigned(setup: Setup, { pair }: TlsConfig): string[] {
   return [
