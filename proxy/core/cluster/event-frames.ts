@@ -1,5 +1,6 @@
 /**
- * Broadcasts the raw messages from a cluster's event WebSocket to local listeners, without validating them.
+ * Broadcasts the messages from a cluster's event WebSocket to local listeners. Those that an older release relays are
+ * neither validated nor redacted.
  */
 
 import { randomUUID } from 'node:crypto';
