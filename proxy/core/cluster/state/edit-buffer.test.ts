@@ -49,6 +49,8 @@ function start(first: Record<string, Spec>) {
     wait,
     close: buffer.close,
     edit: (name: string, username: string | null) => send('instance-updated', `instances/${name}`, username),
+    restore: (name: string, username: string | null) =>
+      send('instance-restored', `instances/${name}`, username),
     editProfile: (name: string, username: string) => send('profile-updated', `profiles/${name}`, username),
     read(specs: Record<string, Spec>) {
       for (const [name, spec] of Object.entries(specs)) instances.put(readingOf(name, spec), nowMs);
@@ -228,5 +230,33 @@ describe("a profile's edit", () => {
     read(all('2GiB'));
     expect(lines()).toEqual(['ben web: limits.memory 1GiB → 2GiB, in 500 instances']);
     expect(released).toHaveLength(501);
+  });
+});
+
+describe('the restore of a snapshot', () => {
+  it.each<[Spec, string]>([
+    [{}, ''],
+    [{ own: memory('1GiB') }, 'limits.memory unset → 1GiB'],
+  ])('to %j reads "%s"', (after, text) => {
+    const { restore, read, lines } = start({ db: {} });
+    restore('db', 'ana');
+    read({ db: after });
+    expect(lines()).toEqual([`ana db: ${text}`]);
+  });
+
+  it('stays listed if it shares a reading with a later edit', () => {
+    const { restore, edit, read, lines } = start({ db: {} });
+    restore('db', 'ana');
+    edit('db', 'ana');
+    read({ db: { own: memory('1GiB') } });
+    expect(lines()).toEqual(['ana db: ', 'ana db: limits.memory unset → 1GiB']);
+  });
+
+  it("stays listed next to the edit of the instance's profile", () => {
+    const { restore, editProfile, read, lines } = start({ db: {} });
+    editProfile('web', 'ana');
+    restore('db', 'ana');
+    read({ db: { inherited: memory('1GiB') } });
+    expect(lines()).toContain('ana db: ');
   });
 });

@@ -14,8 +14,10 @@ const MAX_STORED = 20;
 
 export const PROFILE_UPDATED = 'profile-updated';
 
+const RESTORED = 'instance-restored';
+
 export const isEdit = ({ action }: LifecycleEvent): boolean =>
-  action === 'instance-updated' || action === 'instance-restored' || action === PROFILE_UPDATED;
+  action === 'instance-updated' || action === RESTORED || action === PROFILE_UPDATED;
 
 /** A project without its own profiles uses those of `default`. */
 export const usesProfile = (
@@ -207,6 +209,7 @@ export function attributeEdits(
     const hasInherited = steps.some(({ inherited }) => inherited.length > 0);
     // Such an event names no user, except on the member that received the command. There it names the profile's author.
     const isEcho = ({ event }: ReceivedEdit): boolean => {
+      if (event.action === RESTORED) return false;
       const actor = actorOf(event);
       if (hasOwn) return authors.length > 0 && actor === null && events.some((each) => actorOf(each.event));
       return authors.length > 0 ? actor === null || authors.includes(actor) : hasInherited;
@@ -216,6 +219,8 @@ export function attributeEdits(
   }
   return received.map((each) => {
     const edit = edits.get(each);
-    return edit === undefined ? each.event : { ...each.event, edit };
+    // An empty edit reads as no change, but a restore also replaces the instance's files.
+    const isEmptyRestore = each.event.action === RESTORED && edit?.differences.length === 0;
+    return edit === undefined || isEmptyRestore ? each.event : { ...each.event, edit };
   });
 }
