@@ -49,7 +49,7 @@ export async function startLeakyCluster(): Promise<LeakyCluster> {
 }
 
 /** Paths whose responses can contain secrets. Other responses are forwarded unchanged. */
-const HOLDS_SECRETS = /^\/1\.0(?:\/operations.*)?$/;
+const HOLDS_SECRETS = /^\/1\.0(?:\/(?:operations|warnings).*)?$/;
 
 /** Every tenth response is an error with extra fields. */
 function responseFor(path: string, request: number): object {
@@ -72,5 +72,7 @@ function metadataOf(path: string): unknown {
   }
   if (/^\/1\.0\/operations\/[^?]/.test(path)) return JOIN_TOKEN;
   if (path.startsWith('/1.0/operations')) return { running: [JOIN_TOKEN, UNPACKING, SECRET], [SECRET]: [] };
-  return [];
+  const warning = { last_message: `Invalid config: Invalid raw.lxc line: ${SECRET}` };
+  if (/^\/1\.0\/warnings\/[^?]/.test(path)) return warning;
+  return path.startsWith('/1.0/warnings') ? [warning] : [];
 }

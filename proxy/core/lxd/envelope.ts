@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { type Result, err, ok } from '../util/result.ts';
+import { withoutRejectedValues } from '../wire/rejected-values.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { withoutGoValues } from './go-values.ts';
 import { type LenientResult, parseLenient } from './parse-lenient.ts';
@@ -49,7 +50,7 @@ function openEnvelope(
   if (!envelope.success) return garbage(label, status, 'the body is not an LXD response');
   if (envelope.data.type === 'error') {
     const { error_code: code, error } = envelope.data;
-    const message = `${label}: ${code} ${withoutGoValues(error).slice(0, MAX_ERROR_CHARS)}`;
+    const message = `${label}: ${code} ${withoutGoValues(withoutRejectedValues(error)).slice(0, MAX_ERROR_CHARS)}`;
     return err({ kind: KIND_OF_STATUS.get(code) ?? 'lxd-error', message });
   }
   if (status >= 400) return garbage(label, status, 'but the body reports success');

@@ -2,6 +2,7 @@
 
 import * as z from 'zod/mini';
 import { StoredAuthMethod } from './audit.ts';
+import { serverError } from './server-error.ts';
 
 const text = z.string();
 const texts = z.array(text);
@@ -70,7 +71,7 @@ const Run = z.object({
   ),
   stopped: z._default(texts, []),
   placements: z.exactOptional(z.array(InstanceState)),
-  message: textOrNull,
+  message: z.nullable(serverError()),
   maintenanceRun: z.exactOptional(text),
 });
 

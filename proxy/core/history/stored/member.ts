@@ -2,6 +2,7 @@
 
 import * as z from 'zod/mini';
 import { ObservedTime, StoredFailure, StoredSince, StoredPart } from './part.ts';
+import { serverError } from './server-error.ts';
 import { StoredDisruption } from './transitions.ts';
 
 const text = z.string();
@@ -35,7 +36,7 @@ export const MemberFact = z.object({
       startedAtMs: number,
       endedAtMs: numberOrNull,
       progress: z.nullable(z.object({ total: number, moved: number, stopped: number })),
-      error: z.nullable(text),
+      error: z.nullable(serverError()),
     }),
   ),
   leftRunning: z.exactOptional(number),

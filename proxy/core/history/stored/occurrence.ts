@@ -2,6 +2,7 @@
 
 import * as z from 'zod/mini';
 import { StoredEvent } from './event.ts';
+import { serverError } from './server-error.ts';
 import { WarningFact } from './warning.ts';
 
 const text = z.string();
@@ -16,7 +17,7 @@ const StoredOperation = z.object({
   status_code: z.number(),
   location: text,
   may_cancel: z.boolean(),
-  err: text,
+  err: serverError(),
   createdAtMs: numberOrNull,
   updatedAtMs: numberOrNull,
   progress: textOrNull,
@@ -26,10 +27,20 @@ const StoredOperation = z.object({
   requestorName: z.exactOptional(text),
 });
 
+/** Release 1.7 stored a restore that kept the configuration with an empty edit, which reads as no change. */
+function withoutEmptyRestore(event: z.infer<typeof StoredEvent>): z.infer<typeof StoredEvent> {
+  const { edit, ...rest } = event;
+  return event.action === 'instance-restored' && edit?.differences.length === 0 ? rest : event;
+}
+
 const common = { id: z.number(), atMs: z.number(), member: textOrNull };
 
 export const StoredOccurrence = z.discriminatedUnion('kind', [
-  z.object({ ...common, kind: z.literal('lifecycle'), event: StoredEvent }),
+  z.object({
+    ...common,
+    kind: z.literal('lifecycle'),
+    event: StoredEvent.check(z.overwrite(withoutEmptyRestore)),
+  }),
   z.object({ ...common, kind: z.literal('operation'), operation: StoredOperation }),
   z.object({
     ...common,
@@ -47,7 +58,7 @@ export const StoredOccurrence = z.discriminatedUnion('kind', [
       by: textOrNull,
       startedAtMs: z.number(),
       state: z.enum(['done', 'failed', 'unknown']),
-      message: textOrNull,
+      message: z.nullable(serverError()),
       instances: z._default(
         z.nullable(z.object({ moved: z.number(), stopped: z.number(), started: z.number() })),
         null,

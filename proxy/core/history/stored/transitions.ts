@@ -4,6 +4,7 @@ import * as z from 'zod/mini';
 import { InstanceProblemFact } from './instance-problem.ts';
 import { StoredReason } from './instance-reason.ts';
 import { StoredSince } from './part.ts';
+import { serverError } from './server-error.ts';
 
 const text = z.string();
 const time = z.number();
@@ -87,7 +88,7 @@ export const InstanceStateFact = z.object({
         by: z.nullable(text),
         atMs: time,
         result: z.enum(['running', 'done', 'failed', 'unknown']),
-        error: z.nullable(text),
+        error: z.nullable(serverError()),
       }),
     ),
     stopOperationAtMs: z.exactOptional(time),

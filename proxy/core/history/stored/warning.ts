@@ -4,6 +4,7 @@
  */
 
 import * as z from 'zod/mini';
+import { serverError } from './server-error.ts';
 
 export const WarningFact = z.object({
   uuid: z.string(),
@@ -13,7 +14,7 @@ export const WarningFact = z.object({
   severity: z.string(),
   status: z.string(),
   count: z.number(),
-  last_message: z.string(),
+  last_message: serverError(),
   entity_url: z.string(),
   firstSeenAtMs: z.nullable(z.number()),
   lastSeenAtMs: z.nullable(z.number()),

@@ -1,11 +1,12 @@
 /** `GET /1.0/warnings` (API extension `warnings`). Denied to restricted certificates. */
 
 import { z } from 'zod';
+import { withoutRejectedValues } from '../../wire/rejected-values.ts';
 import type { Warning } from '../../wire/warning.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, responseListOf, instant, read, text } from './read.ts';
 
-const WarningSchema = z
+export const WarningSchema = z
   .object({
     uuid: z.string(),
     location: text(),
@@ -21,6 +22,7 @@ const WarningSchema = z
   })
   .transform(({ first_seen_at, last_seen_at, ...warning }): Warning => ({
     ...warning,
+    last_message: withoutRejectedValues(warning.last_message),
     firstSeenAtMs: first_seen_at,
     lastSeenAtMs: last_seen_at,
   }));

@@ -5,6 +5,7 @@
  */
 
 import { z } from 'zod';
+import { withoutRejectedValues } from '../../wire/rejected-values.ts';
 import { MAX_NAME, clip, toApiPath } from './text.ts';
 
 export const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;
@@ -53,7 +54,10 @@ const Raw = z.object({
   resources: fields,
   metadata: fields,
   may_cancel: z.boolean().catch(false),
-  err: text,
+  err: z
+    .string()
+    .catch('')
+    .transform((value) => clip(withoutRejectedValues(value))),
   location: name,
   err_code: z.number().optional().catch(undefined),
   requestor: z.object({ username: name, protocol: name, address: name }).optional().catch(undefined),

@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { UUID, redactOperation } from '../../../lxd/redact/operation.ts';
+import { withoutRejectedValues } from '../../../wire/rejected-values.ts';
 import type { Resource } from '../allow-list.ts';
 
 /** Returns the redacted metadata, or null if it does not have the shape expected for the endpoint. */
@@ -12,6 +13,8 @@ export const REDACTIONS: Partial<Record<Resource['kind'], Redaction>> = {
   server: redactServer,
   operations: redactOperations,
   operation: redactOperation,
+  warnings: redactWarnings,
+  warning: redactWarning,
 };
 
 /**
@@ -34,7 +37,7 @@ const Envelope = z.object({
   status_code: z.number().optional(),
   operation: z.literal('').optional(),
   error_code: z.number().optional(),
-  error: z.string().optional(),
+  error: z.string().transform(withoutRejectedValues).optional(),
 });
 const Metadata = z.object({ metadata: z.unknown() });
 const Fields = z.record(z.string(), z.unknown());
@@ -88,4 +91,23 @@ function redactOperations(metadata: unknown): object | null {
       .filter(([status]) => STATUS.test(status))
       .map(([status, items]) => [status, items.flatMap(redactItem)]),
   );
+}
+
+/** A warning quotes the error that raised it. Its other fields are names, counts and times. */
+function redactWarning(metadata: unknown): object | null {
+  const fields = Fields.safeParse(metadata);
+  if (!fields.success) return null;
+  const { last_message: message } = fields.data;
+  return {
+    ...fields.data,
+    ...(typeof message === 'string' && { last_message: withoutRejectedValues(message) }),
+  };
+}
+
+const List = z.array(z.unknown()).nullable();
+
+/** Without recursion, the items are paths. */
+function redactWarnings(metadata: unknown): object | null {
+  const list = List.safeParse(metadata);
+  return list.success ? (list.data ?? []).map((item) => redactWarning(item) ?? item) : null;
 }

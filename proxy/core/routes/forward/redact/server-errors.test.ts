@@ -1,0 +1,33 @@
+// Covers each place where the text of a server's error enters Rollcall.
+
+import { expect, it } from 'vitest';
+import { errorEnvelope, parseWriteResponse } from '../../../lxd/envelope.ts';
+import { toEvent } from '../../../lxd/read/events.ts';
+import { OperationSchema } from '../../../lxd/read/operations.ts';
+import { WarningSchema } from '../../../lxd/read/warnings.ts';
+import { redactFrame } from '../../../lxd/redact/event.ts';
+import { OPERATION_FRAME, UNPACKING } from '../../../lxd/redact/testing/frames.ts';
+import { REDACTIONS, redactBody } from './response.ts';
+
+const ERROR = 'Invalid config: Invalid raw.lxc line: lxc.environment PASSWORD:hunter2';
+const operation = { ...UNPACKING, err: ERROR };
+const frame = { ...OPERATION_FRAME, metadata: operation };
+const warning = { uuid: 'a', last_message: ERROR };
+const rejection = JSON.stringify(errorEnvelope(400, ERROR));
+
+it.each<[string, () => unknown]>([
+  ['an operation', () => OperationSchema.parse(operation)],
+  ['an event', () => toEvent(frame, 0)],
+  ['a warning', () => WarningSchema.parse(warning)],
+  ['the response to an action', () => parseWriteResponse(rejection, 400, 'LXD')],
+  ['a forwarded event', () => redactFrame(frame)],
+  ['a forwarded operation', () => REDACTIONS.operation?.(operation)],
+  ['forwarded operations', () => REDACTIONS.operations?.({ failure: [operation] })],
+  ['a forwarded warning', () => REDACTIONS.warning?.(warning)],
+  ['forwarded warnings', () => REDACTIONS.warnings?.([warning])],
+  ['a forwarded error', () => redactBody(Buffer.from(rejection), () => null)?.toString()],
+])('keeps the key but not the value in %s', (_name, receive) => {
+  const text = JSON.stringify(receive());
+  expect(text).toContain('raw.lxc');
+  expect(text).not.toContain('hunter2');
+});

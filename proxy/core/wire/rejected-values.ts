@@ -1,0 +1,72 @@
+/**
+ * Removes configuration values from a server's validation error, because a rejected value can hold a secret. Only the
+ * wording distinguishes such an error. Sources: shared/validate, lxd/instance/instance_utils.go, lxd/config and
+ * lxd/device/config of LXD.
+ */
+
+const HIDDEN = '[hidden]';
+
+const anyOf = (patterns: readonly RegExp[], flags = ''): RegExp =>
+  new RegExp(patterns.map(({ source }) => source).join('|'), flags);
+
+/** "Failed start validation for device" is not listed: it reports the state of the host, such as a missing path. */
+const VALIDATION_START = anyOf([
+  /Invalid (?:[a-z ]{0,30}(?:config|configuration|config parameter|devices):|value|raw\.)/,
+  /Invalid (?:[a-z ]{1,40} key )?(?:"[\w.-]{1,200}"|[a-z]+\.[\w.]{1,200}) value/,
+  /[Cc]annot set ["'][^\s"']{1,200}["'] to /,
+  /Device validation failed|Failed (?:(?:add|update) validation|validating config|validation of)/,
+  /Failed (?:to set|setting) LXC config|Parse AppArmor profile/,
+]);
+
+/** The parts of a validation error that are not values. */
+const SAFE_PART = anyOf(
+  [
+    // A stored error passes through again when it is read.
+    /\s+|\[hidden\]/,
+    // Keys, and the names of other objects.
+    /(?:key:?|option|config|[Cc]annot set|validation of|for|source path) (?:"[^\s"]+"|'[^\s']+')/,
+    /(?:container|device|disk|instance|network|pool|profile|project|virtual-machine|volume) "[^\s"]+"/,
+    /"[^\s"]+"(?= is not supported for| requires a subkey| value\b)|key: [\w.-]+(?=\s|$)/,
+    // The values that the server would accept.
+    /\(not one of \[[^\]]*\]\)|between \d+ and \d+|\(and \d+ more errors\)/,
+    // Words. Anything with other characters may be a value without quotes.
+    /(?:IPv[46]|u?int\d\d?|(?:ipv[46]|[A-Za-z]+)(?:[._/'-][A-Za-z]+)*\*?)?[.,]?(?=[\s:]|$)/,
+  ],
+  'y',
+);
+/** Go's `%q`. The closing quote of an abridged error may belong to another string. */
+const QUOTED = /"(?:[^"\\…]|\\.)*"/y;
+/** After these clauses, a colon introduces the next error. After any other, it introduces a value. */
+const WRAPS_ERROR =
+  /^(?:Failed|Cannot|Error|Unable) |(?:["'\]]|config|configuration|parameter|devices|" value)$/;
+const LXC_KEY = /lxc\.[\w.]+=/y;
+
+function matchAt(pattern: RegExp, text: string, index: number): string {
+  pattern.lastIndex = index;
+  return pattern.exec(text)?.[0] ?? '';
+}
+
+/**
+ * Returns other errors unchanged. A value without quotes has no recognizable end, so the rest of the text goes with it.
+ */
+export function withoutRejectedValues(error: string): string {
+  let index = error.search(VALIDATION_START);
+  if (index < 0) return error;
+  let kept = error.slice(0, index);
+  let clause = '';
+  while (index < error.length) {
+    if (error.startsWith(': ', index)) {
+      kept += `${clause}: `;
+      if (!WRAPS_ERROR.test(clause)) return kept + HIDDEN;
+      clause = '';
+      index += 2;
+      continue;
+    }
+    const safe = matchAt(SAFE_PART, error, index);
+    const part = safe || matchAt(QUOTED, error, index);
+    if (part === '') return kept + clause + matchAt(LXC_KEY, error, index) + HIDDEN;
+    clause += safe || HIDDEN;
+    index += part.length;
+  }
+  return kept + clause;
+}
