@@ -37,3 +37,7 @@ export const reportsStoredCephBytes = (server: Server): boolean => isFrom(server
 
 /** Whether every request for `/1.0/metrics` measures all storage pools, and so waits for one that hangs. */
 export const metricsMeasurePools = (server: Server): boolean => isFrom(server, 'incus', 7, 3);
+
+/** Whether an operation without a project is in `default`. LXD 5.0 omits every project. */
+export const namesOperationProjects = (server: Server): boolean =>
+  server.product === 'incus' || isFrom(server, 'lxd', 5, 21);

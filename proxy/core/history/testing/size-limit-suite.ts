@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
+import type { RecordedChange } from '../../wire/change.ts';
 import type { StoreLocation } from '../location/location.ts';
 import { openStore, readHistory } from '../open.ts';
 import { incidentRecords } from '../read/incidents.ts';
@@ -12,7 +13,20 @@ import type { Fact, HistoryStore, Json, NewOccurrence } from '../store.ts';
 import { IMPACT_KIND, INCIDENT_KIND, type PastIncident } from '../stored/incident-records.ts';
 import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
 import { readSize } from '../upkeep/size.ts';
-import { DAY, DAY_0, HOUR, MINUTE, batch, change, fact, lifecycle, sample, usageSample } from './batches.ts';
+import {
+  DAY,
+  DAY_0,
+  HOUR,
+  MINUTE,
+  SECOND,
+  batch,
+  change,
+  fact,
+  lifecycle,
+  operationEnded,
+  sample,
+  usageSample,
+} from './batches.ts';
 import { runUpkeep, valueOf } from './store-suite.ts';
 
 const NOW_MS = DAY_0 + 3 * DAY;
@@ -20,7 +34,7 @@ const EARLY_MS = DAY_0 + HOUR;
 const KINDS = ['instance@node-1', 'instance@node-2'] as const;
 const EVERYTHING = { cluster: 'prod', fromMs: 0, toMs: NOW_MS + 1, limit: 10_000 };
 
-type Rows = { facts: Fact[]; occurrences: NewOccurrence[] };
+type Rows = { facts: Fact[]; occurrences: NewOccurrence[]; changes?: RecordedChange[] };
 
 /** Random, so that the database cannot compress it. */
 const padding = (bytes: number): string => randomBytes(bytes / 2).toString('hex');
@@ -38,6 +52,80 @@ function instance(
     occurrences: [lifecycle(fromMs, name)],
   };
 }
+
+/** A job that exits by itself after 10 s and is deleted after 30 s. Its problem stays listed until `listedToMs`. */
+function exitedJob(
+  name: string,
+  fromMs: number,
+  {
+    level = 'notice',
+    listedToMs = fromMs + 10 * MINUTE,
+  }: { level?: string; listedToMs?: number | null } = {},
+): Rows {
+  const [atMs, goneMs] = [fromMs + 10 * SECOND, fromMs + 30 * SECOND];
+  const [ref, since] = [
+    { project: 'default', name, member: 'node-1' },
+    { atMs, witnessed: true },
+  ];
+  const state = {
+    ...ref,
+    noticedAtMs: atMs,
+    lastRunningAtMs: fromMs,
+    lastUsedAtMs: fromMs,
+    evidence: { stop: { atMs, seenAtMs: atMs, isExit: true } },
+    state: { is: 'down', atMs, diagnosis: { kind: 'stopped', since } },
+  };
+  const key = `${level === 'notice' ? 'notice/' : ''}instance/${name}`;
+  const problem = {
+    key,
+    code: 'instance-stopped',
+    subject: { kind: 'instance', ...ref },
+    level,
+    params: {},
+    members: ['node-1'],
+    since,
+    state: 'present',
+    seenAtMs: atMs,
+  };
+  const stop = { ...ref, kind: 'stopped', since, watched: level !== 'notice' };
+  const listed = instance(name, fromMs, goneMs - fromMs);
+  return {
+    ...listed,
+    facts: [
+      ...listed.facts,
+      ...instance(name, atMs, goneMs - atMs, state, 'instance-state').facts,
+      ...instance(name, atMs, goneMs - atMs, stop, 'instance-problem').facts,
+      fact(key, atMs, problem, 'problem'),
+      fact(key, goneMs, { ...problem, end: { atMs: goneMs, outcome: 'removed' } }, 'problem'),
+      ...(listedToMs === null ? [] : [fact(key, listedToMs, null, 'problem')]),
+    ],
+    changes: [atMs, goneMs].map((ms) =>
+      change((ms - DAY_0) / SECOND, ms, { kind: 'instance-problem', before: name }),
+    ),
+  };
+}
+
+function operation(
+  id: string,
+  atMs: number,
+  name: string,
+  more: { project?: string; status_code?: number } = {},
+): Rows {
+  const row = operationEnded(atMs, atMs, id);
+  if (row.kind === 'operation')
+    Object.assign(row.operation, { subjects: [`/1.0/instances/${name}`], ...more });
+  return { facts: [], occurrences: [row] };
+}
+
+const inProject = (project: string, { facts }: Rows): Rows => ({
+  facts: facts.map((each) => ({ ...each, name: each.name.replace('default', project) })),
+  occurrences: [],
+});
+
+const server = (product: string, serverVersion: string, fromMs = DAY_0): Rows => ({
+  facts: [fact('', fromMs, { cluster: { product, serverVersion } }, 'frame')],
+  occurrences: [],
+});
 
 const incident = (startedAtMs: number, name: string): PastIncident => {
   const common = { severity: 'degraded', startedAtMs, endedAtMs: NOW_MS - DAY } as const;
@@ -73,7 +161,10 @@ export function sizeLimitTests(makeLocation: () => StoreLocation | Promise<Store
       const all = [instance('web', DAY_0, null), ...rows, ...jobs];
       const facts = all.flatMap((each) => each.facts);
       const occurrences = all.flatMap((each) => each.occurrences);
-      valueOf(await store.write(batch(1, NOW_MS, { facts, occurrences, usage: [usageSample(DAY_0)] })));
+      const changes = [...all.flatMap((each) => each.changes ?? []), change(NOW_MS / SECOND, NOW_MS)];
+      valueOf(
+        await store.write(batch(1, NOW_MS, { facts, occurrences, changes, usage: [usageSample(DAY_0)] })),
+      );
       await runUpkeep(store, NOW_MS);
     }
     async function limitTo(share: number): Promise<number> {
@@ -184,6 +275,112 @@ export function sizeLimitTests(makeLocation: () => StoreLocation | Promise<Store
       await writeWithJobs(...rows);
       await limitTo(0.9);
       expect([await rowsOf('a'), await rowsOf('job-0')]).toEqual([left, NONE]);
+    });
+
+    describe('with jobs that exit by themselves', () => {
+      const problemFacts = async () =>
+        valueOf(await store.over('prod', ['problem', 'instance-problem'], 0, NOW_MS));
+      const allRowsOf = async (name: string) => ({
+        ...(await rowsOf(name)),
+        problems: (await problemFacts()).filter((each) => each.name.endsWith(`/${name}`)).length,
+        changes: valueOf(await store.changes(EVERYTHING)).items.filter(({ before }) => before === name)
+          .length,
+      });
+      const KEPT = { facts: 4, events: 1, problems: 5, changes: 2 };
+
+      test('deletes all their records, except for a fault and the jobs of an incident', async () => {
+        const laterMs = EARLY_MS + HOUR;
+        await writeWithJobs(
+          exitedJob('a', EARLY_MS),
+          exitedJob('watched', EARLY_MS + MINUTE, { level: 'degraded' }),
+          exitedJob('present', laterMs),
+        );
+        valueOf(await store.putRecords(incidentRecords(incident(laterMs + 1, 'web')), NOW_MS));
+        expect(await allRowsOf('a')).toEqual(KEPT);
+        await limitTo(0.9);
+        expect(await Promise.all(['a', 'watched', 'present'].map(allRowsOf))).toEqual([
+          { ...NONE, problems: 0, changes: 0 },
+          { ...NONE, problems: KEPT.problems, changes: 0 },
+          KEPT,
+        ]);
+      });
+
+      test('keeps a watched job that a large incident may have left out', async () => {
+        await writeWithJobs(
+          exitedJob('a', EARLY_MS),
+          exitedJob('watched', EARLY_MS + MINUTE, { level: 'degraded' }),
+        );
+        valueOf(
+          await store.putRecords(incidentRecords({ ...incident(DAY_0, 'web'), omittedProblems: 1 }), NOW_MS),
+        );
+        await limitTo(0.9);
+        expect([await rowsOf('a'), await allRowsOf('watched')]).toEqual([NONE, KEPT]);
+      });
+
+      test.each([0, 1, 2])('keeps only job %i of an incident, although all share one name', async (kept) => {
+        const times = [0, 1, 2].map((index) => EARLY_MS + index * MINUTE);
+        const lastMs = EARLY_MS + 3 * MINUTE;
+        await writeWithJobs(
+          ...times.map((atMs, index) => exitedJob('a', atMs, { listedToMs: index === 2 ? lastMs : null })),
+        );
+        const keptMs = EARLY_MS + kept * MINUTE;
+        valueOf(await store.putRecords(incidentRecords(incident(keptMs + 1, 'web')), NOW_MS));
+        await limitTo(0.9);
+        expect(await allRowsOf('a')).toEqual(KEPT);
+        const problems = (await problemFacts()).filter(({ kind }) => kind === 'problem');
+        expect(problems.map(({ fromMs, value }) => [(fromMs - keptMs) / SECOND, value !== null])).toEqual([
+          [10, true],
+          [30, true],
+          [kept === 2 ? 60 : 70, false],
+        ]);
+      });
+    });
+
+    describe('with operations', () => {
+      const operationIds = async () =>
+        valueOf(await store.occurrences({ ...EVERYTHING, kinds: ['operation'] }))
+          .items.flatMap((each) => (each.kind === 'operation' ? each.operation.id : []))
+          .toSorted();
+      const [lxd5, lxd6] = [server('lxd', '5.0.2'), server('lxd', '6.9')];
+      const lasting = instance('a', DAY_0, null);
+
+      test.each<[string, Rows[], string[]]>([
+        ['deletes those of a job in default', [lxd6, brief], ['shop']],
+        ['keeps those of its namesake', [lxd6, brief, inProject('shop', lasting)], ['shop']],
+        ['does so on Incus', [server('incus', '6.0.4'), brief, inProject('shop', lasting)], ['shop']],
+        ['keeps those of a namesake in default', [lxd6, lasting, inProject('shop', brief)], ['plain']],
+        ['deletes those of a job in any project on LXD 5.0', [lxd5, inProject('shop', brief)], []],
+        [
+          "keeps those that may be a namesake's on LXD 5.0, also after an upgrade",
+          [lxd5, server('lxd', '6.9', EARLY_MS + HOUR), brief, inProject('shop', lasting)],
+          ['plain', 'shop'],
+        ],
+        ['keeps them for an unknown server', [brief, inProject('shop', lasting)], ['plain', 'shop']],
+        ['keeps those of an instance that was never listed', [lxd6], ['plain', 'shop']],
+      ])('%s', async (_title, rows, left) => {
+        const operations = [
+          operation('plain', EARLY_MS, 'a'),
+          operation('shop', EARLY_MS, 'a', { project: 'shop' }),
+        ];
+        await writeWithJobs(...rows, ...operations);
+        await limitTo(0.9);
+        expect(await operationIds()).toEqual(left);
+      });
+
+      test('deletes those that version 1.7 left behind when it deleted their job', async () => {
+        const cutoffMs = EARLY_MS + HOUR;
+        await writeWithJobs(
+          lxd6,
+          operation('left', EARLY_MS, 'gone'),
+          operation('failed', EARLY_MS, 'gone', { status_code: 400 }),
+          operation('lasting', EARLY_MS, 'web'),
+          operation('later', cutoffMs + 1, 'gone'),
+        );
+        const cutoff = { kind: 'short-lived-cutoff', id: 'prod', atMs: cutoffMs, untilMs: null, body: {} };
+        valueOf(await store.putRecords([cutoff], NOW_MS));
+        await limitTo(0.9);
+        expect(await operationIds()).toEqual(['failed', 'lasting', 'later']);
+      });
     });
 
     test('keeps the jobs of an incident, but not all that ran while it was open', async () => {

@@ -10,7 +10,7 @@ import type { RecordsQuery } from '../../store.ts';
 import { IMPACT_KIND, StoredImpact } from '../../stored/incident-records.ts';
 import { listRecords } from '../records.ts';
 import type { Sql } from '../tables.ts';
-import type { Lifetime } from './lifetimes.ts';
+import { type Lifetime, isFault } from './lifetimes.ts';
 
 /** The list of incidents logs unreadable rows. */
 const parse: RecordParser = (schema, { items }) =>
@@ -44,6 +44,8 @@ export async function readIncidentTest(
         kind === 'instance' && name !== null ? instanceName({ project, name }) : [],
       ),
     ]);
+    // A large incident names only some of its subjects.
+    if (incident.omittedProblems) tests.push((lifetime) => overlaps(lifetime) && lifetime.runs.some(isFault));
     const starts = [incident, ...incident.problems];
     tests.push(
       (lifetime) => names.has(lifetime.name) && overlaps(lifetime),

@@ -3,8 +3,11 @@
 import { sql } from 'kysely';
 import * as z from 'zod/mini';
 import { MINUTE_MS } from '../../../domain/time.ts';
-import { memberOfInstanceKind } from '../../facts.ts';
+import { instanceName, memberOfInstanceKind } from '../../facts.ts';
+import { InstanceProblemFact } from '../../stored/instance-problem.ts';
 import { InstanceFact } from '../../stored/instance.ts';
+import { StoredSince } from '../../stored/part.ts';
+import { ProblemFact } from '../../stored/problem.ts';
 import { parseJson } from '../../stored/read.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';
@@ -12,14 +15,22 @@ import type { Sql } from '../tables.ts';
 /** Events can precede the first reading of an instance, or follow its last one, by this much. */
 export const EVENT_MARGIN_MS = 5 * MINUTE_MS;
 
-/** The records of one entity up to and including a deletion. Without one, `toMs` is Infinity. */
+export type TimeRange = { fromMs: number; toMs: number };
+
+/**
+ * The records of one entity up to and including a deletion, or up to the next episode, which can belong to a new
+ * instance with the same name. Without either, `toMs` is Infinity.
+ */
 export type RecordRun = {
   entity: number;
   kind: string;
+  name: string;
   fromMs: number;
   toMs: number;
   ids: number[];
   values: unknown[];
+  /** The run that has no deletion of its own, because this one took its place. */
+  replaces: RecordRun | undefined;
 };
 
 /** One instance from its creation to its deletion. `name` is `PROJECT/NAME`. */
@@ -27,34 +38,80 @@ export type Lifetime = { name: string; fromMs: number; toMs: number; runs: Recor
 
 export const Identity = z.pick(InstanceFact, { createdAtMs: true, formerly: true });
 
-type FactRow = { id: number; entity: number; kind: string; from_ms: number; value: string | null };
+const Episode = z.partial(
+  z.object({
+    noticedAtMs: z.number(),
+    seenAtMs: z.number(),
+    since: StoredSince,
+    createdAtMs: z.nullable(z.number()),
+  }),
+);
+
+/** Returns the time that identifies a stop or a problem. Their records outlast the instance by up to several minutes. */
+function episodeOf(kind: string, value: unknown): number | null | undefined {
+  if (memberOfInstanceKind(kind) !== null) return undefined;
+  const { noticedAtMs, seenAtMs, since, createdAtMs } = Episode.safeParse(value).data ?? {};
+  return noticedAtMs ?? seenAtMs ?? since?.atMs ?? createdAtMs;
+}
+
+const ProblemSubject = z.pick(ProblemFact, { subject: true });
+
+/** Returns the `PROJECT/NAME` of the instance that a version of a problem is about, or null for another subject. */
+export function instanceOfProblem(value: unknown): string | null {
+  const { kind, name, project = 'default' } = ProblemSubject.safeParse(value).data?.subject ?? {};
+  return kind === 'instance' && name ? instanceName({ project, name }) : null;
+}
+
+/** Whether the records describe a problem that changed the verdict, unlike a notice. */
+export const isFault = ({ kind, values }: RecordRun): boolean =>
+  values.some((value) =>
+    kind === 'problem'
+      ? ProblemFact.safeParse(value).data?.level !== 'notice'
+      : kind === 'instance-problem' && InstanceProblemFact.safeParse(value).data?.watched !== false,
+  );
+
+type FactRow = {
+  id: number;
+  entity: number;
+  kind: string;
+  name: string;
+  from_ms: number;
+  value: string | null;
+};
 
 /** Returns the lifetimes of each name, as far as the range shows them. */
 export async function readLifetimes(
   db: Sql,
   cluster: string,
   names: readonly string[],
-  { fromMs, toMs }: { fromMs: number; toMs: number },
+  { fromMs, toMs }: TimeRange,
 ): Promise<Map<string, Lifetime[]>> {
+  if (names.length === 0) return new Map();
+  const facts = db
+    .selectFrom('entities')
+    .innerJoin('facts', 'facts.entity', 'entities.id')
+    .select(['facts.id', 'entity', 'kind', 'name', 'from_ms', 'value'])
+    .where('cluster', '=', cluster)
+    .where('from_ms', '<=', toMs)
+    .where(
+      'from_ms',
+      '>=',
+      sql<number>`coalesce((select max(holding.from_ms) from facts as holding
+        where holding.entity = entities.id and holding.from_ms <= ${fromMs}), 0)`,
+    )
+    .orderBy('from_ms');
+  // A problem is stored under its key, so only its value names the instance.
+  const problemRows = await facts
+    .where('kind', '=', 'problem')
+    .where('first_ms', '<=', toMs)
+    .where('last_ms', '>=', fromMs)
+    .execute();
+  const problems = Map.groupBy(runsOf(problemRows), ({ values }) => instanceOfProblem(values[0]));
   const lifetimes = new Map<string, Lifetime[]>();
   for (const some of slices(names)) {
-    const rows = await db
-      .selectFrom('entities')
-      .innerJoin('facts', 'facts.entity', 'entities.id')
-      .select(['facts.id', 'entity', 'kind', 'name', 'from_ms', 'value'])
-      .where('cluster', '=', cluster)
-      .where('name', 'in', some)
-      .where('from_ms', '<=', toMs)
-      .where(
-        'from_ms',
-        '>=',
-        sql<number>`coalesce((select max(holding.from_ms) from facts as holding
-          where holding.entity = entities.id and holding.from_ms <= ${fromMs}), 0)`,
-      )
-      .orderBy('from_ms')
-      .execute();
-    for (const [name, own] of Map.groupBy(rows, (row) => row.name))
-      lifetimes.set(name, lifetimesOf(name, runsOf(own)));
+    const rows = await facts.where('name', 'in', some).where('kind', '<>', 'problem').execute();
+    for (const [name, own] of Map.groupBy(runsOf(rows), (run) => run.name))
+      lifetimes.set(name, lifetimesOf(name, [...own, ...(problems.get(name) ?? [])]));
   }
   return lifetimes;
 }
@@ -62,17 +119,31 @@ export async function readLifetimes(
 function runsOf(rows: readonly FactRow[]): RecordRun[] {
   const runs: RecordRun[] = [];
   const open = new Map<number, RecordRun>();
-  for (const { id, entity, kind, from_ms: atMs, value } of rows) {
-    const run = open.get(entity) ?? { entity, kind, fromMs: atMs, toMs: Infinity, ids: [], values: [] };
-    run.ids.push(id);
-    if (value === null) {
-      run.toMs = atMs;
+  for (const { id, entity, kind, name, from_ms: atMs, value: text } of rows) {
+    const current = open.get(entity);
+    const value = text === null ? null : parseJson(text);
+    if (text === null) {
+      current?.ids.push(id);
       open.delete(entity);
+    } else if (current !== undefined && episodeOf(kind, current.values[0]) === episodeOf(kind, value)) {
+      current.ids.push(id);
+      current.values.push(value);
       continue;
+    } else {
+      const run = {
+        entity,
+        kind,
+        name,
+        fromMs: atMs,
+        toMs: Infinity,
+        ids: [id],
+        values: [value],
+        replaces: current,
+      };
+      runs.push(run);
+      open.set(entity, run);
     }
-    run.values.push(parseJson(value));
-    if (!open.has(entity)) runs.push(run);
-    open.set(entity, run);
+    if (current !== undefined) current.toMs = atMs;
   }
   return runs;
 }

@@ -1,32 +1,34 @@
 /**
- * Deletes the states and events of deleted, short-lived instances, such as CI containers. The instance counts of
- * members stay, and so does usage, which is small and shares its rows with other instances.
+ * Deletes the states, notices and events of deleted, short-lived instances, such as CI containers. The instance counts
+ * of members stay, and so does usage, which is small and shares its rows with other instances.
  */
 
 import { sql } from 'kysely';
-import * as z from 'zod/mini';
 import { HOUR_MS } from '../../../domain/time.ts';
 import { instanceKind, instanceName, memberOfInstanceKind } from '../../facts.ts';
-import { StoredEvent } from '../../stored/event.ts';
+import { InstanceProblemFact } from '../../stored/instance-problem.ts';
+import { ProblemFact } from '../../stored/problem.ts';
 import { parseJson } from '../../stored/read.ts';
 import { InstanceStateFact } from '../../stored/transitions.ts';
-import { advanceShortLivedCutoff } from '../short-lived-cutoff.ts';
+import { advanceShortLivedCutoff, readShortLivedCutoff } from '../short-lived-cutoff.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';
 import { readIncidentTest } from './incident-instances.ts';
+import { type InstanceEvent, readInstanceEvents } from './instance-events.ts';
 import {
   EVENT_MARGIN_MS,
   Identity,
   type Lifetime,
   type RecordRun,
+  type TimeRange,
+  instanceOfProblem,
+  isFault,
   lifetimeAt,
   readLifetimes,
 } from './lifetimes.ts';
 
 const MAX_LIFETIME_MS = 6 * HOUR_MS;
 const BATCH = { instances: 300, events: 3000 };
-
-type TimeRange = { fromMs: number; toMs: number };
 
 /** Handles one batch of the instances that were deleted after `fromMs`, oldest first. Returns the time it reached. */
 export async function dropShortLived(db: Sql, fromMs: number, latestMs: number): Promise<number> {
@@ -37,8 +39,11 @@ export async function dropShortLived(db: Sql, fromMs: number, latestMs: number):
   const toMs = first[BATCH.instances - 1]?.from_ms ?? searchToMs;
   // The limit can fall between deletions with the same time.
   const deletions = first.length < BATCH.instances ? first : await deletionsUntil(toMs).execute();
-  for (const [cluster, own] of Map.groupBy(deletions, (row) => row.cluster))
-    await dropFromCluster(db, cluster, [...new Set(own.map(({ name }) => name))], { fromMs, toMs });
+  const byCluster = Map.groupBy(deletions, (row) => row.cluster);
+  for (const { cluster } of await db.selectFrom('recorded').select('cluster').execute()) {
+    const names = new Set(byCluster.get(cluster)?.map(({ name }) => name));
+    await dropFromCluster(db, cluster, [...names], { fromMs, toMs });
+  }
   return toMs;
 }
 
@@ -72,45 +77,90 @@ const instanceFacts = (db: Sql, { fromMs, toMs }: TimeRange) =>
     .where('from_ms', '>', fromMs)
     .where('from_ms', '<=', toMs);
 
-async function dropFromCluster(db: Sql, cluster: string, names: string[], deleted: TimeRange): Promise<void> {
-  const around = { fromMs: deleted.fromMs - MAX_LIFETIME_MS, toMs: deleted.toMs + MAX_LIFETIME_MS };
+async function dropFromCluster(db: Sql, cluster: string, names: string[], batch: TimeRange): Promise<void> {
+  const around = { fromMs: batch.fromMs - MAX_LIFETIME_MS, toMs: batch.toMs + MAX_LIFETIME_MS };
   const lifetimes = await readLifetimes(db, cluster, names, around);
-  const short = [...lifetimes.values()]
-    .flat()
-    .filter(({ toMs }) => toMs > deleted.fromMs && toMs <= deleted.toMs)
-    .filter(({ fromMs, toMs, runs }) => toMs - fromMs <= MAX_LIFETIME_MS && runs.every(isUneventful));
-  if (short.length === 0) return;
-  const range = {
-    fromMs: Math.min(...short.map(({ fromMs }) => fromMs)) - EVENT_MARGIN_MS,
-    toMs: Math.max(...short.map(({ toMs }) => toMs)) + EVENT_MARGIN_MS,
-  };
-  const renamed = await formerNames(db, cluster, range);
-  const wasInIncident = await readIncidentTest(db, cluster, range);
-  const dropped = short.filter((each) => !renamed.has(each.name) && !wasInIncident(each));
-  if (dropped.length === 0) return;
-  const events = await eventsOf(db, cluster, range, lifetimes, new Set(dropped));
+  const jobs = await selectJobs(db, cluster, [...lifetimes.values()].flat(), batch);
+  // Where instances have been deleted before, an operation can have outlasted its instance.
+  const { shortLivedFromMs } = await readShortLivedCutoff(db, cluster, batch.fromMs);
+  const thinned =
+    shortLivedFromMs === undefined ? [] : [{ ...batch, toMs: Math.min(batch.toMs, shortLivedFromMs) }];
+  if (jobs.length === 0 && thinned.length === 0) return;
+
+  const events = await readInstanceEvents(db, cluster, spanOf([...jobs.map(withMargin), ...thinned]));
+  const others = new Set(
+    events.flatMap(({ subjects }) => subjects.flat()).filter((name) => !lifetimes.has(name)),
+  );
+  for (const [name, own] of await readLifetimes(db, cluster, [...others], around)) lifetimes.set(name, own);
+  const dropped = new Set(jobs);
+  const isDropped = ({ atMs, subjects, isSuccessWithoutProject }: InstanceEvent): boolean =>
+    subjects.every((possible) => {
+      const owners = possible.flatMap((name) => lifetimeAt(lifetimes.get(name) ?? [], atMs) ?? []);
+      if (owners.length > 0) return owners.every((owner) => dropped.has(owner));
+      return isSuccessWithoutProject && thinned.some(({ fromMs, toMs }) => atMs > fromMs && atMs <= toMs);
+    });
+
   await db.transaction().execute(async (trx) => {
-    await advanceShortLivedCutoff(trx, cluster, range.toMs);
-    for (const ids of slices(events)) await trx.deleteFrom('occurrences').where('id', 'in', ids).execute();
-    await deleteRuns(
-      trx,
-      dropped.flatMap(({ runs }) => runs),
-    );
+    for (const [table, rows] of Map.groupBy(events.filter(isDropped), (event) => event.table))
+      for (const ids of slices(rows.map(({ id }) => id)))
+        await trx.deleteFrom(table).where('id', 'in', ids).execute();
+    if (jobs.length === 0) return;
+    await advanceShortLivedCutoff(trx, cluster, withMargin(spanOf(jobs)).toMs);
+    // A fault stays, so that the past verdict still agrees with what was shown.
+    await deleteRuns(trx, new Set(jobs.flatMap(({ runs }) => runs).filter((run) => !isFault(run))));
   });
 }
 
-/** False for a rename, a problem, an outage or an evacuation, and for records that this version cannot judge. */
-function isUneventful({ kind, toMs, values }: RecordRun): boolean {
+const spanOf = (ranges: readonly TimeRange[]): TimeRange => ({
+  fromMs: Math.min(...ranges.map(({ fromMs }) => fromMs)),
+  toMs: Math.max(...ranges.map(({ toMs }) => toMs)),
+});
+
+const withMargin = ({ fromMs, toMs }: TimeRange): TimeRange => ({
+  fromMs: fromMs - EVENT_MARGIN_MS,
+  toMs: toMs + EVENT_MARGIN_MS,
+});
+
+/** Returns the lifetimes that ended within the batch, and that no review needs. */
+async function selectJobs(
+  db: Sql,
+  cluster: string,
+  lifetimes: readonly Lifetime[],
+  batch: TimeRange,
+): Promise<Lifetime[]> {
+  const short = lifetimes
+    .filter(({ toMs }) => toMs > batch.fromMs && toMs <= batch.toMs)
+    .filter(({ fromMs, toMs }) => toMs - fromMs <= MAX_LIFETIME_MS)
+    .filter(({ name, runs }) => runs.every((run) => isRoutine(run, name)));
+  if (short.length === 0) return [];
+  const range = withMargin(spanOf(short));
+  const renamed = await formerNames(db, cluster, range);
+  const wasInIncident = await readIncidentTest(db, cluster, range);
+  return short.filter((each) => !renamed.has(each.name) && !wasInIncident(each));
+}
+
+/** False for a rename, an outage or an evacuation, and for records that this version cannot judge. */
+function isRoutine({ kind, toMs, values }: RecordRun, instance: string): boolean {
   if (toMs === Infinity) return false;
-  if (kind === 'instance-state')
-    return values.every((value) => {
-      const { success, data } = InstanceStateFact.safeParse(value);
-      return success && data.by === undefined && !('diagnosis' in data.state);
-    });
-  if (memberOfInstanceKind(kind) === null) return kind === 'addresses';
   return values.every((value) => {
-    const { success, data } = Identity.safeParse(value);
-    return success && data.formerly === undefined;
+    switch (kind) {
+      case 'addresses':
+        return true;
+      case 'instance-state': {
+        const { success, data } = InstanceStateFact.safeParse(value);
+        return success && data.by === undefined && !('diagnosis' in data.state && data.state.diagnosis.cause);
+      }
+      case 'instance-problem': {
+        const { success, data } = InstanceProblemFact.safeParse(value);
+        return success && data.cause === undefined;
+      }
+      case 'problem':
+        return ProblemFact.safeParse(value).success && instanceOfProblem(value) === instance;
+      default: {
+        const { success, data } = Identity.safeParse(value);
+        return memberOfInstanceKind(kind) !== null && success && data.formerly === undefined;
+      }
+    }
   });
 }
 
@@ -125,50 +175,17 @@ async function formerNames(db: Sql, cluster: string, range: TimeRange): Promise<
   return new Set(refs.map(instanceName));
 }
 
-const EventSubjects = z.object({
-  event: z.optional(z.pick(StoredEvent, { source: true, project: true })),
-  operation: z.optional(z.object({ subjects: z.array(z.string()), project: z.optional(z.string()) })),
-});
-
-/** Returns the IDs of the lifecycle events and operations that concern no instances but `dropped`. */
-async function eventsOf(
-  db: Sql,
-  cluster: string,
-  { fromMs, toMs }: TimeRange,
-  lifetimes: ReadonlyMap<string, Lifetime[]>,
-  dropped: ReadonlySet<Lifetime>,
-): Promise<number[]> {
-  const rows = await db
-    .selectFrom('occurrences')
-    .select(['id', 'at_ms', 'body'])
-    .where('cluster', '=', cluster)
-    .where('at_ms', '>=', fromMs)
-    .where('at_ms', '<=', toMs)
-    .execute();
-  // The last row stays, because new IDs continue from it.
-  const last = await db
-    .selectFrom('occurrences')
-    .select((eb) => eb.fn.max('id').as('id'))
-    .executeTakeFirst();
-  return rows.flatMap(({ id, at_ms, body }) => {
-    const owners = instancesIn(body).map((name) => lifetimeAt(lifetimes.get(name) ?? [], at_ms));
-    const isDropped = owners.length > 0 && owners.every((owner) => owner !== undefined && dropped.has(owner));
-    return isDropped && id !== last?.id ? id : [];
-  });
-}
-
-/** Returns none for an operation without a project, which could belong to a namesake in another project. */
-function instancesIn(body: string): string[] {
-  const { event, operation } = EventSubjects.safeParse(parseJson(body)).data ?? {};
-  const project = event === undefined ? operation?.project : (event.project ?? 'default');
-  if (project === undefined) return [];
-  return (event === undefined ? (operation?.subjects ?? []) : [event.source])
-    .flatMap((path) => /^\/1\.0\/(?:instances|containers)\/([^/?]+)/.exec(path)?.[1] ?? [])
-    .map((name) => instanceName({ project, name }));
-}
-
-async function deleteRuns(db: Sql, runs: readonly RecordRun[]): Promise<void> {
-  for (const ids of slices(runs.flatMap((run) => run.ids)))
+async function deleteRuns(db: Sql, dropped: ReadonlySet<RecordRun>): Promise<void> {
+  const runs = [...dropped];
+  // A run that stays must still end where it did, so the first record of its replacement becomes a deletion.
+  const endings = new Set(
+    runs.flatMap(({ ids, replaces }) =>
+      replaces === undefined || dropped.has(replaces) ? [] : ids.slice(0, 1),
+    ),
+  );
+  for (const ids of slices([...endings]))
+    await db.updateTable('facts').set({ value: null }).where('id', 'in', ids).execute();
+  for (const ids of slices(runs.flatMap((run) => run.ids).filter((id) => !endings.has(id))))
     await db.deleteFrom('facts').where('id', 'in', ids).execute();
   const endMs = Math.max(...runs.map(({ toMs }) => toMs));
   const lastMs = sql<number>`(select max(from_ms) from facts where facts.entity = entities.id)`;
