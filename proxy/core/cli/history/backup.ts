@@ -13,7 +13,8 @@ import {
 import { dirname, join } from 'node:path';
 import { formatBytes } from '../../config/values.ts';
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import { backUp, isIntactBackup } from '../../history/transfer/backup.ts';
+import { RESTORE_ADVICE } from '../../history/remedy.ts';
+import { backUp, isIntactBackup, whyKeepBackup } from '../../history/transfer/backup.ts';
 import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
 import { INVOCATION } from '../../util/invocation.ts';
 import { inheritOwner } from '../../util/ownership.ts';
@@ -88,17 +89,41 @@ function describeDamagedRow(damagedRow: string, kept: string): string {
   return `rollcall: the backup is usable, but it contains ${escapeControlCharacters(damagedRow)}; ${earlier}; run ${INVOCATION.command} history check\n`;
 }
 
+/** What belongs to a backup, as suffixes of its name. */
+const PARTS = ['', '.files', '.intact'];
+
+/** Moves a backup to an unused name that the job does not replace. Returns that name. */
+async function setAside(backup: string): Promise<string> {
+  for (let number = 1; ; number += 1) {
+    const kept = `${backup}.kept-${number}`;
+    if (PARTS.some((part) => existsSync(kept + part))) continue;
+    for (const part of PARTS) if (existsSync(backup + part)) await rename(backup + part, kept + part);
+    return kept;
+  }
+}
+
+/** After the database was emptied, the backup may be all that is left of the history. Returns a warning, if any. */
+async function keepIfOtherHistory(backup: string, replacement: string): Promise<string> {
+  const reason = existsSync(backup) ? await whyKeepBackup(backup, replacement) : null;
+  if (reason === null) return '';
+  const kept = await setAside(backup);
+  return `rollcall: ${escapeControlCharacters(`the earlier backup ${reason}, so it is kept as ${kept}`)}; if the history was lost, ${RESTORE_ADVICE}; otherwise delete it\n`;
+}
+
 export function backupTo(to: string, place: StoreLocation, dataDir: string, force: boolean): Promise<Output> {
   return writeFileAtomically(to, force, async (scratch) => {
     const backedUp = await backUp(place, scratch);
     if (!backedUp.ok) return failureOutput(`${formatLocation(place)} could not be backed up`, backedUp.error);
     const { damagedRow } = backedUp.value;
+    // The earlier backup may be moved, and with it the model for the owner.
+    inheritOwner(scratch, to);
+    const keptWarning = await keepIfOtherHistory(to, scratch);
     const kept = `${to}.intact`;
     if (damagedRow !== null) await keepIfIntact(to, kept);
     const { size } = await stat(scratch);
-    const copies = await copyStateFiles(dataDir, `${to}.files`, [to, dirname(to)]);
+    const copies = await copyStateFiles(dataDir, `${to}.files`, [scratch, dirname(to)]);
     const listed = copies.length === 0 ? '' : `${to}.files: ${copies.join(', ')}\n`;
     const warning = damagedRow === null ? '' : describeDamagedRow(damagedRow, kept);
-    return successOutput(`${to}: ${formatBytes(size)}\n${listed}`, warning);
+    return successOutput(`${to}: ${formatBytes(size)}\n${listed}`, keptWarning + warning);
   });
 }

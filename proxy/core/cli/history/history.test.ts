@@ -15,6 +15,7 @@ import { openSqlite } from '../../history/sqlite.ts';
 import type { Batch } from '../../history/store.ts';
 import type { MemberFact } from '../../history/stored/member.ts';
 import { damageBlock, damageHeader } from '../../history/testing/damage.ts';
+import { runUpkeep, valueOf } from '../../history/testing/store-suite.ts';
 import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
 import { parseCommandLine } from '../command-line.ts';
 import { EXIT, type Output } from '../output.ts';
@@ -321,5 +322,92 @@ describe('with damage after a good backup', () => {
     expect(good.equals(await readFile(inside('b.db')))).toBe(false);
     expect((await nightly()).stderr).toContain('b.db.intact');
     expect(good.equals(await readFile(inside('b.db.intact')))).toBe(true);
+  });
+});
+
+describe('a backup over an earlier one', () => {
+  const DAY_MS = 86_400_000;
+  const QUIET = { exitCode: EXIT.ok, stderr: '' };
+  const nightly = (): Promise<Output> => run(['backup', inside('b.db'), '--force']);
+  const names = async (): Promise<string[]> =>
+    (await readdir(dir)).filter((name) => name !== 'data').toSorted();
+  /** Runs Rollcall for a moment, `days` after the first recording. */
+  async function recordLater(days: number, retention = DEFAULT_RETENTION): Promise<void> {
+    const store = valueOf(await openSqlite(historyFile(inside('data'))));
+    const later = batch('prod', (days * DAY_MS) / 1000);
+    valueOf(await store.write({ ...later, run: `day-${days}`, seq: 1 }));
+    await runUpkeep(store, later.atMs, retention);
+    await store.close();
+  }
+  const loseHistory = (): Promise<void> => writeFile(historyFile(inside('data')), '');
+  let good: Buffer;
+  beforeEach(async () => {
+    await record();
+    await writeFile(inside('data/session.keys'), 'earlier');
+    await nightly();
+    good = await readFile(inside('b.db'));
+    await writeFile(inside('data/session.keys'), 'later');
+  });
+
+  test('keeps all parts of the backup of a lost history, and the next nights leave them alone', async () => {
+    await writeFile(inside('b.db.intact'), 'intact');
+    await loseHistory();
+    await recordLater(1);
+    expect(await nightly()).toMatchObject({
+      exitCode: EXIT.ok,
+      stderr: expect.stringMatching(/^rollcall: .*shares nothing .*b\.db\.kept-1; .*restore.*\n$/),
+    });
+    const first = await readFile(inside('b.db'));
+    await recordLater(2);
+    expect(await nightly()).toMatchObject(QUIET);
+    expect(first.equals(await readFile(inside('b.db')))).toBe(false);
+    expect(await names()).toEqual([
+      'b.db',
+      'b.db.files',
+      'b.db.kept-1',
+      'b.db.kept-1.files',
+      'b.db.kept-1.intact',
+    ]);
+    expect(await readFile(inside('b.db.kept-1.files/session.keys'), 'utf8')).toBe('earlier');
+
+    await loseHistory();
+    await recordLater(3);
+    expect((await nightly()).stderr).toContain('b.db.kept-2');
+    expect(good.equals(await readFile(inside('b.db.kept-1')))).toBe(true);
+  });
+
+  test('keeps it if the new history is still empty, but does not keep an empty one', async () => {
+    await loseHistory();
+    await valueOf(await openSqlite(historyFile(inside('data')))).close();
+    expect((await nightly()).stderr).toContain('b.db.kept-1');
+    await recordLater(1);
+    expect(await nightly()).toMatchObject(QUIET);
+  });
+
+  test.each([
+    ['retention', { ...DEFAULT_RETENTION, changesMs: DAY_MS / 24 }],
+    ['the size limit', { ...DEFAULT_RETENTION, maxBytes: 0 }],
+  ])('replaces it although %s has deleted its whole period', async (_title, retention) => {
+    await recordLater(0.25, retention);
+    const store = valueOf(await openSqlite(historyFile(inside('data'))));
+    expect(valueOf(await store.last('prod'))?.firstMs).toBeGreaterThan(NOW_MS + DAY_MS / 24);
+    await store.close();
+    expect(await nightly()).toMatchObject(QUIET);
+    expect(await names()).toEqual(['b.db', 'b.db.files']);
+  });
+
+  test.each(['', 'no database '.repeat(100)])('replaces a file that is no backup (%#)', async (content) => {
+    await writeFile(inside('b.db'), content);
+    expect(await nightly()).toMatchObject(QUIET);
+    expect(await names()).toEqual(['b.db', 'b.db.files']);
+  });
+
+  test.runIf(process.geteuid?.() === 0)('gives the new backup the owner of the kept one', async () => {
+    await chown(inside('b.db'), 1234, 5678);
+    await loseHistory();
+    await recordLater(1);
+    await nightly();
+    for (const name of ['b.db', 'b.db.files', 'b.db.kept-1'])
+      expect((await stat(inside(name))).uid).toBe(1234);
   });
 });

@@ -49,3 +49,35 @@ export async function isIntactBackup(file: string): Promise<boolean> {
   const damagedRow = await attempt(() => firstDamagedRow(file));
   return damagedRow.ok && damagedRow.value === null;
 }
+
+/**
+ * Identifies a history by when it first recorded each of its objects. Retention and the size limit leave those times
+ * as they are, so two copies of one history share some even if their periods no longer overlap.
+ */
+async function originsOf(copy: string): Promise<Set<string>> {
+  const { database, sql } = connectToCopy(copy);
+  try {
+    // Deleted objects expire, and there can be very many of them.
+    const rows = await sql
+      .selectFrom('entities')
+      .select(['cluster', 'kind', 'name', 'first_ms'])
+      .where('gone_ms', 'is', null)
+      .execute();
+    return new Set(rows.map((row) => JSON.stringify(row)));
+  } finally {
+    database.close();
+  }
+}
+
+/** Returns why `later` must not take the place of the `earlier` backup, or null if it may. */
+export async function whyKeepBackup(earlier: string, later: string): Promise<string | null> {
+  const origins = await attempt(() => originsOf(earlier));
+  if (!origins.ok) {
+    const { kind, message } = origins.error;
+    const isNoHistory = kind === 'corrupt' || kind === 'failed';
+    return isNoHistory ? null : `could not be compared with the history (${message})`;
+  }
+  const current = await originsOf(later);
+  const isOtherHistory = origins.value.size > 0 && ![...origins.value].some((origin) => current.has(origin));
+  return isOtherHistory ? 'shares nothing with the current history' : null;
+}
