@@ -1,7 +1,7 @@
 // Tests the store and its connections against real PostgreSQL servers and PgBouncer, without a running Rollcall.
 
 import { execFile } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { CompiledQuery, PostgresQueryCompiler } from 'kysely';
@@ -436,6 +436,25 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       expect(await server.query(place, `select to_regnamespace('rollcall') as made`)).toEqual([
         { made: null },
       ]);
+    });
+
+    it('reports a damaged index as such, and records again after REINDEX', async () => {
+      const store = open();
+      valueOf(await store.write(batch(1, DAY_0, { changes: [change(1, DAY_0)] })));
+      const [index] = await server.query(
+        place,
+        `select current_setting('data_directory') || '/' || pg_relation_filepath('rollcall.changes_by_time') as file`,
+      );
+      await server.query(place, 'checkpoint');
+      await server.stop();
+      const file = String(index?.['file']);
+      await writeFile(file, (await readFile(file)).fill(0, 8192));
+      await server.start();
+      const next = batch(2, DAY_0 + 1, { changes: [change(2, DAY_0 + 1)] });
+      await expect.poll(() => store.write(next)).toMatchObject({ error: { kind: 'corrupt-index' } });
+      await server.query(place, 'REINDEX SCHEMA rollcall');
+      valueOf(await store.write(next));
+      expect(valueOf(await store.size()).rows).toMatchObject({ changes: 2 });
     });
 
     describe('a history that was in SQLite', () => {

@@ -11,7 +11,7 @@ import type { Config, TlsConfig } from '../core/config/config.ts';
 import { systemFiles } from '../core/config/files.ts';
 import type { ConfigResult } from '../core/config/parse-config.ts';
 import { type StoreLocation, configuredLocation } from '../core/history/location/location.ts';
-import { RESTORE_ADVICE } from '../core/history/remedy.ts';
+import { damageAdvice } from '../core/history/remedy.ts';
 import { lastChangeId } from '../core/history/resume/saved-state.ts';
 import type { HistoryStore } from '../core/history/store.ts';
 import { startUpkeep } from '../core/history/upkeep/upkeep.ts';
@@ -109,7 +109,8 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   logChanges(clusters, log);
   const stopUpkeep = startUpkeep(store, config.history.retention, { now }, ({ kind, message }) => {
     const problem = 'cannot delete or summarize old history';
-    if (kind === 'corrupt') log.error({ reason: message }, `${problem}; ${RESTORE_ADVICE}`);
+    const advice = damageAdvice(kind);
+    if (advice !== undefined) log.error({ reason: message }, `${problem}; ${advice}`);
     else log.warn({ reason: message }, `${problem}; retrying every minute`);
   });
 

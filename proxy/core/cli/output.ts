@@ -1,4 +1,4 @@
-import { RESTORE_ADVICE } from '../history/remedy.ts';
+import { damageAdvice } from '../history/remedy.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 
 /**
@@ -19,7 +19,7 @@ export const errorOutput = (line: string, exitCode: number = EXIT.wrongSettings)
 });
 
 export const failureOutput = (what: string, { kind, message }: { kind?: string; message: string }): Output =>
-  errorOutput(`${what}: ${message}${kind === 'corrupt' ? `; ${RESTORE_ADVICE}` : ''}`, EXIT.failed);
+  errorOutput([`${what}: ${message}`, damageAdvice(kind) ?? []].flat().join('; '), EXIT.failed);
 
 export const dataInUse = (dataDir: string, pid: number, remedy: string): Output =>
   errorOutput(`data: ${dataDir} is in use by process ${pid}; ${remedy}`);

@@ -19,6 +19,7 @@ import type { UnreadableRow } from './stored/read.ts';
 
 /**
  * The less obvious failure kinds:
+ * - `corrupt-index`: a PostgreSQL index is damaged. It can be rebuilt from its table, so no data need be lost.
  * - `newer`: a later version of Rollcall created the store.
  * - `conflict`: an edit is based on an outdated revision.
  * - `elsewhere`: another proxy is recording to the same store.
@@ -30,6 +31,7 @@ export type StoreFailureKind =
   | 'read-only'
   | 'cannot-open'
   | 'corrupt'
+  | 'corrupt-index'
   | 'newer'
   | 'busy'
   | 'not-found'

@@ -43,7 +43,9 @@ export const Recording = z.object({
   shortLivedFromMs: z.exactOptional(z.number()),
   /** Set if the records are kept in memory until the clock is corrected, so that none has been lost. */
   isHeld: z.exactOptional(z.literal(true)),
-  /** Set if the database is damaged, so that it needs a restore. */
+  /** Set if the database is damaged, so that it needs a repair or a restore. */
   isDamaged: z.exactOptional(z.literal(true)),
+  /** Set with `isDamaged` if the damage is in a PostgreSQL index, which can be rebuilt. */
+  needsReindex: z.exactOptional(z.literal(true)),
 });
 export type Recording = z.infer<typeof Recording>;

@@ -3,7 +3,7 @@
 import { formatBytes } from '../../core/config/values.ts';
 import { resolveActiveLocation } from '../../core/history/location/active-location.ts';
 import { type PostgresLocation, formatLocation } from '../../core/history/location/location.ts';
-import { RESTORE_ADVICE } from '../../core/history/remedy.ts';
+import { damageAdvice } from '../../core/history/remedy.ts';
 import type { Retention, StoreFailure, StoreFailureKind } from '../../core/history/store.ts';
 import {
   POOLING_PROBLEM,
@@ -19,7 +19,6 @@ import { examineRetention } from './retention.ts';
 const DEFAULT_REMEDY =
   'check the "store" option in the configuration, and test the connection from this machine with psql';
 const REMEDIES: Partial<Record<StoreFailureKind, string>> = {
-  corrupt: RESTORE_ADVICE,
   newer: 'run the version of Rollcall that created it, or a later one',
   busy: 'wait until the move or import has finished, or run it again',
 };
@@ -38,7 +37,11 @@ export async function examineDatabase(
   const name = formatLocation(store);
   const reporter = reporterFor(name);
   const unusable = ({ kind, message }: StoreFailure): Finding[] => [
-    reporter.problem('history', `the history cannot be used: ${message}`, REMEDIES[kind] ?? DEFAULT_REMEDY),
+    reporter.problem(
+      'history',
+      `the history cannot be used: ${message}`,
+      damageAdvice(kind) ?? REMEDIES[kind] ?? DEFAULT_REMEDY,
+    ),
   ];
   const [{ ignoredDatabase }, connection] = await Promise.all([
     resolveActiveLocation({ store, dataDir }),

@@ -59,9 +59,25 @@ export function ClusterFrame() {
   );
 }
 
+function RecordingAdvice({ recording: { isDamaged, needsReindex } }: { recording: Recording }) {
+  if (needsReindex)
+    return (
+      <>
+        <DocLink page="store#damaged-index">Run REINDEX</DocLink> in PostgreSQL. Restore a backup only if that
+        does not help.
+      </>
+    );
+  if (!isDamaged) return 'Recording resumes automatically.';
+  return (
+    <>
+      Stop Rollcall and <DocLink page="history#restore">restore a backup</DocLink>.
+    </>
+  );
+}
+
 /** Warns that history is not being recorded and shows the reason. */
 function RecordingNote({ recording, nowMs }: { recording: Recording; nowMs: number }) {
-  const { sinceMs, reason, isDamaged } = recording;
+  const { sinceMs, reason } = recording;
   return (
     <section
       aria-label="Recording"
@@ -73,14 +89,7 @@ function RecordingNote({ recording, nowMs }: { recording: Recording; nowMs: numb
         <UntrustedText prefix=": " text={reason} full />
       </p>
       <p className="text-soft">
-        Live data is not affected.{' '}
-        {isDamaged ? (
-          <>
-            Stop Rollcall and <DocLink page="history#restore">restore a backup</DocLink>.
-          </>
-        ) : (
-          'Recording resumes automatically.'
-        )}
+        Live data is not affected. <RecordingAdvice recording={recording} />
       </p>
     </section>
   );

@@ -1,5 +1,5 @@
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import { RESTORE_ADVICE } from '../../history/remedy.ts';
+import { RESTORE_ADVICE, isDamage } from '../../history/remedy.ts';
 import { checkHistory } from '../../history/upkeep/check.ts';
 import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
 import { EXIT, type Output, successOutput, failureOutput } from '../output.ts';
@@ -13,10 +13,7 @@ export async function checkHistoryCommand(place: StoreLocation): Promise<Output>
   const problems = await checkHistory(place);
   const file = formatLocation(place);
   if (!problems.ok)
-    return failureOutput(
-      problems.error.kind === 'corrupt' ? file : `${file} could not be checked`,
-      problems.error,
-    );
+    return failureOutput(isDamage(problems.error) ? file : `${file} could not be checked`, problems.error);
   if (problems.value.length === 0) return successOutput(`${file}: no errors found\n`);
   const stderr = [...problems.value.map((problem) => `${file}: ${problem}`), REMEDY]
     .map((line) => `rollcall: ${escapeControlCharacters(line)}\n`)

@@ -39,7 +39,7 @@ const SQLSTATES: readonly (readonly [string, StoreFailureKind])[] = [
   ['25006', 'read-only'],
   ['55P03', 'busy'],
   ['XX001', 'corrupt'],
-  ['XX002', 'corrupt'],
+  ['XX002', 'corrupt-index'],
   ['08', 'cannot-open'],
   ['3F', 'cannot-open'],
   ['42501', 'cannot-open'],
@@ -59,6 +59,7 @@ const DESCRIPTIONS: Partial<Record<StoreFailureKind, string>> = {
   'disk-full': 'the disk is full',
   'read-only': 'the history cannot be written',
   corrupt: DAMAGED,
+  'corrupt-index': "an index of Rollcall's database is damaged",
   busy: 'another program is using the history',
 };
 

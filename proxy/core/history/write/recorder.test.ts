@@ -442,6 +442,16 @@ describe('a recorder', () => {
     },
   );
 
+  it('tells a damaged index from damaged data', async () => {
+    store.fail({ kind: 'corrupt-index', message: 'index' });
+    await watchFor(16_000);
+    expect(recorder.recording()).toMatchObject({ isDamaged: true, needsReindex: true });
+    store.fail({ kind: 'corrupt', message: 'data' });
+    await watchFor(16_000);
+    expect(recorder.recording().isDamaged).toBe(true);
+    expect(recorder.recording()).not.toHaveProperty('needsReindex');
+  });
+
   it('records the full state again after the store is wiped', async () => {
     await watchFor(20_000);
     const count = store.facts('prod').length;

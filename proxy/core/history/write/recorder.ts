@@ -5,6 +5,7 @@ import type { RecordedChange } from '../../wire/change.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import type { Recording } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { isDamage } from '../remedy.ts';
 import { type ResumeState, readResumeState } from '../resume/resume-state.ts';
 import { type HistoryStore, type StoreFailure, firstMsOf, shortLivedCutoffOf } from '../store.ts';
 import { createClockHold } from './clock-hold.ts';
@@ -138,7 +139,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
         reason: failure.message,
         firstMs,
         ...cutoff,
-        ...(failure.kind === 'corrupt' && { isDamaged: true }),
+        ...(isDamage(failure) && { isDamaged: true }),
+        ...(failure.kind === 'corrupt-index' && { needsReindex: true }),
       };
     const sinceMs = hold.heldSinceMs();
     return sinceMs === null
@@ -167,7 +169,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     const previous = failure;
     failure = next;
     failingSinceMs ??= snapshot?.observedAtMs ?? now();
-    const isNewDamage = next.kind === 'corrupt' && previous?.kind !== 'corrupt';
+    const isNewDamage = isDamage(next) && next.kind !== previous?.kind;
     if (previous === null || isNewDamage) onStatusChange(recording());
   };
   const journal = createJournal({

@@ -188,6 +188,13 @@ describe('problems', () => {
     expect(cluster.run(61)[0]?.text).toContain('restore a backup');
   });
 
+  it('advises REINDEX first if only an index is damaged', () => {
+    const cluster = new Scenario();
+    const failing = { state: 'failing', reason: 'damaged', sinceMs: NOW_MS, firstMs: null } as const;
+    cluster.overrides = { recording: { ...failing, isDamaged: true, needsReindex: true } };
+    expect(cluster.run(61)[0]?.text).toContain('damaged. Run "REINDEX SCHEMA rollcall"');
+  });
+
   it('is not delayed by a clock that is set backwards', () => {
     const cluster = new Scenario();
     cluster.nowMs += DAY;

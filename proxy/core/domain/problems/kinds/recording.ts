@@ -4,10 +4,18 @@ import { MINUTE_MS } from '../../time.ts';
 import { CLUSTER, type ProblemKind, did, is, seenAt, textParam } from '../kind.ts';
 import { atOnce } from '../recovery.ts';
 
+const DAMAGE_STEPS: ReadonlyMap<string, string> = new Map([
+  ['corrupt', 'Stop Rollcall and restore a backup.'],
+  [
+    'corrupt-index',
+    'Run "REINDEX SCHEMA rollcall" in PostgreSQL. Restore a backup only if that does not help.',
+  ],
+]);
+
 export const recording: ProblemKind = {
   detect({ snapshot }) {
-    const { state, reason, sinceMs, isHeld, isDamaged } = snapshot.recording;
-    const params = { reason, ...(isDamaged && { failure: 'corrupt' }) };
+    const { state, reason, sinceMs, isHeld, isDamaged, needsReindex } = snapshot.recording;
+    const params = { reason, ...(isDamaged && { failure: needsReindex ? 'corrupt-index' : 'corrupt' }) };
     return state === 'recording' || isHeld
       ? []
       : [{ subject: CLUSTER, level: 'notice', since: seenAt(sinceMs), params }];
@@ -23,10 +31,7 @@ export const recording: ProblemKind = {
   sentence: () => null,
   nextStep(problem) {
     const reason = textParam(problem, 'reason');
-    const advice =
-      textParam(problem, 'failure') === 'corrupt'
-        ? 'Stop Rollcall and restore a backup.'
-        : 'Check its disk or database.';
+    const advice = DAMAGE_STEPS.get(textParam(problem, 'failure')) ?? 'Check its disk or database.';
     return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. ${advice}`;
   },
 };
