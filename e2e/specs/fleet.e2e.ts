@@ -65,6 +65,30 @@ test.describe('two clusters', () => {
   });
 
   test(
+    'sort the one in trouble first, but not under the pointer',
+    { tag: '@slow' },
+    async ({ page, clusters }) => {
+      await page.goto('/timeline');
+      await awaitKeyboard(page);
+      const table = page.getByRole('table', { name: 'Clusters' });
+      await expect(table.getByRole('columnheader', { name: 'When' })).toContainText(/\d+ [A-Z][a-z]{2}/);
+      const names = table.getByRole('rowheader');
+      await expect(names).toHaveText(['lab', 'prod']);
+      await names.first().hover();
+      await clusters.get('prod')?.control.kill('node-3');
+      await expect(async () => {
+        // A pointer that rests for long releases the order.
+        await names.last().hover();
+        await names.first().hover();
+        await expect(table.getByRole('link', { name: '1', exact: true })).toBeVisible({ timeout: 1000 });
+      }).toPass({ timeout: 60_000 });
+      await expect(names).toHaveText(['lab', 'prod']);
+      await page.getByRole('heading', { name: 'Timeline' }).hover();
+      await expect(names).toHaveText(['prod', 'lab']);
+    },
+  );
+
+  test(
     'share one timeline that labels and filters changes by cluster',
     { tag: '@slow' },
     async ({ board, page, clusters }) => {

@@ -11,7 +11,14 @@ const range = { fromMs: z.number(), toMs: z.number() };
 export const ClusterTotals = z.object({
   cluster: z.string(),
   /** Every incident, clipped to the range, oldest first. */
-  incidents: z.array(z.object({ ...range, severity: Severity })),
+  incidents: z.array(
+    z.object({
+      ...range,
+      severity: Severity,
+      /** Set if a part of the incident has no data: the other parts. One without a length marks the start. */
+      known: z.exactOptional(z.array(z.object(range))),
+    }),
+  ),
   /** How many of them are still open. */
   open: z.number(),
   /** The time in the range with at least one incident. */

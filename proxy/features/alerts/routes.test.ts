@@ -6,6 +6,7 @@ import { DEFAULT_ALERTS } from '../../core/config/options/alerts.ts';
 import { NOW_MS, instance, snapshotOf } from '../../core/domain/testing/snapshots.ts';
 import { HOUR_MS } from '../../core/domain/time.ts';
 import { instanceKind, instanceName, memberLane } from '../../core/history/facts.ts';
+import type { HistoryReader } from '../../core/history/history.ts';
 import { incidentRecords } from '../../core/history/read/incidents.ts';
 import type { PastIncident } from '../../core/history/stored/incident-records.ts';
 import { batch, change, fact } from '../../core/history/testing/batches.ts';
@@ -64,7 +65,7 @@ const pastIncident = (index: number): PastIncident => ({
 });
 
 /** Serves `prod`, which has an open incident with two deliveries, and `lab`. */
-async function start(pastCount = 4) {
+async function start(pastCount = 4, reads: Partial<HistoryReader> = {}) {
   const test = new AlertingHarness();
   const earlier = await test.start(CHANNELS);
   test.cluster.stop('node-4');
@@ -76,7 +77,7 @@ async function start(pastCount = 4) {
   const audited: string[] = [];
   let viewer: Viewer = { ...OPEN_VIEWER, name: 'ana' };
   const lab = snapshotOf();
-  const history = await makeHistory();
+  const history = await makeHistory(reads);
   onTestFinished(() => history.store.close());
   const app = await makeApp({
     history,
@@ -202,6 +203,17 @@ describe('the totals of a range', () => {
       instances: { down: 55, isLowerBound: false },
     });
     expect(clusters[0]?.longest.maxMs).toBeNull();
+  });
+
+  it('have only a mark for an incident without data, unless a server was down throughout', async () => {
+    const { app, store } = await start(0, { levels: async (fromMs) => ok([{ fromMs, level: 'unknown' }]) });
+    await store.putRecords([outageOf('h1', 0), pastIncident(2)].flatMap(incidentRecords), NOW_MS);
+    const { clusters } = IncidentTotals.parse((await app.inject(`/api/incident-totals?${range}`)).json());
+    const { startedAtMs } = pastIncident(2);
+    expect(clusters[0]?.incidents.slice(0, 2).map(({ known }) => known)).toEqual([
+      [{ fromMs: startedAtMs, toMs: startedAtMs }],
+      undefined,
+    ]);
   });
 
   it('list the subjects of several incidents, the most frequent first', async () => {

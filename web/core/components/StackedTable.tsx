@@ -2,6 +2,8 @@ import type { ReactNode } from 'react';
 
 type Column = {
   head: string;
+  /** Displayed in place of the heading, such as the axis of a chart. A phone shows it in each cell. */
+  scale?: ReactNode;
   /** A width class for wide screens. */
   width?: string;
   /** The column holds buttons, so only screen readers get its heading. */
@@ -33,9 +35,10 @@ export function StackedTable({ label, columns, rows, isDense, isInline }: Stacke
     >
       <thead className="border-b border-line bg-sunken text-sm text-faint max-md:hidden">
         <tr>
-          {columns.map(({ head, width = '', isAction }) => (
+          {columns.map(({ head, scale, width = '', isAction }) => (
             <th key={head} scope="col" className={`px-3 py-1 font-normal first:pl-5 ${width}`}>
-              <span className={isAction === true ? 'sr-only' : ''}>{head}</span>
+              <span className={isAction === true || scale !== undefined ? 'sr-only' : ''}>{head}</span>
+              {scale}
             </th>
           ))}
         </tr>
@@ -43,7 +46,7 @@ export function StackedTable({ label, columns, rows, isDense, isInline }: Stacke
       <tbody className="divide-y divide-line max-md:block">
         {rows.map(({ key, cells }) => (
           <tr key={key} className={`${ROW} ${isInline ? 'flex-wrap items-baseline' : 'flex-col gap-y-1'}`}>
-            {columns.map(({ head, isAction }, index) => {
+            {columns.map(({ head, scale, isAction }, index) => {
               const cell = cells[index] ?? null;
               if (index === 0)
                 return (
@@ -55,6 +58,7 @@ export function StackedTable({ label, columns, rows, isDense, isInline }: Stacke
               return (
                 <td key={head} data-label={head} className={`${CELL} ${onPhone}`}>
                   <div className={isAction === true ? 'flex md:justify-end' : ''}>{cell}</div>
+                  {scale !== undefined && <div className="col-start-2 md:hidden">{scale}</div>}
                 </td>
               );
             })}

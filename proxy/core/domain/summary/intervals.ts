@@ -6,6 +6,8 @@ import { isUnrecordedGap } from '../verdict/recording-gap.ts';
 /** A half-open interval that excludes `toMs`. `value` is null if unknown. */
 export type TimeInterval<T> = { fromMs: number; toMs: number; value: T | null };
 
+export type Period = { fromMs: number; toMs: number };
+
 type Bounds = Pick<StatusHistory, 'nowMs' | 'toMs' | 'firstMs' | 'blind'>;
 
 /**
@@ -64,6 +66,13 @@ export function mergePeriods(
     else last.toMs = Math.max(last.toMs, toMs);
   }
   return merged;
+}
+
+/** Returns what remains of `periods`, which must be sorted and must not overlap. */
+export function withoutPeriods(periods: readonly Period[], holes: readonly Period[]): Period[] {
+  const intervals = periods.map((each) => ({ ...each, value: null }));
+  const lasting = mergePeriods(holes.filter(({ fromMs, toMs }) => fromMs < toMs));
+  return subtract(intervals, lasting).map(({ fromMs, toMs }) => ({ fromMs, toMs }));
 }
 
 /** Removes the time ranges in `holes` from `intervals` in one pass. Both lists must be sorted by time. */

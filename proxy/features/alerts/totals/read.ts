@@ -1,8 +1,10 @@
 /** Derives the totals of one cluster from all of its incidents in a range. Call within `catchStoreErrors`. */
 
+import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import type { IncidentImpact } from '../../../core/domain/summary/incident-impact.ts';
 import { lengthOf, longestOf } from '../../../core/domain/summary/incident-span.ts';
+import { knownParts, unseenTime } from '../../../core/domain/summary/known-parts.ts';
 import { subjectKey, subjectsOf } from '../../../core/domain/summary/lead-up.ts';
 import { readRenames } from '../../../core/history/read/member-names.ts';
 import type { RecordParser } from '../../../core/history/read/record-parser.ts';
@@ -49,23 +51,35 @@ export async function readClusterTotals(
   signal: AbortSignal,
 ): Promise<ClusterTotals> {
   const { fromMs, toMs } = range;
+  const starts = fromMs < toMs ? await unwrap(history.levels(fromMs, toMs, signal)) : [];
+  const levels = starts.map((each, index) => ({
+    fromMs: each.fromMs,
+    toMs: starts[index + 1]?.fromMs ?? toMs,
+    level: each.level,
+  }));
+  const unknown = levels.filter(({ level }) => level === 'unknown');
+  const hasUnknownTime = ({ startedAtMs, endedAtMs }: IncidentSummary): boolean =>
+    unknown.some((each) => each.fromMs < (endedAtMs ?? toMs) && startedAtMs < each.toMs);
   const incidents: IncidentSummary[] = [];
   const impacts: IncidentImpact[] = [];
-  for await (const batch of batchesOf(sources, key, range, signal))
+  const known = new Map<string, Range[]>();
+  for await (const batch of batchesOf(sources, key, range, signal)) {
+    for (const incident of await readFull(sources, batch.filter(hasUnknownTime)))
+      known.set(incident.id, knownParts(incident, unseenTime(unknown, incident.problems), range));
     for await (const [incident, impact] of sources.impactsOf(batch, signal)) {
       incidents.push(incident);
       impacts.push(impact);
     }
-  const levels = fromMs < toMs ? await unwrap(history.levels(fromMs, toMs, signal)) : [];
+  }
   return {
     cluster: key,
     incidents: incidents
       .toSorted((a, b) => a.startedAtMs - b.startedAtMs)
-      .map(({ startedAtMs, endedAtMs, severity }) => ({
-        fromMs: Math.max(fromMs, startedAtMs),
-        toMs: Math.min(toMs, endedAtMs ?? toMs),
-        severity,
-      })),
+      .map(({ id, startedAtMs, endedAtMs, severity }) => {
+        const whole = { fromMs: Math.max(fromMs, startedAtMs), toMs: Math.min(toMs, endedAtMs ?? toMs) };
+        const parts = known.get(id) ?? [whole];
+        return { ...whole, severity, ...(!isDeepStrictEqual(parts, [whole]) && { known: parts }) };
+      }),
     open: incidents.filter(({ endedAtMs }) => endedAtMs === null).length,
     length: coveredTime(incidents, range),
     longest: longestOf(
@@ -75,17 +89,14 @@ export async function readClusterTotals(
       })),
     ),
     instances: countInstances(impacts),
-    levels: levels.map((each, index) => ({
-      fromMs: each.fromMs,
-      toMs: levels[index + 1]?.fromMs ?? toMs,
-      level: each.level,
-    })),
+    levels,
   };
 }
 
 /** Only the full records have the subjects. The store lacks those that are open or not written yet. */
 async function readFull(sources: TotalsSources, batch: readonly IncidentSummary[]): Promise<Incident[]> {
   const ids = batch.flatMap(({ id, endedAtMs }) => (endedAtMs === null ? [] : id));
+  if (batch.length === 0) return [];
   // Without a limit, the rows are sorted by time, for which SQLite scans all incidents.
   const rows = await unwrap(sources.store.records({ kinds: [INCIDENT_KIND], id: ids, limit: BATCH_SIZE }));
   const stored = new Map<string, Incident>(sources.parse(PastIncident, rows).map((each) => [each.id, each]));

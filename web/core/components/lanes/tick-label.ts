@@ -8,3 +8,7 @@ export function tickLabel({ atMs, midnight }: Tick, stepMs: number, zone: Zone):
   const clock = formatClock(atMs, zone);
   return stepMs < MINUTE_MS ? clock : clock.slice(0, 5);
 }
+
+/** Omits the year, for a narrow axis. */
+export const shortTickLabel: typeof tickLabel = (tick, stepMs, zone) =>
+  tickLabel(tick, stepMs, zone).replace(/ \d{4}$/, '');

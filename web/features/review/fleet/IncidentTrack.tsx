@@ -6,10 +6,15 @@ import { minWidthPx, statusBands } from '../../../core/components/lanes/bands.ts
 import { Track } from '../../../core/components/lanes/Track.tsx';
 import { type Bounds, type PixelSegment, toSegments } from '../../../lib/time/intervals.ts';
 import { useSize } from '../../../ui/useSize.ts';
+import { Axis } from '../timeline/lanes/Axis.tsx';
+import { AXIS_PX } from '../timeline/lanes/geometry.ts';
+import { useTicks } from '../timeline/lanes/useTicks.ts';
 
 const HEIGHT_PX = 24;
 const BANDS = statusBands(HEIGHT_PX);
 const MIN_INCIDENT_PX = 4;
+/** Fits a date without its year. */
+const TICK_LABEL_PX = 46;
 
 /** A problem that opened no incident, such as maintenance, leaves only the neutral line. */
 const LEVEL_SHAPES: Readonly<Record<Level, StatusShapeKind | null>> = {
@@ -30,7 +35,10 @@ function piecesOf(
     severity === 'degraded' ? 'attention' : 'offline',
   );
   const marks = [...byShape].flatMap(([shape, own]) => {
-    const periods = mergePeriods(own).map((period) => ({ ...period, value: shape }));
+    const periods = mergePeriods(own.flatMap((each) => each.known ?? each)).map((period) => ({
+      ...period,
+      value: shape,
+    }));
     return [
       ...toSegments(
         periods,
@@ -45,6 +53,18 @@ function piecesOf(
     ...toSegments(status, (level) => LEVEL_SHAPES[level], minWidthPx, bounds, widthPx),
     ...marks,
   ]);
+}
+
+/** Labels the times of the tracks below it. */
+export function TrackAxis({ bounds }: { bounds: Bounds }) {
+  const { ref, size } = useSize();
+  const line = { bounds, widthPx: size?.widthPx ?? 0 };
+  const ticks = useTicks(line, TICK_LABEL_PX);
+  return (
+    <div ref={ref} aria-hidden="true" style={{ height: AXIS_PX }} className="relative text-sm text-faint">
+      {size !== null && <Axis {...line} {...ticks} isCompact />}
+    </div>
+  );
 }
 
 /** Draws a cluster's incidents on a line. Time without data is hatched. The adjacent cells have the totals as text. */

@@ -82,3 +82,12 @@ it('links to the same range', () => {
     '/incidents?cluster=prod&from=2027-01-01T00:00:00Z&to=2027-01-02T00:00:00Z',
   ]);
 });
+
+it('lists the clusters with the most trouble first, by the time that is certain', () => {
+  const longer = { ...FAILED, cluster: 'longer', length: { minMs: HOUR_MS, maxMs: HOUR_MS } };
+  const rebooted = { ...FAILED, cluster: 'rebooted', length: { minMs: 0, maxMs: 20 * HOUR_MS } };
+  const names = renderLinks(tableOf(QUIET, UNRECORDED, rebooted, FAILED, longer)).flatMap(
+    (link) => /^\/clusters\/(\w+)/.exec(link)?.[1] ?? [],
+  );
+  expect(names).toEqual(['longer', 'prod', 'rebooted', 'lab', 'new']);
+});

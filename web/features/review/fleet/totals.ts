@@ -16,6 +16,12 @@ export function timeWithoutData({ levels }: ClusterTotals, { fromMs }: Bounds): 
   return totalMs < MINUTE_MS ? 0 : totalMs;
 }
 
+/** Sorts the cluster with the most trouble first. Time counts only as far as it is certain. */
+export const byTrouble = (a: ClusterTotals, b: ClusterTotals): number =>
+  b.length.minMs - a.length.minMs ||
+  b.incidents.length - a.incidents.length ||
+  b.instances.down - a.instances.down;
+
 /** Returns the time of the first incident or known status, or null if there is none. */
 export function firstDataOf({ clusters }: IncidentTotals): number | null {
   const starts = clusters

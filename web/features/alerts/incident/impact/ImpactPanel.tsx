@@ -92,6 +92,7 @@ export function ImpactPanel({
       <SharedAxis
         bounds={bounds}
         span={span}
+        knownUntilMs={incident.endedAfterMs ?? span.toMs}
         marksMs={[
           ...changes.map(({ atMs }) => atMs),
           ...preview.flatMap(({ bars }) => bars.map((bar) => bar.fromMs)),

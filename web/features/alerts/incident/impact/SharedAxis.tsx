@@ -1,6 +1,6 @@
 import { type CSSProperties, type PointerEvent, type ReactNode, useRef, useState } from 'react';
 import { Crosshair } from '../../../../core/components/lanes/Overlays.tsx';
-import { tickLabel } from '../../../../core/components/lanes/tick-label.ts';
+import { shortTickLabel } from '../../../../core/components/lanes/tick-label.ts';
 import { useZone } from '../../../../core/url/display.tsx';
 import { formatClockOn } from '../../../../lib/time/instant.ts';
 import { type Bounds, toMs, toPx } from '../../../../lib/time/intervals.ts';
@@ -20,6 +20,8 @@ type SharedAxisProps = {
   bounds: Bounds;
   /** The time of the incident, which is shaded. */
   span: Bounds;
+  /** The incident ended unseen after this time, so the rest of its span is hatched. */
+  knownUntilMs: number;
   /** The arrow keys stop at these times too, so that they skip no short outage or change. */
   marksMs: readonly number[];
   sizes: CSSProperties & Record<'--names' | '--notes' | '--lane' | '--plot', string>;
@@ -28,7 +30,15 @@ type SharedAxisProps = {
 };
 
 /** Gives its rows one time axis, and one cursor that follows the pointer and the arrow keys. */
-export function SharedAxis({ bounds, span, marksMs, sizes, readingsAt, children }: SharedAxisProps) {
+export function SharedAxis({
+  bounds,
+  span,
+  knownUntilMs,
+  marksMs,
+  sizes,
+  readingsAt,
+  children,
+}: SharedAxisProps) {
   const zone = useZone();
   const { ref, size } = useSize();
   const layer = useRef<HTMLDivElement>(null);
@@ -59,17 +69,26 @@ export function SharedAxis({ bounds, span, marksMs, sizes, readingsAt, children 
         <span
           style={{
             left: percentAt(span.fromMs, bounds),
-            right: `calc(100% - ${percentAt(span.toMs, bounds)})`,
+            right: `calc(100% - ${percentAt(knownUntilMs, bounds)})`,
           }}
           className="absolute inset-y-0 min-w-px bg-offline-glow/8 forced-colors:border-x"
         />
+        {knownUntilMs < span.toMs && (
+          <span
+            style={{
+              left: percentAt(knownUntilMs, bounds),
+              right: `calc(100% - ${percentAt(span.toMs, bounds)})`,
+            }}
+            className="hatched absolute inset-y-0"
+          />
+        )}
         {ticks.map((tick) => (
           <span
             key={tick.atMs}
             style={{ left: percentAt(tick.atMs, bounds) }}
             className="absolute -translate-x-1/2 whitespace-nowrap"
           >
-            {tickLabel(tick, stepMs, zone).replace(/ \d{4}$/, '')}
+            {shortTickLabel(tick, stepMs, zone)}
           </span>
         ))}
       </div>

@@ -1,4 +1,4 @@
-import { tickLabel } from '../../../../core/components/lanes/tick-label.ts';
+import { shortTickLabel, tickLabel } from '../../../../core/components/lanes/tick-label.ts';
 import { useZone } from '../../../../core/url/display.tsx';
 import { type Bounds, toPx } from '../../../../lib/time/intervals.ts';
 import type { Tick } from '../../../../lib/time/time-ticks.ts';
@@ -13,12 +13,15 @@ type AxisProps = {
   widthPx: number;
   stepMs: number;
   ticks: readonly Tick[];
+  /** For a narrow axis without a grid below it: the labels have marks, and no year. */
+  isCompact?: boolean;
 };
 
 /** Tick labels for the time axis. */
-export function Axis({ bounds, widthPx, stepMs, ticks }: AxisProps) {
+export function Axis({ bounds, widthPx, stepMs, ticks, isCompact = false }: AxisProps) {
   const zone = useZone();
-  const labels = ticks.map((tick) => ({ atMs: tick.atMs, text: tickLabel(tick, stepMs, zone) }));
+  const labelOf = isCompact ? shortTickLabel : tickLabel;
+  const labels = ticks.map((tick) => ({ atMs: tick.atMs, text: labelOf(tick, stepMs, zone) }));
   const stepPx = (stepMs / (bounds.toMs - bounds.fromMs)) * widthPx;
   const isCrowded = labels.some(({ text }) => labelWidthPx(text) > stepPx);
   return labels.map(({ atMs, text }) => {
@@ -29,8 +32,8 @@ export function Axis({ bounds, widthPx, stepMs, ticks }: AxisProps) {
     return (
       <span
         key={atMs}
-        style={{ left: x + INSET_PX, lineHeight: `${AXIS_PX}px` }}
-        className="absolute whitespace-nowrap"
+        style={{ left: x, paddingLeft: INSET_PX, lineHeight: `${AXIS_PX}px` }}
+        className={`absolute whitespace-nowrap ${isCompact ? 'border-l border-edge' : ''}`}
       >
         {text}
       </span>

@@ -8,10 +8,10 @@ const TICK_LABEL_PX = 88;
 /** With a lower limit, a phone can get a single tick that is too close to the edge for a label. */
 const MIN_TICK_LIMIT = 4;
 
-export function useTicks({ bounds, widthPx }: TimelineScale): Ticks {
+export function useTicks({ bounds, widthPx }: TimelineScale, labelPx = TICK_LABEL_PX): Ticks {
   const zone = useZone();
   return useMemo(
-    () => timeTicks(bounds, Math.max(MIN_TICK_LIMIT, Math.floor(widthPx / TICK_LABEL_PX)), zone),
-    [bounds, widthPx, zone],
+    () => timeTicks(bounds, Math.max(MIN_TICK_LIMIT, Math.floor(widthPx / labelPx)), zone),
+    [bounds, widthPx, labelPx, zone],
   );
 }
