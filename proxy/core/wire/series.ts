@@ -83,6 +83,8 @@ export const StatusHistory = z.object({
   blind: z.array(DataGap),
   /** The problems that overlap the range, with their full duration. For a single member, its own and the cluster's. */
   problems: z.exactOptional(z.array(ProblemRecord)),
+  /** The recorded periods in which no server responded and for which an incident was opened. Their level is `unknown`. */
+  unreachable: z.exactOptional(z.array(z.object({ fromMs: z.number(), toMs: z.nullable(z.number()) }))),
   /** The renames in the range, oldest first. `members` has the last names, and `problems` those of their time. */
   renames: z.exactOptional(z.array(MemberRename)),
   /** `member` is null while the leader is unknown. */

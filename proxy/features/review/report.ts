@@ -11,6 +11,9 @@ import {
   type Availability,
   availability,
   describeCriticalTime,
+  describeUnreachableTime,
+  formatAvailableShare,
+  formatOnlineShare,
   formatDurationShare,
 } from '../../core/domain/summary/availability.ts';
 import { type EventCategory, categoryOf } from '../../core/domain/summary/event-counts.ts';
@@ -198,21 +201,23 @@ function notes({ notes: all }: RangeHistory, clock: Clock): string {
 
 function availabilitySection({ members, cluster, allMs }: Availability, isRange: boolean): string {
   if (cluster.unrecordedMs >= allMs) return 'No data for this time range.';
-  const rows = members.map(({ member, presentMs, probe, upShare, onlineShare }) => [
-    markdownText(member),
-    formatShare(upShare),
-    formatDurationShare(probe.unknown, presentMs),
-    formatShare(onlineShare),
+  const rows = members.map((row) => [
+    markdownText(row.member),
+    formatShare(row.upShare),
+    formatDurationShare(row.probe.unknown, row.presentMs),
+    formatOnlineShare(row),
   ]);
   const titles = ['Member', 'Reachable while observed', 'No data for', 'Reported online'];
-  const { levels, unrecordedMs, availableShare } = cluster;
+  const { levels, unrecordedMs, unreachableMs } = cluster;
+  const unknownMs = levels.unknown - unreachableMs;
   const whole = [
-    `The database was available for ${formatShare(availableShare)} of the time with a known status.`,
+    `The database was available for ${formatAvailableShare(cluster)} of the time with a known status.`,
     describeCriticalTime(cluster),
+    describeUnreachableTime(cluster),
     isRange &&
       levels.degraded > 0 &&
       `The dashboard showed Degraded for ${formatPreciseDuration(levels.degraded)}, counted from each detection to the checks after the recovery.`,
-    levels.unknown > 0 && `The status was unknown for ${formatPreciseDuration(levels.unknown)}.`,
+    unknownMs > 0 && `The status was unknown for ${formatPreciseDuration(unknownMs)}.`,
     unrecordedMs > 0 &&
       `There is no data for ${formatDurationShare(unrecordedMs, allMs)} of ${formatPreciseDuration(allMs)}.`,
   ]

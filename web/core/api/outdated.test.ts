@@ -335,3 +335,20 @@ describe('a large cluster', () => {
     expect(reloaded(viewAt(0, { problems }), viewAt(1000, { problems }))).toEqual(expected);
   });
 });
+
+it('refetches the status history when an incident opens', () => {
+  const before = viewOf();
+  const incident = {
+    id: 'a',
+    cluster: 'prod',
+    title: '',
+    severity: 'unknown',
+    currentSeverity: 'unknown',
+    startedAtMs: NOW_MS,
+    endedAtMs: null,
+    acknowledgment: null,
+  } as const;
+  const after = { ...before, snapshot: { ...before.snapshot, incident } };
+  expect(outdated(before, after)).toContain('statusHistory node-1');
+  expect(outdated(after, after)).not.toContain('statusHistory node-1');
+});

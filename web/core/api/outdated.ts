@@ -89,7 +89,9 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
   invalidatePaced('series', isNewStep, () => passed(PACED_STEP_MS));
   invalidatePaced('usage', hasNewUsage, () => passed(PACED_STEP_MS));
   if (isNewStep) repeatFailedUpdates(queryClient, key);
-  if (membersChanged) invalidate('statusHistory');
+  // An incident changes how the history draws a cluster that does not respond.
+  const hasNewSeverity = before.snapshot.incident?.severity !== after.snapshot.incident?.severity;
+  if (membersChanged || hasNewSeverity) invalidate('statusHistory');
   if (predictionChanged)
     invalidateKey(
       queryClient,

@@ -5,7 +5,7 @@ import { CLUSTER } from '../problems/kind.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { statusHistories, span, statusHistoryOf } from '../testing/status-history.ts';
 import { formatShare } from '../text/share.ts';
-import { availability, availabilityByDay } from './availability.ts';
+import { availability, availabilityByDay, formatAvailableShare, formatOnlineShare } from './availability.ts';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;
@@ -69,6 +69,7 @@ describe('availability of a member', () => {
       presentMs: 1000,
       probe: { answering: 700, silent: 300, wrong: 0, unknown: 0, absent: 0 },
       lxd: { online: 800, offline: 200, evacuated: 0, other: 0, unknown: 0, absent: 0 },
+      unreachableMs: 0,
       upShare: 0.7,
       recordedShare: 1,
       onlineShare: 0.8,
@@ -154,6 +155,7 @@ it('computes cluster availability from the verdict', () => {
   expect(availability(statusHistoryOf({ levels, blind: dataGaps }), 0, 1000).cluster).toEqual({
     levels: { ok: 400, critical: 100, degraded: 200, unknown: 200 },
     unrecordedMs: 100,
+    unreachableMs: 0,
     availableMs: 600,
     availableShare: 600 / 700,
     recordedShare: 0.7,
@@ -314,5 +316,32 @@ describe('a member whose probe and status disagree from 100 s to 200 s', () => {
       silent,
       unknown,
     });
+  });
+});
+
+describe('a cluster that is unreachable for a quarter of the time', () => {
+  const figuresOf = (unreachable: NonNullable<StatusHistory['unreachable']>) => {
+    const history = statusHistoryOf({
+      members: { a: [span(0), span(750, null, 'silent')] },
+      levels: [
+        { fromMs: 0, level: 'ok' },
+        { fromMs: 750, level: 'unknown' },
+      ],
+      problems: [problemInterval('unreachable', CLUSTER, 750, null, { level: 'unknown' })],
+      unreachable,
+    });
+    const { cluster, members } = availability(history, 0, 1000);
+    return [
+      formatAvailableShare(cluster),
+      ...members.flatMap((each) => [formatOnlineShare(each), each.upShare]),
+    ];
+  };
+
+  it('has only lower bounds once an incident confirms the outage', () => {
+    expect(figuresOf([{ fromMs: 750, toMs: null }])).toEqual(['at least 75.00%', 'at least 75.00%', 0.75]);
+  });
+
+  it('does not count that time without an incident', () => {
+    expect(figuresOf([])).toEqual(['100%', '100%', 1]);
   });
 });

@@ -23,7 +23,9 @@ import { OFFLINE_WITHIN_MS, heartbeatLagMs } from '../server-timings.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { formatShare } from '../text/share.ts';
 import { bisect } from '../time-index.ts';
-import { type TimeInterval, intervalsOf } from './intervals.ts';
+import type { Look } from '../verdict/look.ts';
+import { type Period, type TimeInterval, intervalsOf } from './intervals.ts';
+import { unreachablePeriods } from './unreachable.ts';
 
 /**
  * `unknown` means that no probe result was recorded, or that it proves nothing. `absent` means that the server was not a cluster member
@@ -45,6 +47,8 @@ export type MemberAvailability = {
   probe: Record<ProbeClass, number>;
   /** Time spent in each status according to the cluster. */
   lxd: Record<StatusClass, number>;
+  /** The part of `lxd.unknown` in which the whole cluster was unreachable, as an incident confirms. */
+  unreachableMs: number;
   /** The fraction of the recorded time in which the member responded to probes. */
   upShare: number | null;
   /** The fraction of `presentMs` for which a probe result was recorded. */
@@ -60,6 +64,8 @@ export type MemberAvailability = {
 export type ClusterAvailability = {
   levels: Record<Level, number>;
   unrecordedMs: number;
+  /** The part of `levels.unknown` in which no server responded, as an incident confirms. */
+  unreachableMs: number;
   /** The time in which the database worked, whatever else was wrong. */
   availableMs: number;
   /** The fraction of the known time in which the database worked. */
@@ -98,6 +104,7 @@ type Lanes = {
   levels: Lane<Level>;
   /** The levels without the critical problems that leave the database working. */
   database: Lane<Level>;
+  unreachable: readonly Period[];
 };
 
 /** A critical problem counts from its first evidence to its recovery, so that it lasts as long as in a report. */
@@ -149,11 +156,18 @@ function ofDatabase(history: StatusHistory): StatusHistory {
   return { ...history, levels, problems: all.filter((each) => !isOther(each)) };
 }
 
+const timeIn = (periods: readonly Period[], { fromMs, toMs }: Period): number =>
+  periods.reduce(
+    (sum, each) => sum + Math.max(0, Math.min(toMs, each.toMs) - Math.max(fromMs, each.fromMs)),
+    0,
+  );
+
 /** Probes that failed while Rollcall may have been cut off or locked out count only if an outage confirms them. */
 function withoutHidden(
   lane: Lane<ProbeClass>,
   member: string,
   problems: readonly ProblemRecord[],
+  unreachable: readonly Period[],
 ): Lane<ProbeClass> {
   const hiding = problems.filter(
     (problem) =>
@@ -174,6 +188,7 @@ function withoutHidden(
     const isUnproven =
       (value === 'silent' || value === 'wrong') &&
       hidingIn(fromMs - SAME_CHANGE_MS, toMs + SAME_CHANGE_MS).length > 0 &&
+      !(value === 'silent' && timeIn(unreachable, interval) > 0) &&
       !outagesIn(fromMs, toMs).some(({ code }) => value === 'silent' || code === 'wrong-answer');
     return isUnproven ? { ...interval, value: 'unknown' } : interval;
   });
@@ -278,15 +293,20 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
       outages.filter(({ level }) => level === 'critical'),
       'critical',
     );
+  const unreachable = unreachablePeriods(history);
   const [levels, database] = [levelLane(history), ofDatabase(history)];
   return {
     nowMs: history.nowMs,
     members: Object.entries(history.members).map(([member, spans]) => {
       const intervals = intervalsOf(spans, history, fromMs, toMs);
       const problems = [...shared, ...(byMember.get(member) ?? [])];
-      const probes = withoutHidden(reachability(intervals, member, problems), member, problems).map(
-        (each, index): TimeInterval<ProbeClass> =>
-          isProbedAndWaiting(intervals[index]?.value) ? { ...each, value: 'silent' } : each,
+      const probes = withoutHidden(
+        reachability(intervals, member, problems),
+        member,
+        problems,
+        unreachable,
+      ).map((each, index): TimeInterval<ProbeClass> =>
+        isProbedAndWaiting(intervals[index]?.value) ? { ...each, value: 'silent' } : each,
       );
       // A member still responds while it shuts down.
       const shutdowns = problems.filter((each) => isMemberOutage(each) && atWorst(each).params.isShutdown);
@@ -304,6 +324,7 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
     }),
     levels,
     database: database === history ? levels : levelLane(database),
+    unreachable,
   };
 }
 
@@ -323,13 +344,24 @@ function statusClass(status: string | null): StatusClass {
   return shape === 'attention' ? 'other' : shape;
 }
 
-function measure({ nowMs, members, levels, database }: Lanes, fromMs: number, toMs: number): Availability {
+function measure(
+  { nowMs, members, levels, database, unreachable }: Lanes,
+  fromMs: number,
+  toMs: number,
+): Availability {
   const allMs = Math.max(0, Math.min(toMs, nowMs) - fromMs);
   const timesOf = (lane: Lane<Level>) =>
     tally(lane, { ok: 0, degraded: 0, critical: 0, unknown: 0, unrecorded: 0 }, 'unrecorded', fromMs, toMs);
   const { unrecorded: unrecordedMs, ...level } = timesOf(levels);
   const { ok, degraded, unknown } = timesOf(database);
   const knownMs = allMs - unrecordedMs - unknown;
+  const outages = unreachable
+    .map((each) => ({ fromMs: Math.max(fromMs, each.fromMs), toMs: Math.min(toMs, each.toMs) }))
+    .filter((each) => each.fromMs < each.toMs);
+  const unreachableIn = (lane: Lane<Level | StatusClass>): number =>
+    outages.length === 0
+      ? 0
+      : lane.reduce((sum, each) => sum + (each.value === 'unknown' ? timeIn(outages, each) : 0), 0);
   return {
     fromMs,
     toMs,
@@ -355,6 +387,7 @@ function measure({ nowMs, members, levels, database }: Lanes, fromMs: number, to
         presentMs,
         probe: probeTimes,
         lxd: statusTimes,
+        unreachableMs: unreachableIn(lxd),
         upShare: shareOf(probeTimes.answering, presentMs - probeTimes.unknown),
         recordedShare: shareOf(presentMs - probeTimes.unknown, presentMs),
         onlineShare: shareOf(statusTimes.online, presentMs - statusTimes.unknown),
@@ -363,6 +396,7 @@ function measure({ nowMs, members, levels, database }: Lanes, fromMs: number, to
     cluster: {
       levels: level,
       unrecordedMs,
+      unreachableMs: unreachableIn(levels),
       availableMs: ok + degraded,
       availableShare: shareOf(ok + degraded, knownMs),
       recordedShare: shareOf(knownMs, allMs),
@@ -398,7 +432,38 @@ function tally<Times extends Record<string, number>>(
 export const formatDurationShare = (ms: number, ofMs: number): string =>
   ms === 0 ? formatPreciseDuration(0) : `${formatPreciseDuration(ms)} (${formatShare(ms / ofMs)})`;
 
-export type LevelTimes = Pick<ClusterAvailability, 'levels' | 'unrecordedMs'>;
+/**
+ * Formats a share of the time with a known status. Rollcall cannot tell whether an unreachable cluster was running,
+ * so that time leaves only a lower bound.
+ */
+function formatKnownShare(upMs: number, share: number | null, unreachableMs: number): string {
+  if (share === null || share === 0 || unreachableMs === 0) return formatShare(share);
+  const knownMs = upMs / share;
+  return `at least ${formatShare(upMs / (knownMs + unreachableMs))}`;
+}
+
+export const formatAvailableShare = ({
+  availableMs,
+  availableShare,
+  unreachableMs,
+}: ClusterAvailability): string => formatKnownShare(availableMs, availableShare, unreachableMs);
+
+export const formatOnlineShare = ({ lxd, onlineShare, unreachableMs }: MemberAvailability): string =>
+  formatKnownShare(lxd.online, onlineShare, unreachableMs);
+
+export type LevelTimes = Pick<ClusterAvailability, 'levels' | 'unrecordedMs' | 'unreachableMs'>;
+
+/** The time that looks like each status other than OK. */
+export const timesByLook = ({ levels, unreachableMs }: LevelTimes): [Exclude<Look, 'ok'>, number][] => [
+  ['degraded', levels.degraded],
+  ['critical', levels.critical],
+  ['unreachable', unreachableMs],
+  ['unknown', levels.unknown - unreachableMs],
+];
+
+/** Returns null if no incident confirms an outage of the whole cluster. */
+export const describeUnreachableTime = ({ unreachableMs }: LevelTimes): string | null =>
+  unreachableMs === 0 ? null : `The cluster was unreachable for ${formatPreciseDuration(unreachableMs)}.`;
 
 /** Returns null if the cluster was never critical. */
 export function describeCriticalTime({ levels, unrecordedMs }: LevelTimes): string | null {

@@ -37,3 +37,10 @@ it('does not assume that the wait for an upgrade lasted through a data gap', () 
   const waits = [seconds(10, 20), seconds(50, 60)];
   expect(formatDowntime(memberDowntime([], [seconds(20, 50)], seconds(0, 100), waits))).toBe('20 s to 50 s');
 });
+
+it('counts an outage once if it was unobserved while the whole cluster was unreachable', () => {
+  const own = [
+    problemInterval('silent', 'a', 20_000, null, { state: 'unobserved', lastPresentAtMs: 22_000 }),
+  ];
+  expect(formatDowntime(memberDowntime(own, [], seconds(0, 60), [seconds(20, 60)]))).toBe('40 s');
+});

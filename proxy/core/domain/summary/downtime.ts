@@ -5,11 +5,9 @@ import type { ProblemRecord } from '../../wire/problem.ts';
 import { hostOutagesOf } from '../account/member-outages.ts';
 import { lengthOfOutage, outagesOf } from '../instances/spans.ts';
 import { overlaps, problemLengthWithin } from '../problems/interval.ts';
-import { isRetrospective, knownUntil } from '../problems/record.ts';
+import { endOf, isRetrospective, knownUntil } from '../problems/record.ts';
 import { type Length, formatBounds, totalLength } from './incident-span.ts';
-import { mergePeriods } from './intervals.ts';
-
-type Period = { fromMs: number; toMs: number };
+import { type Period, mergePeriods } from './intervals.ts';
 
 const timeWithin = (periods: readonly Period[], fromMs: number, toMs: number): number =>
   periods.reduce(
@@ -40,19 +38,20 @@ function waitingTime(
   gaps: readonly Period[],
   { fromMs, toMs }: Period,
 ): Length {
-  const counted = outages.map((each) => ({ fromMs: each.since.atMs, toMs: knownUntil(each, toMs) }));
-  const addedBy = (periods: readonly Period[]): number =>
+  const certain = outages.map((each) => ({ fromMs: each.since.atMs, toMs: knownUntil(each, toMs) }));
+  const possible = outages.map((each) => ({ fromMs: each.since.atMs, toMs: endOf(each) }));
+  const addedBy = (periods: readonly Period[], counted: readonly Period[]): number =>
     timeWithin(mergePeriods([...counted, ...periods]), fromMs, toMs) -
     timeWithin(mergePeriods(counted), fromMs, toMs);
   const adjacent = gaps.filter((gap) =>
     waits.some((each) => each.fromMs <= gap.toMs && gap.fromMs <= each.toMs),
   );
-  return { minMs: addedBy(waits), maxMs: addedBy([...waits, ...adjacent]) };
+  return { minMs: addedBy(waits, certain), maxMs: addedBy([...waits, ...adjacent], possible) };
 }
 
 /**
  * A member that sends unexpected responses is not known to be down. `waits` are the periods in which it waited for
- * an upgrade, which is a problem of the cluster and not among its `own`.
+ * an upgrade or was unreachable with all others, which are problems of the cluster and not among its `own`.
  */
 export function memberDowntime(
   own: readonly ProblemRecord[],

@@ -3,6 +3,7 @@ import { namesHiddenBy } from '../../domain/database/cut-off.ts';
 import { underLastNames } from '../../domain/members/renames.ts';
 import { flappingOf } from '../../domain/problems/flapping.ts';
 import { asUnobserved } from '../../domain/problems/record.ts';
+import { confirmedPeriods, totalOutagesIn } from '../../domain/summary/unreachable.ts';
 import { assess } from '../../domain/verdict/assess.ts';
 import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import type { Result } from '../../util/result.ts';
@@ -27,6 +28,7 @@ import {
 import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
+import { incidentsDuring } from './incidents.ts';
 import { createInstanceReader } from './instance-reader.ts';
 import { lastSeenAt } from './last-seen.ts';
 import { readRenames, readFollowedSamples } from './member-names.ts';
@@ -349,13 +351,16 @@ export function createHistoryReader({
       ),
     statusHistory: (fromMs, toMs, nowMs, member, signal) =>
       read(async (unreadable) => {
-        const statusHistory = await readLanes(fromMs, toMs, nowMs, unreadable, signal);
-        const stop = statusHistory.blind.find(
-          (gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs,
+        const lanes = await readLanes(fromMs, toMs, nowMs, unreadable, signal);
+        const stop = lanes.blind.find((gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs);
+        const problems = (await readProblems({ ...lanes, recordedByMs: nowMs, signal }, unreadable)).map(
+          (each) => (stop === undefined ? each : asUnobserved(each, stop.fromMs)),
         );
-        const problems = (
-          await readProblems({ ...statusHistory, recordedByMs: nowMs, signal }, unreadable)
-        ).map((each) => (stop === undefined ? each : asUnobserved(each, stop.fromMs)));
+        const outages = totalOutagesIn(problems);
+        const incidents =
+          outages.length === 0 ? [] : await unwrap(incidentsDuring(store, cluster, { fromMs, toMs }));
+        const unreachable = confirmedPeriods(outages, incidents, lanes.blind);
+        const statusHistory = { ...lanes, ...(unreachable.length > 0 && { unreachable }) };
         if (member === undefined)
           return { ...statusHistory, levels: await withSentence(statusHistory.levels), problems };
         const spans = new Map(Object.entries(statusHistory.members)).get(member);

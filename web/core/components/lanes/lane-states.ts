@@ -4,13 +4,25 @@ import { namesHiddenBy } from '~domain/database/cut-off.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { endOf, isRetrospective, knownUntil, isMemberOutage } from '~domain/problems/record.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { type Bounds, type ValueInterval, indexAt } from '../../../lib/time/intervals.ts';
-import { type Lane, type LaneStatus, intervalAt, laneStatusLabel, statusKind } from './member-lanes.ts';
+import {
+  type Lane,
+  type LaneStatus,
+  intervalAt,
+  laneStatusLabel,
+  silencesOf,
+  statusKind,
+} from './member-lanes.ts';
 
 /** A state without a shape is not drawn. */
 type LaneState = { shape: StatusShapeKind | null; label: string };
 export type LaneStates = readonly ValueInterval<LaneState>[];
-type Span = ValueInterval<LaneState> & { holdsInGaps?: boolean };
+type Span = ValueInterval<LaneState> & {
+  holdsInGaps?: boolean;
+  /** The state says that the member is back, so it does not apply while the member's status is unknown. */
+  needsStatus?: boolean;
+};
 
 export const statusState = (status: LaneStatus): LaneState => ({
   shape: statusKind(status),
@@ -19,6 +31,10 @@ export const statusState = (status: LaneStatus): LaneState => ({
 
 const UNKNOWN = statusState(null);
 const WAITING: LaneState = { shape: 'attention', label: 'Waiting' };
+const UNREACHABLE: LaneState = {
+  shape: LEVEL_STYLES.unreachable.shape,
+  label: LEVEL_STYLES.unreachable.label,
+};
 const WORST_FIRST: readonly LaneState['shape'][] = ['offline', 'attention', 'evacuated', 'unknown'];
 const rankOf = ({ value }: Span): number => WORST_FIRST.indexOf(value.shape);
 
@@ -46,7 +62,13 @@ function spansOf(problem: ProblemRecord, labelOf: LabelOf): Span[] {
   const toMs = Math.max(fromMs + 1, knownUntil(problem, Infinity));
   const isRecovering = problem.state === 'recovering' && problem.end === undefined && !problem.planned;
   return [
-    { fromMs, toMs, value: { shape, label }, holdsInGaps: isRetrospective(problem) },
+    {
+      fromMs,
+      toMs,
+      value: { shape, label },
+      holdsInGaps: isRetrospective(problem),
+      needsStatus: problem.code === 'workload-down',
+    },
     {
       fromMs: toMs,
       toMs: endOf(problem),
@@ -75,8 +97,10 @@ function flatten(
     if (atMs < range.fromMs || atMs >= range.toMs) continue;
     const base = baseAt(atMs);
     // The outage that began with a member's restart can still be open while it waits.
-    const worst =
-      base === WAITING ? undefined : active.find(({ holdsInGaps }) => base !== null || holdsInGaps);
+    const overridesProblems = base === WAITING || base === UNREACHABLE;
+    const applies = ({ holdsInGaps = false, needsStatus = false }: Span): boolean =>
+      base === null ? holdsInGaps : !(needsStatus && base.shape === 'unknown');
+    const worst = overridesProblems ? undefined : active.find(applies);
     const value = worst?.value ?? base ?? UNKNOWN;
     const last = states.at(-1);
     if (last?.value.label === value.label && last.value.shape === value.shape) continue;
@@ -97,12 +121,15 @@ export function problemsByMember(problems: readonly ProblemRecord[]): (name: str
 }
 
 export function memberStates(
-  { status, probe: probes }: Lane,
+  lane: Lane,
   problems: readonly ProblemRecord[],
   toMs: number,
   labelOf: LabelOf,
 ): LaneStates {
+  const { status, probe: probes } = lane;
+  const silences = silencesOf(lane);
   const baseAt = (atMs: number): LaneState | null => {
+    if (indexAt(silences, atMs) >= 0) return UNREACHABLE;
     const reported = intervalAt(status, atMs)?.value ?? null;
     const probe = intervalAt(probes, atMs)?.value ?? 'unknown';
     if (probe === 'waiting') return WAITING;
@@ -113,7 +140,7 @@ export function memberStates(
   };
   return flatten(
     problems,
-    [...status, ...probes],
+    [...status, ...probes, ...silences],
     baseAt,
     { fromMs: status[0]?.fromMs ?? toMs, toMs },
     labelOf,

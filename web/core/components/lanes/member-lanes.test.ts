@@ -30,7 +30,13 @@ const stale = snapshotOf({
 
 describe('a lane', () => {
   const lane = lanesOf({
-    'node-1': [span(540_000, 'Online'), span(60_000, 'Online', 'silent'), span(40_000, 'Offline', 'silent')],
+    members: {
+      'node-1': [
+        span(540_000, 'Online'),
+        span(60_000, 'Online', 'silent'),
+        span(40_000, 'Offline', 'silent'),
+      ],
+    },
   })('node-1');
 
   it('has separate intervals for the server status and the probe', () => {
@@ -47,7 +53,9 @@ describe('a lane', () => {
 
   it('shows when a member responded slowly', () => {
     const slow = lanesOf({
-      'node-1': [span(60_000, 'Online'), { ...span(40_000, 'Online'), slow: true }, span(10_000, 'Online')],
+      members: {
+        'node-1': [span(60_000, 'Online'), { ...span(40_000, 'Online'), slow: true }, span(10_000, 'Online')],
+      },
     })('node-1');
     const { status, probe } = endLane(slow, lastSeen(node, live, NOW_MS), NOW_MS);
     expect(status).toHaveLength(1);
@@ -67,7 +75,7 @@ describe('a lane', () => {
   });
 
   it('handles members named after Object.prototype properties', () => {
-    const odd = lanesOf(Object.fromEntries([['constructor', [span(1000, 'Online')]]]));
+    const odd = lanesOf({ members: Object.fromEntries([['constructor', [span(1000, 'Online')]]]) });
     expect(odd('constructor').status).toHaveLength(1);
     expect(odd('toString').status).toEqual([]);
     expect(odd('constructor')).toBe(odd('constructor'));
@@ -75,7 +83,7 @@ describe('a lane', () => {
 });
 
 describe('a removed member', () => {
-  const gone = lanesOf({ a: [span(9000, 'Online'), span(4000, null, 'absent')] })('a');
+  const gone = lanesOf({ members: { a: [span(9000, 'Online'), span(4000, null, 'absent')] } })('a');
 
   it('is absent, not unknown, after its removal', () => {
     const heard = { lxdMs: ago(5000), probeMs: ago(5000) };

@@ -10,9 +10,10 @@ import {
   probeStatusOf,
   shapeOf,
 } from '~domain/members/member-status.ts';
-import type { StatusSpan } from '~wire/series.ts';
+import { unreachablePeriods } from '~domain/summary/unreachable.ts';
+import type { Look } from '~domain/verdict/look.ts';
+import type { StatusHistory, StatusSpan } from '~wire/series.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import type { Level } from '~wire/verdict.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import {
   type Bounds,
@@ -39,11 +40,14 @@ export type Lane = {
   name: string;
   status: ValueInterval<LaneStatus>[];
   probe: ValueInterval<LaneProbeState>[];
+  /** The confirmed outages of the whole cluster. */
+  unreachable: readonly Bounds[];
 };
 
 /** Returns a lookup that builds each member's lane on first use and caches it. */
-export function lanesOf(members: Readonly<Record<string, readonly StatusSpan[]>>): (name: string) => Lane {
-  const spans = new Map(Object.entries(members));
+export function lanesOf(history: Pick<StatusHistory, 'members' | 'unreachable'>): (name: string) => Lane {
+  const spans = new Map(Object.entries(history.members));
+  const unreachable = unreachablePeriods(history);
   const cache = new Map<string, Lane>();
   return (name) => {
     const own = spans.get(name) ?? [];
@@ -51,6 +55,7 @@ export function lanesOf(members: Readonly<Record<string, readonly StatusSpan[]>>
       name,
       status: toIntervals(own, ({ status, ours: probe }) => (probe === 'absent' ? ABSENT : status)),
       probe: toIntervals(own, probeStateOf),
+      unreachable,
     };
     cache.set(name, lane);
     return lane;
@@ -77,10 +82,11 @@ export function lastSeen(member: Member, snapshot: ClusterSnapshot, nowMs: numbe
  * Ends a member's timeline row at `endMs`. The reported status and the probe result become unknown after
  * their last observation, unless the member has left the cluster.
  */
-export function endLane({ name, status, probe }: Lane, { lxdMs, probeMs }: LastSeen, endMs: number): Lane {
+export function endLane(lane: Lane, { lxdMs, probeMs }: LastSeen, endMs: number): Lane {
+  const { status, probe } = lane;
   const left = status.at(-1)?.value === ABSENT;
   return {
-    name,
+    ...lane,
     status: endedAt(status, null, left ? endMs : lxdMs, endMs),
     probe: endedAt(probe, 'unknown', left ? endMs : probeMs, endMs),
   };
@@ -94,7 +100,7 @@ export function laneStatusLabel(status: LaneStatus): string {
   if (status === ABSENT) return 'not a member';
   return status ?? 'status unknown';
 }
-export const levelShape = (level: Level): StatusShapeKind => LEVEL_STYLES[level].shape;
+export const levelShape = (look: Look): StatusShapeKind => LEVEL_STYLES[look].shape;
 
 const PROBE_SHAPES: Readonly<Record<LaneProbeState, StatusShapeKind>> = {
   answering: 'online',
@@ -125,6 +131,17 @@ export const intervalAt = <S extends Bounds>(stretches: readonly S[], atMs: numb
 
 /** The periods in which the member waited for the others to be upgraded. */
 export const waitsOf = ({ probe }: Lane): Bounds[] => probe.filter(({ value }) => value === 'waiting');
+
+/** The periods in which the member's own probe failed during a confirmed outage of the whole cluster. */
+export const silencesOf = ({ probe, unreachable }: Lane): Bounds[] =>
+  unreachable.flatMap((outage) =>
+    within(probe, outage)
+      .filter(({ value }) => value === 'silent')
+      .map(({ fromMs, toMs }) => ({
+        fromMs: Math.max(fromMs, outage.fromMs),
+        toMs: Math.min(toMs, outage.toMs),
+      })),
+  );
 
 /** Whether the member was in the cluster at any time within `bounds`. */
 export const wasMember = ({ status }: Lane, bounds: Bounds): boolean =>

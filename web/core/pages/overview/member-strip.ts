@@ -26,8 +26,8 @@ type Strip = { segments: ReadonlyMap<StatusShapeKind | null, readonly PixelSegme
 
 /** The same states as in the member's lane of the timeline, up to the time at which the history was read. */
 export function recordedStates(history: StatusHistory, member: string): LaneStates {
-  const { toMs, members } = history;
-  const lane = endLane(lanesOf(members)(member), { lxdMs: toMs, probeMs: toMs }, toMs);
+  const { toMs } = history;
+  const lane = endLane(lanesOf(history)(member), { lxdMs: toMs, probeMs: toMs }, toMs);
   const problems = underLastNames(latestProblems(history), history.renames);
   return memberStates(lane, problemsByMember(problems)(member), toMs, labelOf);
 }

@@ -12,6 +12,7 @@ const BOUNDS = { fromMs: 100_000, toMs: 200_000 };
 const timesOf = (unknown: number, critical = 0, unrecordedMs = 0) => ({
   levels: { ok: 0, degraded: 0, critical, unknown },
   unrecordedMs,
+  unreachableMs: 0,
   cutOffMs: 0,
 });
 
@@ -98,4 +99,10 @@ it.each<[OmittedOutage['kind'], number, string]>([
     outages,
   }));
   expect(describeImpact(totalsOf(lanes, omitted), timesOf(0))).toBe(expected);
+});
+
+it('does not repeat a confirmed outage as unknown', () => {
+  expect(describeImpact(totalsOf([]), { ...timesOf(120_000), unreachableMs: 120_000 })).toBe(
+    'The cluster was unreachable for 2 min.',
+  );
 });

@@ -4,6 +4,7 @@ import {
   type LevelTimes,
   availability,
   describeCriticalTime,
+  describeUnreachableTime,
   levelsOf,
 } from '~domain/summary/availability.ts';
 import { formatBounds } from '~domain/summary/incident-span.ts';
@@ -46,8 +47,8 @@ export function describeImpact({ down, isLowerBound }: InstanceTotals, times: He
   const lost = down.filter(({ isLost }) => isLost).length;
   const downtimes = down.flatMap(({ downtime, isLost }) => (!isLost && downtime) || []);
   const count = `${isLowerBound ? 'At least ' : ''}${formatCount(downtimes.length)}`;
-  const { levels, unrecordedMs, cutOffMs } = times;
-  const unknownMs = levels.unknown - cutOffMs;
+  const { levels, unrecordedMs, unreachableMs, cutOffMs } = times;
+  const unknownMs = levels.unknown - unreachableMs - cutOffMs;
   const longest = formatBounds({
     minMs: Math.max(0, ...downtimes.map(({ minMs }) => minMs)),
     maxMs: downtimes.some(({ maxMs }) => maxMs === null)
@@ -59,6 +60,7 @@ export function describeImpact({ down, isLowerBound }: InstanceTotals, times: He
     downtimes.length === 1 && `${count} instance was down for ${longest}.`,
     downtimes.length > 1 && `${count} instances were down, the longest for ${longest} in total.`,
     describeCriticalTime(times),
+    describeUnreachableTime(times),
     cutOffMs > 0 && `Rollcall's host could not reach the cluster for ${formatPreciseDuration(cutOffMs)}.`,
     unknownMs >= MINUTE_MS && `The cluster's status is unknown for ${formatPreciseDuration(unknownMs)}.`,
     unrecordedMs > MINUTE_MS && `There is no data for ${formatPreciseDuration(unrecordedMs)}.`,

@@ -323,3 +323,33 @@ describe('the lane of a renamed member', () => {
     expect([ago(MINUTE), NOW_MS].flatMap(linked)).toEqual(['old', 'node-2']);
   });
 });
+
+describe('the cluster lane of a confirmed outage', () => {
+  const looksAt = (nowMs: number) => {
+    const outage: StatusHistory = {
+      ...statusHistory,
+      levels: [...statusHistory.levels, { fromMs: ago(MINUTE), level: 'unknown' }],
+      unreachable: [{ fromMs: ago(MINUTE), toMs: null }],
+    };
+    const verdict = { ...verdictOf({ members }), level: 'unknown' } as const;
+    const { levels } = buildTimelineData(
+      names,
+      buildHistory(outage, true, told, ALL),
+      { view, verdict, nowMs },
+      ALL,
+    );
+    return levels.map(({ value, toMs }) => [value, toMs]).slice(1);
+  };
+
+  it('reaches the present', () => {
+    expect(looksAt(NOW_MS + 1000)).toEqual([['unreachable', NOW_MS + 1000]]);
+  });
+
+  it('ends at the last update if the page has lost Rollcall', () => {
+    const nowMs = NOW_MS + 10 * MINUTE;
+    expect(looksAt(nowMs)).toEqual([
+      ['unreachable', snapshot.observedAtMs],
+      ['unknown', nowMs],
+    ]);
+  });
+});

@@ -1,17 +1,22 @@
 /** Builds the data model that all timeline components share. */
 
+import { isFresh } from '~domain/freshness.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { nameAt, underLastNames } from '~domain/members/renames.ts';
-import { latestProblems } from '~domain/problems/record.ts';
+import { knownUntil, latestProblems } from '~domain/problems/record.ts';
 import { levelsOf } from '~domain/summary/availability.ts';
 import { memberDowntime, problemDowntime } from '~domain/summary/downtime.ts';
+import { spanBetween } from '~domain/summary/incident-span.ts';
+import { unseenTime } from '~domain/summary/known-parts.ts';
+import { looksOf, unreachablePeriods } from '~domain/summary/unreachable.ts';
+import type { Look } from '~domain/verdict/look.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { DataGap } from '~wire/history-point.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { MemberRename, StatusHistory } from '~wire/series.ts';
-import type { Level, Verdict } from '~wire/verdict.ts';
+import type { Verdict } from '~wire/verdict.ts';
 import { kindLabel } from '../../../core/components/lanes/kind-label.ts';
 import {
   memberStates,
@@ -23,6 +28,7 @@ import {
   endLane,
   lastSeen,
   lanesOf,
+  silencesOf,
   waitsOf,
 } from '../../../core/components/lanes/member-lanes.ts';
 import { hasWords } from '../../../lib/rows.ts';
@@ -55,7 +61,9 @@ export type TimelineHistory = {
   renames: readonly MemberRename[];
   laneOf(name: string): Lane;
   problemsOf(member: string): readonly ProblemRecord[];
-  levels: readonly ValueInterval<Level>[];
+  levels: readonly ValueInterval<Look>[];
+  /** The time with an unknown status in which no server is known to have been down. */
+  unseen: readonly Bounds[];
   leaders: readonly ValueInterval<string | null>[];
   dataGaps: readonly DataGap[];
   events: readonly TimelineEvent[];
@@ -87,19 +95,21 @@ export function buildHistory(
   filter: TimelineFilter,
 ): TimelineHistory {
   const { toMs, members, leaders, blind: dataGaps } = statusHistory ?? EMPTY_HISTORY;
+  const unreachable = unreachablePeriods(statusHistory ?? {});
   const problems = latestProblems(sources);
   // In a live range, an open problem outlasts the loaded history.
   const untilMs = live ? Infinity : toMs;
-  const levels =
-    statusHistory === null
-      ? []
-      : levelsOf({ ...statusHistory, problems, toMs: untilMs }).filter(({ fromMs }) => fromMs < untilMs);
+  const levels = statusHistory === null ? [] : levelsOf({ ...statusHistory, problems, toMs: untilMs });
+  const looks = toIntervals(
+    looksOf(levels, unreachable).filter(({ fromMs }) => fromMs < untilMs),
+    ({ look }) => look,
+  );
   const renames = statusHistory?.renames ?? [];
-  const laneOf = lanesOf(members);
+  const laneOf = lanesOf(statusHistory ?? EMPTY_HISTORY);
   const problemsOf = problemsByMember(underLastNames(problems, renames));
   // A filter that can hide a run must still find the events in it.
   const expandsRuns = filter.text !== '' || filter.member !== '' || !includesKind(filter, 'operations');
-  const events = collectEvents(sources, expandsRuns).filter((event) => {
+  const events = collectEvents(sources, expandsRuns, unreachable).filter((event) => {
     const member = laneNameOf(event, renames);
     return (
       matchesEvent(filter, event) || (member !== event.member && matchesEvent(filter, { ...event, member }))
@@ -112,7 +122,15 @@ export function buildHistory(
     renames,
     laneOf,
     problemsOf,
-    levels: toIntervals(levels, ({ level }) => level),
+    levels: looks,
+    unseen: unseenTime(
+      looks.filter(({ value }) => value === 'unknown'),
+      problems.map((each) => ({
+        ...each,
+        ...spanBetween(each.since, each.end),
+        endedAfterMs: knownUntil(each, Infinity),
+      })),
+    ),
     leaders: confirmedLeaders(
       leaders.map(({ fromMs, member }) => ({
         fromMs,
@@ -166,7 +184,8 @@ export type TimelineData = {
   headRows: readonly HeadRow[];
   /** Whether events and the leader's line are drawn. */
   showsTicks: boolean;
-  levels: readonly ValueInterval<Level>[];
+  levels: readonly ValueInterval<Look>[];
+  unseen: TimelineHistory['unseen'];
   leaders: readonly ValueInterval<string | null>[];
   dataGaps: readonly ValueInterval<DataGap['cause']>[];
   /** The data gaps in which Rollcall collected no data at all. They are drawn over the lanes. */
@@ -231,7 +250,10 @@ export function buildTimelineData(
       subject: { kind: 'member', name, member: name },
       hasLeft: !present.has(name),
       states: memberStates(ended, history.problemsOf(name), endMs, kindLabel),
-      downtime: memberDowntime(history.problemsOf(name), gaps, elapsed, waitsOf(ended)),
+      downtime: memberDowntime(history.problemsOf(name), gaps, elapsed, [
+        ...waitsOf(ended),
+        ...silencesOf(ended),
+      ]),
       events: history.byMember.get(name) ?? NO_EVENTS,
     };
     return expanded.includes(name) ? [lane, ...evidenceLanes(lane, ended, filter)] : [lane];
@@ -239,6 +261,10 @@ export function buildTimelineData(
   const listMs = snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs;
   const stale = snapshot.members.some((member) => reportedStatusOf(member, snapshot, nowMs).stale);
   const untilMs = (lost: boolean): number => (live ? (lost ? listMs : nowMs) : knownToMs);
+  // An unreachable cluster has no member list, so that state is known for as long as the snapshot is fresh.
+  const isUnreachable = live && history.levels.at(-1)?.value === 'unreachable';
+  const snapshotMs = isFresh(snapshot, snapshot, nowMs) ? nowMs : snapshot.observedAtMs;
+  const levelKnownMs = isUnreachable ? snapshotMs : untilMs(verdict.level === 'unknown');
   const unobserved = [...dataGaps, { fromMs: untilMs(stale), toMs: endMs }];
   const recorded = { fromMs: history.levels[0]?.fromMs ?? endMs, toMs: endMs };
   const problems = history.byRow.get('lanes')?.flatMap(({ problem }) => problem ?? []) ?? [];
@@ -276,7 +302,8 @@ export function buildTimelineData(
     renames: history.renames,
     headRows: headRowsOf(filter, history, showsTicks),
     showsTicks,
-    levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
+    levels: endedAt(history.levels, 'unknown', levelKnownMs, endMs),
+    unseen: history.unseen,
     leaders: endedAt(includesKind(filter, 'leader') ? history.leaders : [], null, untilMs(stale), endMs),
     dataGaps,
     gaps,

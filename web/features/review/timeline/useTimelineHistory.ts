@@ -194,6 +194,7 @@ function tailKeyOf({ changes, events, snapshot }: ClusterView): string {
     warnings,
     actions,
     snapshot.problems?.map(({ key, code, end }) => [key, code, end?.atMs]),
+    [snapshot.incident?.id, snapshot.incident?.currentSeverity],
     snapshot.endedMaintenanceRun?.id,
     snapshot.rings.instances.observedAtMs,
   ]);

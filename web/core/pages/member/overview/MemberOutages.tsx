@@ -63,7 +63,7 @@ export function MemberOutages({ query, problems, followed, outages }: ReturnType
   const fromMs = Math.max(startMs, history.firstMs ?? startMs);
   const bounds = { fromMs, toMs: Math.max(nowMs, fromMs + 1) };
   const seen = lastSeen(member, view.snapshot, nowMs);
-  const lane = endLane(lanesOf(history.members)(name), seen, bounds.toMs);
+  const lane = endLane(lanesOf(history)(name), seen, bounds.toMs);
   const states = within(memberStates(lane, problemsByMember(followed)(name), bounds.toMs, kindLabel), bounds);
   const knownMs = Math.max(history.toMs, Math.min(seen.lxdMs, seen.probeMs));
   const [own] = availability({ ...history, problems, toMs: knownMs, nowMs }, fromMs, nowMs).members;

@@ -36,7 +36,7 @@ function recordedStates(
       spans?.instances.find((each) => each.name === name && each.project === project)?.spans ?? [],
     );
   if (history === undefined || kind === 'pool' || kind === 'network') return [];
-  const { toMs, levels, members, problems = [], renames = [] } = history;
+  const { toMs, levels, problems = [], renames = [] } = history;
   if (name === null)
     return endedAt(
       toIntervals(levels, ({ level }) => LEVEL_STYLES[level]),
@@ -46,7 +46,7 @@ function recordedStates(
     );
   const lastName = followName(renames, name, during);
   if (lastName === null) return [];
-  const lane = endLane(lanesOf(members)(lastName), { lxdMs: toMs, probeMs: toMs }, toMs);
+  const lane = endLane(lanesOf(history)(lastName), { lxdMs: toMs, probeMs: toMs }, toMs);
   // The instances that a member waits for have their own lanes.
   const own = underLastNames(problems, renames).filter(({ code }) => code !== 'workload-down');
   return memberStates(lane, problemsByMember(own)(lastName), toMs, (_problem, shape) => SHAPE_LABELS[shape]);

@@ -10,11 +10,13 @@ import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { isReported } from '~domain/problems/interval.ts';
 import { latestProblems, occurrenceId, isMemberOutage } from '~domain/problems/record.ts';
+import { lookDuring } from '~domain/summary/unreachable.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import type { LifecycleEvent } from '~wire/event.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
+import type { Bounds } from '../../../../lib/time/intervals.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import type { EventSources } from './event-sources.ts';
 import { foldRuns } from './maintenance-runs.ts';
@@ -97,22 +99,19 @@ function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEven
   });
 }
 
-const fromIncident = ({
-  id,
-  severity,
-  title,
-  pastTitle,
-  startedAtMs,
-  endedAtMs,
-}: IncidentSummary): TimelineEvent =>
+const fromIncident = (
+  { id, severity, title, pastTitle, startedAtMs, endedAtMs, endedAfterMs }: IncidentSummary,
+  unreachable: readonly Bounds[],
+): TimelineEvent =>
   createTimelineEvent({
     key: `incident-${id}`,
     kind: 'alerts',
     atMs: startedAtMs,
     endMs: endedAtMs,
+    ...(endedAfterMs !== undefined && { endAfterMs: endedAfterMs }),
     text: `Incident: ${pastTitle ?? title}`,
     label: pastTitle ?? title,
-    shape: levelShape(severity),
+    shape: levelShape(lookDuring(severity, { fromMs: startedAtMs, toMs: endedAtMs }, unreachable)),
     incident: id,
   });
 
@@ -136,7 +135,11 @@ function fromProblem(problem: ProblemRecord): TimelineEvent[] {
 }
 
 /** Returns the deduplicated events, sorted by start time, oldest first. */
-export function collectEvents(sources: EventSources, expandsRuns = false): TimelineEvent[] {
+export function collectEvents(
+  sources: EventSources,
+  expandsRuns = false,
+  unreachable: readonly Bounds[] = [],
+): TimelineEvent[] {
   const { spans, rest } = foldRuns(sources, expandsRuns);
   const { changes, occurrences, incidents = [], live } = rest;
   const received = [
@@ -155,7 +158,7 @@ export function collectEvents(sources: EventSources, expandsRuns = false): Timel
     ...operationSpans(occurrences, live?.operations ?? []),
     ...actionSpans(occurrences, live?.actions ?? []),
     ...warningSpans(occurrences, live?.warnings ?? [], live?.members ?? []),
-    ...incidents.map(fromIncident),
+    ...incidents.map((each) => fromIncident(each, unreachable)),
   ];
   const unique = new Map(all.map((each) => [each.key, each]));
   return [...unique.values()].toSorted((a, b) => a.atMs - b.atMs);

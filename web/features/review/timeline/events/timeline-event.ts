@@ -9,6 +9,8 @@ export type TimelineEvent = {
   atMs: number;
   /** Equals `atMs` for an instantaneous event, and is null for an ongoing one. */
   endMs: number | null;
+  /** Set if the end was not observed, and lies between this time and `endMs`. */
+  endAfterMs?: number;
   /** If the event was detected after a data gap, the time of the last observation before the gap. */
   sinceMs: number | null;
   /** Null for a cluster-wide event. */

@@ -38,8 +38,12 @@ export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
   const contentOf = (row: HeadRow): ReactNode => {
     if (row === 'verdict') return <VerdictRow {...line} levels={timeline.levels} gaps={timeline.gaps} />;
     if (row === 'notes') return notes(line);
-    const Row = row === 'incidents' ? IncidentRow : EventRow;
-    return <Row {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
+    const content = { ...line, events: timeline.eventsIn(row), endMs: timeline.endMs };
+    return row === 'incidents' ? (
+      <IncidentRow {...content} unseen={timeline.unseen} />
+    ) : (
+      <EventRow {...content} />
+    );
   };
   return (
     <div

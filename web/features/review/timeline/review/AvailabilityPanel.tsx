@@ -1,5 +1,10 @@
 import { lazy, useMemo } from 'react';
-import { type ClusterAvailability, availability } from '~domain/summary/availability.ts';
+import {
+  type ClusterAvailability,
+  availability,
+  formatAvailableShare,
+  timesByLook,
+} from '~domain/summary/availability.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
 import type { StatusHistory } from '~wire/series.ts';
@@ -65,8 +70,6 @@ export function AvailabilityPanel({ cluster, statusHistory, range, product, nowM
   );
 }
 
-const LEVELS = ['degraded', 'critical', 'unknown'] as const;
-
 /** Shows the availability of the whole cluster, computed from its recorded health levels. */
 function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
   const { levels, unrecordedMs, availableShare } = stats;
@@ -75,16 +78,18 @@ function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
   return (
     <p className="flex flex-wrap items-center gap-x-5 gap-y-1 border-b border-line px-5 py-2.5">
       <span>
-        The database was <strong className="font-semibold">available {formatShare(availableShare)}</strong> of
+        The database was <strong className="font-semibold">available {formatAvailableShare(stats)}</strong> of
         the time with a known status
       </span>
       {unrecordedMs > 0 && <span className="text-soft">no data for {formatShare(unrecordedMs / allMs)}</span>}
-      {LEVELS.filter((level) => levels[level] > 0).map((level) => (
-        <span key={level} className="flex items-center gap-1.5 text-soft">
-          <StatusShape shape={LEVEL_STYLES[level].shape} className="size-3" />
-          {LEVEL_STYLES[level].label} {formatPreciseDuration(levels[level])}
-        </span>
-      ))}
+      {timesByLook(stats)
+        .filter(([, ms]) => ms > 0)
+        .map(([look, ms]) => (
+          <span key={look} className="flex items-center gap-1.5 text-soft">
+            <StatusShape shape={LEVEL_STYLES[look].shape} className="size-3" />
+            {LEVEL_STYLES[look].label} {formatPreciseDuration(ms)}
+          </span>
+        ))}
     </p>
   );
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
-import type { MemberAvailability } from '~domain/summary/availability.ts';
+import { type MemberAvailability, formatOnlineShare } from '~domain/summary/availability.ts';
 import { formatShare } from '~domain/text/share.ts';
 import { MemberLink } from '../../../../core/components/MemberLink.tsx';
 import { TONES } from '../../../../core/components/StatusShape.tsx';
@@ -83,7 +83,7 @@ function createColumns(
     },
     silent: textColumn('Unreachable', (row) => formatDurationCell(downtimeMs(row))),
     unknown: { ...textColumn('No data', formatNoData), track: 'minmax(5.5rem,1.5fr)' },
-    online: textColumn(`${product}: Online`, ({ onlineShare }) => formatShare(onlineShare)),
+    online: textColumn(`${product}: Online`, formatOnlineShare),
     offline: textColumn(`${product}: Offline`, ({ lxd }) => formatDurationCell(lxd.offline)),
     evacuated: textColumn('Evacuated', ({ lxd }) => formatDurationCell(lxd.evacuated)),
   };

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { unreachablePeriods } from '~domain/summary/unreachable.ts';
 import { notesQuery } from '../../../../core/api/notes.ts';
 import { useZone } from '../../../../core/url/display.tsx';
 import { formatFull } from '../../../../lib/time/instant.ts';
@@ -61,6 +62,7 @@ export function Review(props: ReviewProps) {
         <SummaryPanel
           cluster={cluster}
           lines={lines}
+          unreachable={unreachablePeriods(history.statusHistory)}
           range={range}
           isSelection={selection !== null}
           completeFromMs={completeFromMs}

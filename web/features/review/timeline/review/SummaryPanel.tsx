@@ -2,9 +2,11 @@ import { useState } from 'react';
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { formatPeriod } from '~domain/summary/problem-lines.ts';
+import { lookDuring } from '~domain/summary/unreachable.ts';
 import type { ProblemPeriod } from '~wire/problem-period.ts';
 import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
 import type { ReasonSubject } from '~wire/verdict.ts';
+import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
 import { Sentence } from '../../../../core/components/Sentence.tsx';
 import { StatusShape } from '../../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
@@ -21,6 +23,8 @@ import { collapseLines } from './collapse-lines.ts';
 type SummaryPanelProps = {
   cluster: string;
   lines: readonly SummaryEntry[];
+  /** The confirmed outages of the whole cluster. */
+  unreachable: readonly Bounds[];
   range: Bounds;
   /** True if `range` is the user's selection, false if it is the visible range. */
   isSelection: boolean;
@@ -48,7 +52,7 @@ const SHAPES: Readonly<Partial<Record<SummaryLineKind, StatusShapeKind>>> = {
 
 export function SummaryPanel(props: SummaryPanelProps) {
   const paths = usePaths();
-  const { cluster, lines, range, isSelection, completeFromMs, nowMs } = props;
+  const { cluster, lines, unreachable, range, isSelection, completeFromMs, nowMs } = props;
   return (
     <Panel
       title="Summary"
@@ -59,7 +63,7 @@ export function SummaryPanel(props: SummaryPanelProps) {
         </TextLink>
       }
     >
-      <CollapsedSummary lines={lines} />
+      <CollapsedSummary lines={lines} unreachable={unreachable} />
       {completeFromMs > range.fromMs && (
         <p className="px-5 pb-3 text-sm text-soft">
           Too many events. Changes and events before <Timestamp atMs={completeFromMs} nowMs={nowMs} /> are not
@@ -73,13 +77,15 @@ export function SummaryPanel(props: SummaryPanelProps) {
 /** Number of lines shown before the list is expanded. */
 const MAX_LINES = 8;
 
-function CollapsedSummary({ lines }: { lines: readonly SummaryEntry[] }) {
+type LinesProps = Pick<SummaryPanelProps, 'lines' | 'unreachable'>;
+
+function CollapsedSummary({ lines, unreachable }: LinesProps) {
   const [isExpanded, setExpanded] = useState(false);
   const visible = collapseLines(lines, MAX_LINES);
   const hiddenCount = lines.length - visible.length;
   return (
     <>
-      <SummaryLines lines={isExpanded ? lines : visible} />
+      <SummaryLines lines={isExpanded ? lines : visible} unreachable={unreachable} />
       {hiddenCount > 0 && (
         <Button
           look="link"
@@ -94,14 +100,18 @@ function CollapsedSummary({ lines }: { lines: readonly SummaryEntry[] }) {
   );
 }
 
-function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
+function SummaryLines({ lines, unreachable }: LinesProps) {
   if (lines.length === 0) {
     return <p className="px-5 py-3">No events or data gaps in this time range.</p>;
   }
   return (
     <ul aria-label="Summary of events" className="flex flex-col gap-1.5 px-5 py-3">
       {lines.map((line) => (
-        <SummaryLine key={line.incident?.id ?? `${line.kind} ${line.minor} ${line.text}`} line={line} />
+        <SummaryLine
+          key={line.incident?.id ?? `${line.kind} ${line.minor} ${line.text}`}
+          line={line}
+          unreachable={unreachable}
+        />
       ))}
     </ul>
   );
@@ -109,12 +119,16 @@ function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
 
 function SummaryLine({
   line: { kind, text, members, period, incident, visibleAtMs, minor = false },
+  unreachable,
 }: {
   line: SummaryEntry;
+  unreachable: readonly Bounds[];
 }) {
   const zone = useZone();
   const paths = usePaths();
-  const shape = SHAPES[incident?.severity ?? kind];
+  const shape = incident
+    ? levelShape(lookDuring(incident.severity, { ...incident, fromMs: incident.fromMs ?? 0 }, unreachable))
+    : SHAPES[kind];
   const times = incident ?? period;
   return (
     <li className={`flex gap-2.5 ${minor ? 'text-soft' : kind === 'critical' ? 'font-semibold' : ''}`}>

@@ -14,6 +14,7 @@ const row = (
     presentMs,
     probe,
     lxd: { online: answering, offline: 0, evacuated: 0, other: 0, unknown: 0, absent: probe.absent },
+    unreachableMs: 0,
     upShare: presentMs === 0 ? null : answering / presentMs,
     recordedShare: 1,
     onlineShare: presentMs === 0 ? null : answering / presentMs,

@@ -16,6 +16,7 @@ function day(differs: Partial<MemberAvailability['probe']> = {}): MemberAvailabi
     presentMs,
     probe: { answering, silent, wrong, unknown, absent },
     lxd: { online: presentMs - silent, offline: silent, evacuated: 0, other: 0, unknown: 0, absent },
+    unreachableMs: 0,
     upShare: presentMs === unknown ? null : answering / (presentMs - unknown),
     recordedShare: of(presentMs - unknown),
     onlineShare: of(presentMs - silent),
@@ -44,14 +45,41 @@ describe("a member's day", () => {
 
 describe("a cluster's day", () => {
   const levels = { ok: DAY_MS - MINUTE_MS, degraded: MINUTE_MS, critical: 0, unknown: 0 };
-  const found = { levels, unrecordedMs: 0, availableMs: DAY_MS, availableShare: 1, recordedShare: 1 };
-  const nothing = { levels, unrecordedMs: 0, availableMs: 0, availableShare: null, recordedShare: null };
+  const found = {
+    levels,
+    unrecordedMs: 0,
+    unreachableMs: 0,
+    availableMs: DAY_MS,
+    availableShare: 1,
+    recordedShare: 1,
+  };
+  const nothing = {
+    levels,
+    unrecordedMs: 0,
+    unreachableMs: 0,
+    availableMs: 0,
+    availableShare: null,
+    recordedShare: null,
+  };
 
   test('has the shape of its worst level', () => {
     expect(clusterDayShape(found)).toBe('attention');
     expect(clusterDayShape({ ...found, levels: { ...levels, critical: 1 } })).toBe('offline');
     expect(clusterDayShape({ ...found, levels: { ...levels, degraded: 0 } })).toBe('online');
     expect(clusterDayShape(nothing)).toBe(null);
+  });
+
+  test('is a fault without full availability after a confirmed outage', () => {
+    const [ok, unknown] = [DAY_MS * 0.75, DAY_MS * 0.25];
+    const outage = {
+      ...found,
+      levels: { ok, degraded: 0, critical: 0, unknown },
+      availableMs: ok,
+      unreachableMs: unknown,
+    };
+    expect(clusterDayShape(outage)).toBe('offline');
+    expect(clusterDayLabel(outage)).toBe('available at least 75.00% · Unreachable 6 h');
+    expect(clusterDayShape({ ...outage, unreachableMs: 0 })).toBe('online');
   });
 
   test('is labeled with its availability, or "no data"', () => {

@@ -1,7 +1,12 @@
 /** Status icons and labels for one day in the availability calendar. */
 
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import type { ClusterAvailability, MemberAvailability } from '~domain/summary/availability.ts';
+import {
+  type ClusterAvailability,
+  type MemberAvailability,
+  formatAvailableShare,
+  timesByLook,
+} from '~domain/summary/availability.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
 import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
@@ -21,9 +26,13 @@ export function memberDayShape(day: MemberAvailability): StatusShapeKind | null 
   return (day.recordedShare ?? 0) < MIN_RECORDED_SHARE ? 'unknown' : 'online';
 }
 
-export function clusterDayShape({ levels, recordedShare }: ClusterAvailability): StatusShapeKind | null {
+export function clusterDayShape({
+  levels,
+  unreachableMs,
+  recordedShare,
+}: ClusterAvailability): StatusShapeKind | null {
   if (recordedShare === null) return null;
-  if (levels.critical > 0) return 'offline';
+  if (levels.critical + unreachableMs > 0) return 'offline';
   if (levels.degraded > 0) return 'attention';
   return recordedShare < MIN_RECORDED_SHARE ? 'unknown' : 'online';
 }
@@ -32,8 +41,8 @@ const formatDurations = (parts: readonly (readonly [string, number])[]): string[
   parts.filter(([, ms]) => ms > 0).map(([label, ms]) => `${label} ${formatPreciseDuration(ms)}`);
 
 /** A percentage would be misleading for a day with little data, so a duration is shown instead. */
-const formatUptime = (share: number, recordedShare: number | null, ms: number): string =>
-  (recordedShare ?? 0) < MIN_RECORDED_SHARE ? formatPreciseDuration(ms) : formatShare(share);
+const formatUptime = (share: string, recordedShare: number | null, ms: number): string =>
+  (recordedShare ?? 0) < MIN_RECORDED_SHARE ? formatPreciseDuration(ms) : share;
 
 export function memberDayLabel(day: MemberAvailability, product: string): string {
   const { upShare, recordedShare, presentMs, probe, lxd } = day;
@@ -44,7 +53,7 @@ export function memberDayLabel(day: MemberAvailability, product: string): string
     ['other', lxd.other],
   ]);
   return [
-    `reachable ${formatUptime(upShare ?? 0, recordedShare, probe.answering)}`,
+    `reachable ${formatUptime(formatShare(upShare ?? 0), recordedShare, probe.answering)}`,
     ...formatDurations([
       ['unreachable', probe.silent],
       ['unexpected response', probe.wrong],
@@ -54,17 +63,10 @@ export function memberDayLabel(day: MemberAvailability, product: string): string
   ].join(' · ');
 }
 
-export function clusterDayLabel({
-  levels,
-  unrecordedMs,
-  availableMs,
-  availableShare,
-  recordedShare,
-}: ClusterAvailability): string {
+export function clusterDayLabel(day: ClusterAvailability): string {
+  const { unrecordedMs, availableMs, recordedShare } = day;
   if (recordedShare === null) return 'no data';
-  const parts = (['degraded', 'critical', 'unknown'] as const).map(
-    (level) => [LEVEL_STYLES[level].label, levels[level]] as const,
-  );
-  const available = formatUptime(availableShare ?? 0, recordedShare, availableMs);
+  const parts = timesByLook(day).map(([look, ms]) => [LEVEL_STYLES[look].label, ms] as const);
+  const available = formatUptime(formatAvailableShare(day), recordedShare, availableMs);
   return [`available ${available}`, ...formatDurations([...parts, ['no data', unrecordedMs]])].join(' · ');
 }

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { unreachablePeriods } from '~domain/summary/unreachable.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import { joinStatusHistory } from './join-status-history.ts';
 
@@ -79,4 +80,15 @@ test('continues the lane of a member that is renamed in a later range', () => {
     members: { b: [span(0, 'Offline'), span(1000)], a: [span(1800)] },
     renames,
   });
+});
+
+test('ends an outage that was open in the older history where the newer one does', () => {
+  const older = statusHistory(0, 1000, { unreachable: [{ fromMs: 500, toMs: null }] });
+  const joined = (toMs: number | null) =>
+    unreachablePeriods(
+      joinStatusHistory([older, statusHistory(1000, 5000, { unreachable: [{ fromMs: 500, toMs }] })], 0) ??
+        {},
+    );
+  expect(joined(2000)).toEqual([{ fromMs: 500, toMs: 2000 }]);
+  expect(joined(null)).toEqual([{ fromMs: 500, toMs: Infinity }]);
 });

@@ -23,6 +23,13 @@ export function joinStatusHistory(
   const problems = new Map(
     loaded.flatMap((part) => part.problems ?? []).map((each) => [occurrenceId(each), each]),
   );
+  // Only the newest history knows whether a period that reaches into it has ended.
+  const unreachable = loaded.flatMap((part) =>
+    (part.unreachable ?? []).map(({ fromMs, toMs }) => ({
+      fromMs,
+      toMs: toMs ?? (part === last ? null : part.toMs),
+    })),
+  );
   return {
     nowMs: Math.max(last.nowMs, untilMs),
     fromMs: first.fromMs,
@@ -36,6 +43,7 @@ export function joinStatusHistory(
     ),
     ...(last.problems && { problems: [...problems.values()].toSorted(byStart) }),
     ...(renames.length > 0 && { renames }),
+    ...(unreachable.length > 0 && { unreachable }),
     blind: joinGaps(loaded),
     leaders: concatIntervals(loaded, ({ leaders }) => leaders),
     levels: concatIntervals(loaded, ({ levels }) => levels),
