@@ -1,5 +1,6 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { includesTotalOutage, lookOf } from '~domain/verdict/look.ts';
 import type { IncidentResponse, Delivery } from '~wire/incident.ts';
 import { addNote } from '../../../core/api/actions.ts';
 import { notesQuery } from '../../../core/api/notes.ts';
@@ -72,6 +73,8 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
   const preview = entries.filter(
     (each, index) => index < MAX_ENTRIES || each.deliveries?.some(isUndelivered),
   );
+  const isAboutOutage = (keys: readonly string[]): boolean =>
+    includesTotalOutage(incident.problems.filter(({ key }) => keys.includes(key)));
   const tools = (
     <p className="ml-auto flex items-center gap-4 text-sm text-soft">
       {deliveries.length === 0 && 'No notifications were sent'}
@@ -133,7 +136,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
               <div className="col-start-2 wrap-anywhere">
                 {level !== null && (
                   <StatusShape
-                    shape={LEVEL_STYLES[level].shape}
+                    shape={LEVEL_STYLES[lookOf(level, isAboutOutage(entry.problems))].shape}
                     className="mr-1.5 inline size-3 align-[-0.06em]"
                   />
                 )}

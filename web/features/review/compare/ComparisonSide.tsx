@@ -26,8 +26,8 @@ type ComparisonSideProps = {
 export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps) {
   const zone = useZone();
   const presentMs = useNow('live');
-  const { view, verdict, nowMs: atMs } = useDashboard(cluster, at);
-  const look = LEVEL_STYLES[verdict.level];
+  const { view, verdict, look, nowMs: atMs } = useDashboard(cluster, at);
+  const { shape, label } = LEVEL_STYLES[look];
   const hasData = view.moment?.state !== 'before';
   const firstMs = view.moment?.firstMs ?? null;
   const paths = usePaths().at(at);
@@ -52,9 +52,9 @@ export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps
         </p>
         {hasData && (
           <p className="flex gap-2.5">
-            <span className={`${TONES[look.shape]} flex shrink-0 items-center gap-2 self-start`}>
-              <StatusShape shape={look.shape} />
-              <strong className="font-semibold text-tone">{look.label}</strong>
+            <span className={`${TONES[shape]} flex shrink-0 items-center gap-2 self-start`}>
+              <StatusShape shape={shape} />
+              <strong className="font-semibold text-tone">{label}</strong>
             </span>
             <span className="min-w-0 text-soft">
               <UntrustedText text={verdict.sentence} full />

@@ -1,20 +1,18 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { DAY_MS } from '~domain/time.ts';
-import { CLUSTER_RANK } from '~domain/verdict/attention.ts';
+import { worstLook } from '~domain/verdict/look.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
-import { useLevelIcon } from '../../../core/components/frame/useLevelIcon.ts';
+import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { useClusters } from '../../../core/pages/fleet/useClusters.ts';
 import { useAt } from '../../../core/url/at.tsx';
 import { useZone } from '../../../core/url/display.tsx';
 import { useFleetFilter } from '../../../core/url/fleet.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { incidentTotalsQuery } from '../api/incident-totals.ts';
 import { boundsOf } from '../timeline/bounds.ts';
 import { lastMonth } from '../timeline/review/days.ts';
@@ -53,11 +51,7 @@ export function FleetTimelinePage() {
   const zone = useZone();
   // Always use the current cluster names and labels, even in a historical view.
   const { clusters, proxyLost } = useClusters('live');
-  const levelStyle = LEVEL_STYLES[clusters[0]?.level ?? 'unknown'];
-  usePageTitle(`${levelStyle.glyph} ${levelStyle.label}`, 'Timeline', 'All clusters');
-  useLevelIcon(
-    clusters.toSorted((a, b) => CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level])[0]?.level ?? 'unknown',
-  );
+  useLevelTitle(worstLook(clusters) ?? 'unknown', 'Timeline', 'All clusters');
   const view = useTimelineView(DEFAULT_PERIOD);
   const { period } = view;
   const rolling = period.kind === 'last' && at === 'live' ? period.range : null;

@@ -84,7 +84,7 @@ export function TimelinePage() {
   const { view: clusterView, verdict, nowMs } = dashboard;
   const { snapshot } = clusterView;
   // The title begins with the selected time, so it needs the level of that time.
-  useLevelTitle(useDashboard(cluster).verdict.level, 'Timeline', snapshot.cluster.name);
+  useLevelTitle(useDashboard(cluster).look, 'Timeline', snapshot.cluster.name);
   const { data: liveRange = '1h' } = useQuery({ ...defaultRangeQuery(cluster), enabled: false });
   const view = useTimelineView(
     useStableValue(presetAt(at === 'live' ? liveRange : '1h', at, extentOf(snapshot, nowMs))),

@@ -77,3 +77,13 @@ it.each([
   const moments = { beforeAtMs: 99, duringAtMs, afterAtMs: 230 };
   expect(momentOf(lane('h1'), { problems: [], endedAtMs: 220 }, { log: [], moments })).toBe(atMs);
 });
+
+it('draws an unknown bar as unreachable only during an outage of the whole cluster', () => {
+  const course = courseOf([{ state: 'unknown', fromMs: 0, toMs: 300 }], [], 400, [
+    { fromMs: 100, toMs: 300 },
+  ]);
+  expect(course.map(({ fromMs, value }) => [fromMs, value.shape])).toEqual([
+    [0, 'unknown'],
+    [100, 'offline'],
+  ]);
+});

@@ -7,6 +7,7 @@ import type { ReviewBar, ReviewLane, ReviewResponse } from '~wire/review.ts';
 import type { LaneStates } from '../../../../core/components/lanes/lane-states.ts';
 import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
 import type { At } from '../../../../core/url/at.tsx';
+import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 
 export const SHAPE_LABELS: Readonly<Record<StatusShapeKind, string>> = {
@@ -30,12 +31,20 @@ const worstFirst = (bars: readonly ReviewBar[], endMs: number): (ReviewBar & Bou
         b.toMs - b.fromMs - (a.toMs - a.fromMs),
     );
 
-/** Lays the incident's bars over the recorded states. Time that neither covers has no state. */
-export function courseOf(bars: readonly ReviewBar[], recorded: LaneStates, endMs: number): LaneStates {
+/**
+ * Lays the incident's bars over the recorded states. Time that neither covers has no state. `unreachable` is
+ * the time in which the subject did not respond during an outage of the whole cluster.
+ */
+export function courseOf(
+  bars: readonly ReviewBar[],
+  recorded: LaneStates,
+  endMs: number,
+  unreachable: readonly Bounds[] = [],
+): LaneStates {
   const sorted = worstFirst(bars, endMs);
-  const edges = [...new Set([...sorted, ...recorded].flatMap(({ fromMs, toMs }) => [fromMs, toMs]))].toSorted(
-    (a, b) => a - b,
-  );
+  const edges = [
+    ...new Set([...sorted, ...recorded, ...unreachable].flatMap(({ fromMs, toMs }) => [fromMs, toMs])),
+  ].toSorted((a, b) => a - b);
   return edges.flatMap((fromMs, index) => {
     const bar = sorted.find((each) => each.fromMs <= fromMs && fromMs < each.toMs);
     const shape = bar && SHAPES[bar.state];
@@ -44,7 +53,9 @@ export function courseOf(bars: readonly ReviewBar[], recorded: LaneStates, endMs
     // The review can know that an unobserved instance kept running, but not of one that was down next.
     const isDownNext = toMs !== undefined && intervalAt(recorded, toMs)?.value.shape === 'offline';
     const around = state?.shape === 'unknown' && !isDownNext ? UNOBSERVED : state;
-    const value = shape ? { shape, label: SHAPE_LABELS[shape] } : around;
+    const own = shape ? { shape, label: SHAPE_LABELS[shape] } : around;
+    const isUnreachable = unreachable.some((each) => each.fromMs <= fromMs && fromMs < each.toMs);
+    const value = isUnreachable && own?.shape === 'unknown' ? LEVEL_STYLES.unreachable : own;
     return value === undefined || toMs === undefined ? [] : { fromMs, toMs, value };
   });
 }

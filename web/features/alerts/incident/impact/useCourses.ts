@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { followName, underLastNames } from '~domain/members/renames.ts';
+import { unreachablePeriods } from '~domain/summary/unreachable.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ReviewLane } from '~wire/review.ts';
@@ -14,7 +15,7 @@ import {
   memberStates,
   problemsByMember,
 } from '../../../../core/components/lanes/lane-states.ts';
-import { endLane, lanesOf } from '../../../../core/components/lanes/member-lanes.ts';
+import { endLane, lanesOf, silencesOf } from '../../../../core/components/lanes/member-lanes.ts';
 import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
 import { type Bounds, endedAt, toIntervals } from '../../../../lib/time/intervals.ts';
 import { SHAPE_LABELS, courseOf, previewOf } from './lane-course.ts';
@@ -52,6 +53,12 @@ function recordedStates(
   return memberStates(lane, problemsByMember(own)(lastName), toMs, (_problem, shape) => SHAPE_LABELS[shape]);
 }
 
+function unreachableTime({ kind, name }: ProblemSubject, history: StatusHistory | undefined): Bounds[] {
+  if (history === undefined || (kind !== 'cluster' && kind !== 'member')) return [];
+  const periods = name === null ? unreachablePeriods(history) : silencesOf(lanesOf(history)(name));
+  return periods.map(({ fromMs, toMs }) => ({ fromMs, toMs: Math.min(toMs, history.toMs) }));
+}
+
 /** Adds the states around the incident to its lanes. Until these have been read, a lane has only its bars. */
 export function useCourses(
   cluster: string,
@@ -86,6 +93,7 @@ export function useCourses(
             toMs: lane.bars.at(-1)?.toMs ?? endMs,
           }),
           endMs,
+          unreachableTime(lane.subject, history),
         ),
       })),
     [lanes, history, spans, endMs],
