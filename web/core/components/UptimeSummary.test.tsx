@@ -10,12 +10,12 @@ import { UptimeSummary } from './UptimeSummary.tsx';
  * Renders the summary for `recordedMs` of history with a data gap of `missedMs`. node-1 was always up, and
  * the cluster 99.5% of the time.
  */
-function renderSummary(recordedMs: number, missedMs = 0, member?: string): string {
+function renderSummary(recordedMs: number, missedMs = 0, member?: string, bound = {}): string {
   const recording = { ...snapshotOf().recording, firstMs: NOW_MS - recordedMs };
   const snapshot = snapshotOf({ recording });
   const ranges = [1, 30, 90].map((days): Uptime['ranges'][number] => {
     const recorded = (Math.min(recordedMs, days * DAY) - missedMs) / (days * DAY);
-    return { days, cluster: { up: 0.995, recorded }, members: { 'node-1': { up: 1, recorded } } };
+    return { days, cluster: { up: 0.995, recorded, ...bound }, members: { 'node-1': { up: 1, recorded } } };
   });
   const client = new QueryClient();
   client.setQueryData(uptimeQuery('prod', 'live', false).queryKey, { nowMs: NOW_MS, ranges });
@@ -46,6 +46,12 @@ test.each([
   ],
 ])('summarizes a history %s', (_what, recordedMs, missedMs, words) => {
   expect(renderSummary(recordedMs, missedMs)).toBe(words);
+});
+
+test('gives a lower bound if the cluster was unreachable', () => {
+  expect(renderSummary(DAY, 0, undefined, { upAtLeast: 0.9 })).toBe(
+    'Database available at least 90.00% over 24 h',
+  );
 });
 
 test('shows the share of time that a member was reachable', () => {

@@ -42,7 +42,9 @@ export function UptimeSummary({ snapshot, member }: UptimeSummaryProps) {
       : days === 1
         ? 'over 24 h'
         : `over ${days} days`;
-    return `${formatShare(share.up)} ${range}${missing}`;
+    const up =
+      share.upAtLeast === undefined ? formatShare(share.up) : `at least ${formatShare(share.upAtLeast)}`;
+    return `${up} ${range}${missing}`;
   });
   if (summaries.length === 0) return null;
   return `${member === undefined ? 'Database available' : 'Reachable'} ${summaries.join(', ')}`;

@@ -433,13 +433,18 @@ export const formatDurationShare = (ms: number, ofMs: number): string =>
   ms === 0 ? formatPreciseDuration(0) : `${formatPreciseDuration(ms)} (${formatShare(ms / ofMs)})`;
 
 /**
- * Formats a share of the time with a known status. Rollcall cannot tell whether an unreachable cluster was running,
- * so that time leaves only a lower bound.
+ * `share` is a share of the time with a known status. Rollcall cannot tell whether an unreachable cluster was running,
+ * so that time leaves only a lower bound. Returns undefined if there was none.
  */
-function formatKnownShare(upMs: number, share: number | null, unreachableMs: number): string {
-  if (share === null || share === 0 || unreachableMs === 0) return formatShare(share);
+export function lowerBoundOf(upMs: number, share: number | null, unreachableMs: number): number | undefined {
+  if (share === null || share === 0 || unreachableMs === 0) return undefined;
   const knownMs = upMs / share;
-  return `at least ${formatShare(upMs / (knownMs + unreachableMs))}`;
+  return upMs / (knownMs + unreachableMs);
+}
+
+function formatKnownShare(upMs: number, share: number | null, unreachableMs: number): string {
+  const bound = lowerBoundOf(upMs, share, unreachableMs);
+  return bound === undefined ? formatShare(share) : `at least ${formatShare(bound)}`;
 }
 
 export const formatAvailableShare = ({

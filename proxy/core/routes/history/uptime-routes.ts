@@ -3,7 +3,7 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { availability } from '../../domain/summary/availability.ts';
+import { availability, lowerBoundOf } from '../../domain/summary/availability.ts';
 import { DAY_MS } from '../../domain/time.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { NO_HISTORY } from '../../http/request/at.ts';
@@ -72,9 +72,14 @@ async function uptimeAt({ history }: Cluster, atMs: number, nowMs: number): Upti
     nowMs: atMs,
     ranges: DAYS.map((days) => {
       const { cluster, members } = availability(value, atMs - days * DAY_MS, atMs);
+      const upAtLeast = lowerBoundOf(cluster.availableMs, cluster.availableShare, cluster.unreachableMs);
       return {
         days,
-        cluster: { up: cluster.availableShare, recorded: cluster.recordedShare },
+        cluster: {
+          up: cluster.availableShare,
+          recorded: cluster.recordedShare,
+          ...(upAtLeast !== undefined && { upAtLeast }),
+        },
         members: Object.fromEntries(
           members.map(({ member, upShare, recordedShare }) => [
             member,
