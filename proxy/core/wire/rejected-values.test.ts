@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
-import { withoutRejectedValues } from './rejected-values.ts';
+import { errorOfOperation, withoutRejectedValues } from './rejected-values.ts';
 
 it.each([
   [
     'Invalid config: Invalid raw.lxc line: lxc.environment PASSWORD:hunter',
     'Invalid config: Invalid raw.lxc line: [hidden]',
+  ],
+  [
+    'Failed getting ID map: Invalid ID map line "hunter"',
+    'Failed getting ID map: Invalid ID map line [hidden]',
   ],
   ['Invalid raw.lxc line: correct horse', 'Invalid raw.lxc line: [hidden]'],
   [
@@ -59,6 +63,10 @@ it.each([
 
 it.each([
   '',
+  'Invalid config: Memory limit is too low (minimum 1MiB)',
+  'Invalid config: Schedule must be of the form: <minute> <hour> <day-of-month> <month> <day-of-week>',
+  'Device validation failed for "eth0": Invalid MAC address, must be 6 bytes of hex separated by colons',
+  'Failed add validation for device "data": Failed loading "volume-1" from project "default": Storage volume not found',
   'Failed start validation for device "nas": Missing source path "/srv/nas" for disk "nas"',
   'Failed to start device "eth0": Parent device "br0" doesn\'t exist',
   'Create backup: Failed copying file content "/var/mail/inbox": io: read/write on closed pipe',
@@ -71,4 +79,17 @@ it.each([
   'Failed add validation for device "eth0": Failed loading network: Network not found',
 ])('keeps %j', (error) => {
   expect(withoutRejectedValues(error)).toBe(error);
+});
+
+it.each([
+  ['Updating instance', 'Failed starting device "e9": Invalid propagation mode [hidden]'],
+  ['Starting instance', 'Failed starting device "e9": Invalid propagation mode "hunter"'],
+])('hides a value in an unfamiliar error only if the operation is an edit: %s', (description, expected) => {
+  const err = 'Failed starting device "e9": Invalid propagation mode "hunter"';
+  expect(errorOfOperation({ description, err })).toBe(expected);
+});
+
+it('keeps the reason of a failed edit that has no value', () => {
+  const err = 'Failed updating device "root": no space left on device';
+  expect(errorOfOperation({ description: 'Updating instance', err })).toBe(err);
 });

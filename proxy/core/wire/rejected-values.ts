@@ -16,6 +16,7 @@ const VALIDATION_START = anyOf([
   /[Cc]annot set ["'][^\s"']{1,200}["'] to /,
   /Device validation failed|Failed (?:(?:add|update) validation|validating config|validation of)/,
   /Failed (?:to set|setting) LXC config|Parse AppArmor profile/,
+  /Failed getting ID map|Invalid ID map/,
 ]);
 
 /** The parts of a validation error that are not values. */
@@ -24,11 +25,12 @@ const SAFE_PART = anyOf(
     // A stored error passes through again when it is read.
     /\s+|\[hidden\]/,
     // Keys, and the names of other objects.
-    /(?:key:?|option|config|[Cc]annot set|validation of|for|source path) (?:"[^\s"]+"|'[^\s']+')/,
+    /(?:key:?|option|config|[Cc]annot set|validation of|for|Failed loading|(?:source|same) path) (?:"[^\s"]+"|'[^\s']+')/,
     /(?:container|device|disk|instance|network|pool|profile|project|virtual-machine|volume) "[^\s"]+"/,
     /"[^\s"]+"(?= is not supported for| requires a subkey| value\b)|key: [\w.-]+(?=\s|$)/,
     // The values that the server would accept.
     /\(not one of \[[^\]]*\]\)|between \d+ and \d+|\(and \d+ more errors\)/,
+    /\(minimum \d+\w*\)|6 bytes of hex|form: <minute> <hour> <day-of-month> <month> <day-of-week>/,
     // Words. Anything with other characters may be a value without quotes.
     /(?:IPv[46]|u?int\d\d?|(?:ipv[46]|[A-Za-z]+)(?:[._/'-][A-Za-z]+)*\*?)?[.,]?(?=[\s:]|$)/,
   ],
@@ -46,12 +48,23 @@ function matchAt(pattern: RegExp, text: string, index: number): string {
   return pattern.exec(text)?.[0] ?? '';
 }
 
-/**
- * Returns other errors unchanged. A value without quotes has no recognizable end, so the rest of the text goes with it.
- */
+/** Returns other errors unchanged. */
 export function withoutRejectedValues(error: string): string {
-  let index = error.search(VALIDATION_START);
-  if (index < 0) return error;
+  const start = error.search(VALIDATION_START);
+  return start < 0 ? error : withoutValuesFrom(error, start);
+}
+
+const EDITS: ReadonlySet<string> = new Set(['Updating instance', 'Updating profile']);
+
+/** A failed edit can quote a value in any wording, as when a device or a kernel module fails to load. */
+export const errorOfOperation = ({ description, err }: { description: string; err: string }): string =>
+  EDITS.has(description) && !VALIDATION_START.test(err)
+    ? withoutValuesFrom(err, 0)
+    : withoutRejectedValues(err);
+
+/** A value without quotes has no recognizable end, so the rest of the text goes with it. */
+function withoutValuesFrom(error: string, start: number): string {
+  let index = start;
   let kept = error.slice(0, index);
   let clause = '';
   while (index < error.length) {

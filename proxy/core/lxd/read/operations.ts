@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { abridge } from '../../domain/text/abridge.ts';
 import type { Operation } from '../../wire/operation.ts';
-import { withoutRejectedValues } from '../../wire/rejected-values.ts';
+import { errorOfOperation } from '../../wire/rejected-values.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { withoutGoValues } from '../go-values.ts';
 import { progressOf } from './progress.ts';
@@ -61,7 +61,7 @@ export const OperationSchema = z
   .transform(({ created_at, updated_at, metadata, resources, requestor, ...operation }): Operation => ({
     ...operation,
     description: operation.description.slice(0, MAX_CHARS),
-    err: abridge(withoutGoValues(withoutRejectedValues(operation.err)), MAX_CHARS),
+    err: abridge(withoutGoValues(errorOfOperation(operation)), MAX_CHARS),
     createdAtMs: created_at,
     updatedAtMs: updated_at,
     progress: progressOf(metadata),

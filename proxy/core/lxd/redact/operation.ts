@@ -5,7 +5,7 @@
  */
 
 import { z } from 'zod';
-import { withoutRejectedValues } from '../../wire/rejected-values.ts';
+import { errorOfOperation } from '../../wire/rejected-values.ts';
 import { MAX_NAME, clip, toApiPath } from './text.ts';
 
 export const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;
@@ -54,10 +54,7 @@ const Raw = z.object({
   resources: fields,
   metadata: fields,
   may_cancel: z.boolean().catch(false),
-  err: z
-    .string()
-    .catch('')
-    .transform((value) => clip(withoutRejectedValues(value))),
+  err: z.string().catch(''),
   location: name,
   err_code: z.number().optional().catch(undefined),
   requestor: z.object({ username: name, protocol: name, address: name }).optional().catch(undefined),
@@ -81,6 +78,7 @@ export function redactOperation(raw: unknown): RedactedOperation | null {
   const { resources, metadata, err_code, requestor, ...rest } = parsed.data;
   return {
     ...rest,
+    err: clip(errorOfOperation(rest)),
     resources: resources === null || resources === undefined ? null : redactResources(resources),
     metadata: rest.class === 'token' || !metadata ? null : progressIn(metadata),
     ...(err_code !== undefined && { err_code }),
