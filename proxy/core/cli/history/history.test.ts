@@ -396,8 +396,15 @@ describe('a backup over an earlier one', () => {
     expect(await names()).toEqual(['b.db', 'b.db.files']);
   });
 
-  test.each(['', 'no database '.repeat(100)])('replaces a file that is no backup (%#)', async (content) => {
-    await writeFile(inside('b.db'), content);
+  test('keeps a damaged backup, which cannot be compared', async () => {
+    const damaged = (await readFile(inside('b.db'))).fill(7, 0, 64);
+    await writeFile(inside('b.db'), damaged);
+    expect((await nightly()).stderr).toMatch(/could not be compared.*b\.db\.kept-1/);
+    expect(damaged.equals(await readFile(inside('b.db.kept-1')))).toBe(true);
+  });
+
+  test('replaces an empty file', async () => {
+    await writeFile(inside('b.db'), '');
     expect(await nightly()).toMatchObject(QUIET);
     expect(await names()).toEqual(['b.db', 'b.db.files']);
   });

@@ -74,8 +74,8 @@ export async function whyKeepBackup(earlier: string, later: string): Promise<str
   const origins = await attempt(() => originsOf(earlier));
   if (!origins.ok) {
     const { kind, message } = origins.error;
-    const isNoHistory = kind === 'corrupt' || kind === 'failed';
-    return isNoHistory ? null : `could not be compared with the history (${message})`;
+    // An empty file has no tables. A damaged one may still be the only copy.
+    return kind === 'failed' ? null : `could not be compared with the history (${message})`;
   }
   const current = await originsOf(later);
   const isOtherHistory = origins.value.size > 0 && ![...origins.value].some((origin) => current.has(origin));
