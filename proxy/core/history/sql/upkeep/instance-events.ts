@@ -91,6 +91,7 @@ async function readPossibleNames(db: Sql, cluster: string, range: TimeRange): Pr
     .where('cluster', '=', cluster)
     .where('kind', 'like', instanceKind('%'))
     .where('name', 'not like', instanceName({ project: 'default', name: '%' }))
+    .where('first_ms', '<=', range.toMs + EVENT_MARGIN_MS)
     .where((eb) => eb.or([eb('gone_ms', 'is', null), eb('gone_ms', '>=', range.fromMs - EVENT_MARGIN_MS)]))
     .execute();
   const namesakes = Map.groupBy(
