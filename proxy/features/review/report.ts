@@ -12,6 +12,7 @@ import {
   availability,
   describeCriticalTime,
   describeUnreachableTime,
+  describeMeasuredTime,
   formatAvailableShare,
   formatOnlineShare,
   formatDurationShare,
@@ -211,7 +212,7 @@ function availabilitySection({ members, cluster, allMs }: Availability, isRange:
   const { levels, unrecordedMs, unreachableMs } = cluster;
   const unknownMs = levels.unknown - unreachableMs;
   const whole = [
-    `The database was available for ${formatAvailableShare(cluster)} of the time with a known status.`,
+    `The database was available for ${formatAvailableShare(cluster)} of ${describeMeasuredTime(cluster)}.`,
     describeCriticalTime(cluster),
     describeUnreachableTime(cluster),
     isRange &&

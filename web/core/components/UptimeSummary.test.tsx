@@ -49,8 +49,8 @@ test.each([
 });
 
 test('gives a lower bound if the cluster was unreachable', () => {
-  expect(renderSummary(DAY, 0, undefined, { upAtLeast: 0.9 })).toBe(
-    'Database available at least 90.00% over 24 h',
+  expect(renderSummary(DAY, DAY / 10, undefined, { upAtLeast: 0.8955 })).toBe(
+    'Database available at least 89.55% over 24 h',
   );
 });
 

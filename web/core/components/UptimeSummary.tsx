@@ -36,7 +36,9 @@ export function UptimeSummary({ snapshot, member }: UptimeSummaryProps) {
     const coversAllHistory = recordedDays < days;
     // If the history is shorter than the range, the time before a member joined does not count as a data gap.
     const recorded = coversAllHistory ? ((whole.recorded ?? 0) * days) / recordedDays : (share.recorded ?? 0);
-    const missing = 1 - recorded < MIN_GAP_SHARE ? '' : ` (no data for ${formatShare(1 - recorded)})`;
+    // The lower bound covers the time in which the cluster was unreachable, so that is no gap.
+    const gap = 1 - recorded * (share.upAtLeast ? share.up / share.upAtLeast : 1);
+    const missing = gap < MIN_GAP_SHARE ? '' : ` (no data for ${formatShare(gap)})`;
     const range = coversAllHistory
       ? 'since the first record'
       : days === 1

@@ -453,6 +453,10 @@ export const formatAvailableShare = ({
   unreachableMs,
 }: ClusterAvailability): string => formatKnownShare(availableMs, availableShare, unreachableMs);
 
+/** Names the time of which `formatAvailableShare` is a share. */
+export const describeMeasuredTime = ({ unreachableMs }: ClusterAvailability): string =>
+  unreachableMs === 0 ? 'the time with a known status' : 'the observed time';
+
 export const formatOnlineShare = ({ lxd, onlineShare, unreachableMs }: MemberAvailability): string =>
   formatKnownShare(lxd.online, onlineShare, unreachableMs);
 

@@ -2,6 +2,7 @@ import { lazy, useMemo } from 'react';
 import {
   type ClusterAvailability,
   availability,
+  describeMeasuredTime,
   formatAvailableShare,
   timesByLook,
 } from '~domain/summary/availability.ts';
@@ -78,8 +79,8 @@ function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
   return (
     <p className="flex flex-wrap items-center gap-x-5 gap-y-1 border-b border-line px-5 py-2.5">
       <span>
-        The database was <strong className="font-semibold">available {formatAvailableShare(stats)}</strong> of
-        the time with a known status
+        The database was <strong className="font-semibold">available {formatAvailableShare(stats)}</strong> of{' '}
+        {describeMeasuredTime(stats)}
       </span>
       {unrecordedMs > 0 && <span className="text-soft">no data for {formatShare(unrecordedMs / allMs)}</span>}
       {timesByLook(stats)
