@@ -51,7 +51,7 @@ const WEB_BASE = ['../ui', '../lib'];
  * The paths that each folder may import, relative to its parent. A later entry replaces an earlier one for the same
  * file. Tests are exempt.
  */
-const ALLOWED_IMPORTS: Record<string, Record<string, string[]>> = {
+export const ALLOWED_IMPORTS: Record<string, Record<string, string[]>> = {
   web: { features: ['core', 'ui', 'lib'], ui: ['lib'], lib: [] },
   'web/core': {
     pages: ['components', 'url', 'api', ...WEB_BASE],
@@ -94,13 +94,17 @@ const GLOBAL_RESTRICTIONS: Restriction[] = [
   { group: ['**/index', '**/index.ts'], message: 'Import the file, not a folder index.' },
 ];
 
+const PROXY_CODE = ['**/proxy/**', '#app/**', '#core/**', '#features/**', '#sim/**', '#testing/**'];
+const WEB_CODE = ['**/web/**', '#web/**'];
+const TEST_CODE = ['**/e2e/**', '#e2e/**', '**/bench/**'];
+
 const NO_NODE: Restriction = {
   group: ['node:*'],
   message: 'Node.js modules are not available in the browser.',
 };
 const WEB: Restriction[] = [
   {
-    group: ['**/proxy/**', '**/e2e/**', '**/bench/**'],
+    group: [...PROXY_CODE, ...TEST_CODE],
     message: 'The web app may import proxy code only through ~wire/*, ~domain/* and ~features/*.',
   },
   NO_NODE,
@@ -112,7 +116,7 @@ const NO_SERVER_CODE: Restriction = {
 };
 const NO_PAGE: Restriction = { group: ['**/*Page.tsx'], message: 'Only the routes import a page.' };
 const PROXY: Restriction = {
-  group: ['**/web/**', '**/e2e/**', '**/bench/**', '~wire/*', '~domain/*', '~features/**'],
+  group: [...WEB_CODE, ...TEST_CODE, '~wire/*', '~domain/*', '~features/**'],
   message: 'The proxy must not import from web, e2e or bench, or use the aliases of the web app.',
 };
 
@@ -164,18 +168,20 @@ const restrictions = [
   restrict(
     'e2e/**',
     [],
-    [{ group: ['**/web/**'], message: 'End-to-end tests must not import the web app.' }],
+    [{ group: WEB_CODE, message: 'End-to-end tests must not import the web app.' }],
   ),
   // A checker that shared rules with the product would share its mistakes.
   restrict('e2e/simulation/check/**', TESTS, [
     {
       // A negated pattern exempts an import from all other groups, so this group repeats them.
       group: [
-        '**/proxy/**',
+        ...PROXY_CODE,
         '!**/proxy/core/wire/**',
+        '!#core/wire/**',
         '!**/proxy/features/*/wire/**',
+        '!#features/*/wire/**',
         '~domain/*',
-        '**/web/**',
+        ...WEB_CODE,
         ...GLOBAL_RESTRICTIONS.flatMap(({ group }) => group),
       ],
       message: 'The checker may import only the wire schemas, and nothing from domain/ or features/.',

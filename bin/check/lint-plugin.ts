@@ -1,6 +1,7 @@
 /** The project's own lint rules. */
 
 import { posix, sep } from 'node:path';
+import { resolveImport, subpathOf } from './subpaths.ts';
 
 /** Paths are relative to the checkout. */
 export type Boundary = {
@@ -11,37 +12,58 @@ export type Boundary = {
   isolatesSubfolders: boolean;
 };
 
-// The parts of the ESLint rule API that this rule uses.
+// The parts of the ESLint rule API that these rules use.
 type Source = { value?: unknown };
 type Visitor = Record<string, (node: { source: Source | null }) => void>;
-type RuleContext = {
+type Fixer = { replaceText(node: Source, text: string): unknown };
+type RuleContext<Options = []> = {
   filename: string;
-  options: [Boundary];
-  report(problem: { node: Source; message: string }): void;
+  options: Options;
+  report(problem: { node: Source; message: string; fix?: (fixer: Fixer) => unknown }): void;
 };
 
-/** Enforces the layers in oxlint.config.ts. Unlike `no-restricted-imports`, it resolves relative paths. */
-function checkBoundaries(context: RuleContext): Visitor {
+function onImports(check: (specifier: string, node: Source) => void): Visitor {
+  const visit: Visitor[string] = ({ source }) => {
+    if (typeof source?.value === 'string') check(source.value, source);
+  };
+  return {
+    ImportDeclaration: visit,
+    ImportExpression: visit,
+    ExportAllDeclaration: visit,
+    ExportNamedDeclaration: visit,
+  };
+}
+
+/** Enforces the layers in oxlint.config.ts. Unlike `no-restricted-imports`, it resolves relative and subpath imports. */
+function checkBoundaries(context: RuleContext<[Boundary]>): Visitor {
   const [{ folder, allowed, isolatesSubfolders }] = context.options;
   const file = context.filename.replaceAll(sep, '/');
-  const directory = posix.dirname(file.slice(file.lastIndexOf(`/${folder}/`) + 1));
-  const [subfolder = ''] = posix.relative(folder, directory).split('/');
+  const root = file.slice(0, file.lastIndexOf(`/${folder}/`) + 1);
+  const [subfolder = ''] = posix.relative(root + folder, posix.dirname(file)).split('/');
   const own = isolatesSubfolders ? posix.join(folder, subfolder) : folder;
   const importable = [own, ...allowed];
 
-  const check: Visitor[string] = ({ source }) => {
-    if (typeof source?.value !== 'string' || !source.value.startsWith('.')) return;
-    const target = posix.join(directory, source.value);
-    if (importable.some((path) => target === path || target.startsWith(`${path}/`))) return;
-    const message = `'${source.value}' import is restricted. This file may import only from ${importable.join(', ')}. See oxlint.config.ts.`;
-    context.report({ node: source, message });
-  };
-  return {
-    ImportDeclaration: check,
-    ImportExpression: check,
-    ExportAllDeclaration: check,
-    ExportNamedDeclaration: check,
-  };
+  return onImports((specifier, node) => {
+    const target = resolveImport(file, specifier);
+    if (target === undefined || importable.some((path) => `${target}/`.startsWith(`${root}${path}/`))) return;
+    const message = `'${specifier}' import is restricted. This file may import only from ${importable.join(', ')}. See oxlint.config.ts.`;
+    context.report({ node, message });
+  });
+}
+
+/** A subpath cannot leave its package, so the few imports from web/ into other folders stay relative. */
+function checkClimbs(context: RuleContext): Visitor {
+  const file = context.filename.replaceAll(sep, '/');
+  return onImports((specifier, node) => {
+    const target = specifier.startsWith('../../') ? resolveImport(file, specifier) : undefined;
+    const subpath = target && subpathOf(file, target);
+    if (!subpath) return;
+    context.report({
+      node,
+      message: `'${specifier}' climbs two or more folders. Use '${subpath}'.`,
+      fix: (fixer) => fixer.replaceText(node, `'${subpath}'`),
+    });
+  });
 }
 
 type TemplatePart = { value: { raw: string }; tail: boolean };
@@ -65,6 +87,7 @@ export default {
   meta: { name: 'rollcall' },
   rules: {
     boundaries: { meta: { schema: [{ type: 'object' }] }, create: checkBoundaries },
+    'subpath-imports': { meta: { fixable: 'code' }, create: checkClimbs },
     'no-query-concatenation': { create: checkQueries },
   },
 };
