@@ -26,13 +26,8 @@ export default defineConfig({
     renderInDevelopment(),
     compressAssets(),
   ],
-  resolve: {
-    alias: {
-      '~wire': `${import.meta.dirname}/proxy/core/wire`,
-      '~domain': `${import.meta.dirname}/proxy/core/domain`,
-      '~features': `${import.meta.dirname}/proxy/features`,
-    },
-  },
+  // web/tsconfig.json declares the aliases into the proxy.
+  resolve: { tsconfigPaths: true },
   // Assets refer to each other by relative URLs, so one build works under any base path.
   experimental: {
     renderBuiltUrl: (_file, { hostType }) => (hostType === 'html' ? undefined : { relative: true }),

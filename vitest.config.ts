@@ -48,12 +48,6 @@ const UNIT_OPTIONS: TestUserConfig = {
 
 const DAEMON_SETUP = './e2e/clusters/global-setup.ts';
 
-const alias = {
-  '~wire': `${import.meta.dirname}/proxy/core/wire`,
-  '~domain': `${import.meta.dirname}/proxy/core/domain`,
-  '~features': `${import.meta.dirname}/proxy/features`,
-};
-
 /** These files take the longest. They start first to shorten the whole run. */
 const LONG_RUNNING =
   /\.slow\.|\/(?:lxd|simulation)\.integration\.|\/transcripts(?:\/pages)?\.test\.ts$|\/(?:package|release|launcher|actions|disturbed-actions|outage|postgres-proxies|postgres-takeover)\.system\.ts$|\/(?:placement|rolling-maintenance|instance-monitoring)\/[^/]+\.system\.ts$/;
@@ -72,7 +66,7 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: LongFirst },
     projects: [
       {
-        resolve: { alias },
+        resolve: { tsconfigPaths: true },
         test: {
           name: 'unit',
           ...tierOf(mode),
@@ -83,7 +77,6 @@ export default defineConfig(({ mode }) => ({
         },
       },
       {
-        resolve: { alias },
         test: {
           name: 'contract',
           ...tierOf(mode),
@@ -96,7 +89,6 @@ export default defineConfig(({ mode }) => ({
         },
       },
       {
-        resolve: { alias },
         test: {
           name: 'system',
           ...tierOf(mode),
