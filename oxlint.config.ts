@@ -165,11 +165,7 @@ const restrictions = [
     NO_NODE,
     { group: ['zod', 'zod/mini'], message: 'Schemas belong in a wire folder.' },
   ]),
-  restrict(
-    'e2e/**',
-    [],
-    [{ group: WEB_CODE, message: 'End-to-end tests must not import the web app.' }],
-  ),
+  restrict('e2e/**', [], [{ group: WEB_CODE, message: 'End-to-end tests must not import the web app.' }]),
   // A checker that shared rules with the product would share its mistakes.
   restrict('e2e/simulation/check/**', TESTS, [
     {

@@ -3,17 +3,17 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { toStoredValue } from '../../proxy/core/domain/resources/metrics.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../proxy/core/domain/time.ts';
-import { VIEW_KINDS, instanceKind } from '../../proxy/core/history/facts.ts';
-import { historyFile } from '../../proxy/core/history/location/location.ts';
-import { incidentRecords } from '../../proxy/core/history/read/incidents.ts';
-import { unwrap } from '../../proxy/core/history/read/store-reads.ts';
-import { openSqlite } from '../../proxy/core/history/sqlite.ts';
-import type { Fact, Sample, UsageSample } from '../../proxy/core/history/store.ts';
-import { INCIDENT_KIND, PastIncident } from '../../proxy/core/history/stored/incident-records.ts';
-import { batch } from '../../proxy/core/history/testing/batches.ts';
-import { readReleased } from '../../proxy/testing/released.ts';
+import { toStoredValue } from '#core/domain/resources/metrics.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import { VIEW_KINDS, instanceKind } from '#core/history/facts.ts';
+import { historyFile } from '#core/history/location/location.ts';
+import { incidentRecords } from '#core/history/read/incidents.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import type { Fact, Sample, UsageSample } from '#core/history/store.ts';
+import { INCIDENT_KIND, PastIncident } from '#core/history/stored/incident-records.ts';
+import { batch } from '#core/history/testing/batches.ts';
+import { readReleased } from '#testing/released.ts';
 
 export const INCIDENTS = 2000;
 /** A search without a match reads every incident. */

@@ -1,14 +1,14 @@
 /** Extends a short recording of the simulated site to a month, in which one recorded CI job is repeated. */
 
-import { DAY_MS, HOUR_MS } from '../../proxy/core/domain/time.ts';
-import { VIEW_KINDS, instanceKind, instanceName } from '../../proxy/core/history/facts.ts';
-import { historyFile } from '../../proxy/core/history/location/location.ts';
-import { incidentRecords } from '../../proxy/core/history/read/incidents.ts';
-import { unwrap } from '../../proxy/core/history/read/store-reads.ts';
-import { openSqlite } from '../../proxy/core/history/sqlite.ts';
-import type { Batch } from '../../proxy/core/history/store.ts';
-import { INCIDENT_KIND, PastIncident } from '../../proxy/core/history/stored/incident-records.ts';
-import { batch } from '../../proxy/core/history/testing/batches.ts';
+import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
+import { VIEW_KINDS, instanceKind, instanceName } from '#core/history/facts.ts';
+import { historyFile } from '#core/history/location/location.ts';
+import { incidentRecords } from '#core/history/read/incidents.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import type { Batch } from '#core/history/store.ts';
+import { INCIDENT_KIND, PastIncident } from '#core/history/stored/incident-records.ts';
+import { batch } from '#core/history/testing/batches.ts';
 import { CLUSTER_KEY as cluster } from './rollcall.ts';
 import { CI_PROJECT, WHOLE_JOB } from './simulated-site.ts';
 

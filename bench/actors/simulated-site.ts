@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
-import { type Sim, type SimOptions, startSim } from '../../proxy/sim/sim.ts';
+import { type Sim, type SimOptions, startSim } from '#sim/sim.ts';
 import type { Scope } from '../harness/scope.ts';
 import { CLUSTER_KEY } from './rollcall.ts';
 

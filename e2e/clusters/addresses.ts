@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import type { Address } from '../../proxy/core/lxd/address.ts';
+import type { Address } from '#core/lxd/address.ts';
 
 /** Assigns listen addresses to members, which are numbered from 1. */
 export type Network = { addressOf(member: number): Address };

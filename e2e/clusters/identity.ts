@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import * as certificates from '../../proxy/core/util/self-signed.ts';
+import * as certificates from '#core/util/self-signed.ts';
 import type { Identity } from './cluster.ts';
 
 /**

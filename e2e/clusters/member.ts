@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Address, formatAddress } from '../../proxy/core/lxd/address.ts';
+import { type Address, formatAddress } from '#core/lxd/address.ts';
 import { makeDaemon, type Daemon } from './daemon.ts';
 import { OFFLINE_ENVIRONMENT } from './offline.ts';
 import { pollFor } from './poll-for.ts';

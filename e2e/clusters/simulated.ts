@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SimControl } from '../../proxy/sim/control.ts';
-import { startSim, type SimOptions } from '../../proxy/sim/sim.ts';
+import type { SimControl } from '#sim/control.ts';
+import { startSim, type SimOptions } from '#sim/sim.ts';
 import { makeAdministrator } from './administrator.ts';
 import { cancellable } from './cancellable.ts';
 import type { TestCluster } from './cluster.ts';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect } from 'vitest';
-import type { Service } from '../../proxy/app/serve.ts';
-import { openSqlite } from '../../proxy/core/history/sqlite.ts';
+import type { Service } from '#app/serve.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
 import {
   type Action,
   ActionPreview,
@@ -9,8 +9,8 @@ import {
   type ActionRun,
   ActionStarted,
   ActionsResponse,
-} from '../../proxy/core/wire/action.ts';
-import { startService } from '../../proxy/testing/service.ts';
+} from '#core/wire/action.ts';
+import { startService } from '#testing/service.ts';
 import type { Identity } from '../clusters/cluster.ts';
 import { eventually } from './eventually.ts';
 import type { Subject } from './subject.ts';

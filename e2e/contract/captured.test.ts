@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { type Sim, startSim } from '../../proxy/sim/sim.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
 import { withoutLaterFields } from './differences.ts';
 import { connectTo } from './https.ts';
 import { Success } from './shapes/envelope.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect as expectPage } from '@playwright/test';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { type CertifiedKey, P256, selfSigned } from '../../proxy/core/util/self-signed.ts';
+import { type CertifiedKey, P256, selfSigned } from '#core/util/self-signed.ts';
 import { listen } from '../browsers/driver.ts';
 import { type AfterSetup, startAfterSetup } from '../fixtures/after-setup.ts';
 import { HEALTHY } from '../fixtures/healthy.ts';

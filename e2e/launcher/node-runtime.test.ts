@@ -2,7 +2,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ensureNode, failureOf } from '../../bin/node-runtime.mjs';
+import { ensureNode, failureOf } from '#bin/node-runtime.mjs';
 
 /** Writes a script that replaces the downloaded Node executable. */
 function fakeNode(text: string): string {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { expect, vi } from 'vitest';
-import { ClusterResponse } from '../../proxy/core/wire/api.ts';
+import { ClusterResponse } from '#core/wire/api.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 
 export type ProgramOptions = { cwd: string; env: NodeJS.ProcessEnv };

@@ -1,6 +1,6 @@
 /** Installs a missing Chromium where that is possible. Otherwise the browser tests say why they are skipped. */
 
-import { untilInterrupted } from '../../bin/program.ts';
+import { untilInterrupted } from '#bin/program.ts';
 import { APT_INSTALL, download, isRootOnDebian, run } from './apt.ts';
 import { whyNoChromium } from './chromium.ts';
 import { ALL_NEEDS } from './needs.ts';

@@ -1,6 +1,6 @@
 /** `npm run test:install`: installs the system packages of the tests. Started by bin/npm-scripts.mjs. */
 
-import { untilInterrupted } from '../../bin/program.ts';
+import { untilInterrupted } from '#bin/program.ts';
 import { download, isRootOnDebian, run } from './apt.ts';
 import { type Machine, finishInstallation, install } from './installation.ts';
 import { ALL_NEEDS, INTEGRATION_NEEDS, type Requirement, isInstalled } from './needs.ts';

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fetchServerFingerprint } from '../../proxy/core/http/tls/testing/handshake.ts';
+import { fetchServerFingerprint } from '#core/http/tls/testing/handshake.ts';
 import { pollFor } from '../clusters/poll-for.ts';
 import { findProgram, whyMissing } from '../packages/needs.ts';
 import { freePort } from '../proxy-process.ts';

@@ -1,7 +1,7 @@
 /** The scenes of one cluster with three members. All begin with the same ordinary morning. */
 
-import { DAY_MS } from '../../proxy/core/domain/time.ts';
-import type { Sim } from '../../proxy/sim/sim.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import type { Sim } from '#sim/sim.ts';
 import { acknowledge, startMaintenance, untilMaintained, untilResolved } from './operator.ts';
 import { type Stage, startStage, wait } from './stage.ts';
 

@@ -1,8 +1,8 @@
 /** What the operator does in the scenes. */
 
 import { randomUUID } from 'node:crypto';
-import { type Incident, IncidentsResponse } from '../../proxy/core/wire/incident.ts';
-import { MaintenanceRuns } from '../../proxy/core/wire/maintenance-run.ts';
+import { type Incident, IncidentsResponse } from '#core/wire/incident.ts';
+import { MaintenanceRuns } from '#core/wire/maintenance-run.ts';
 import { type Stage, until } from './stage.ts';
 
 async function openIncidents({ request }: Stage, cluster: string): Promise<Pick<Incident, 'id'>[]> {

@@ -1,6 +1,6 @@
 /** A site of four clusters. A rack has failed, a member is in maintenance, one edge server is dead and the other has lost its container. */
 
-import type { Sim } from '../../proxy/sim/sim.ts';
+import type { Sim } from '#sim/sim.ts';
 import { acknowledge, startMaintenance } from './operator.ts';
 import { type Stage, type StagedCluster, startStage, wait } from './stage.ts';
 

@@ -2,7 +2,7 @@
 
 import { scryptSync } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Sim, type SimOptions, startSim } from '../../proxy/sim/sim.ts';
+import { type Sim, type SimOptions, startSim } from '#sim/sim.ts';
 import { trueClock } from '../simulation/clock.ts';
 import { startReceiver } from '../simulation/receiver.ts';
 import { type Connection, Rollcall } from '../simulation/rollcall.ts';

@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { DAY_MS, MINUTE_MS } from '../../proxy/core/domain/time.ts';
-import { NO_QUORUM } from '../../proxy/features/demo/story.ts';
+import { DAY_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { NO_QUORUM } from '#features/demo/story.ts';
 import { startProxy } from '../proxy-process.ts';
 import {
   PHONE_DARK,

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { MINUTE_MS } from '../../proxy/core/domain/time.ts';
-import { IncidentsResponse } from '../../proxy/core/wire/incident.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { IncidentsResponse } from '#core/wire/incident.ts';
 import { WIDE_DARK, applyVariant, capture, visit } from './capture.ts';
 
 /** Captures the steps of docs/incident-review.md in the demo at `url`. */

@@ -1,9 +1,9 @@
 /** The contract between a run and the checker, which sees only what users see. */
 
-import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
-import type { ClusterResponse } from '../../proxy/core/wire/api.ts';
-import type { Delivery } from '../../proxy/core/wire/incident.ts';
-import type { MaintenancePlan } from '../../proxy/core/wire/maintenance-run.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import type { ClusterResponse } from '#core/wire/api.ts';
+import type { Delivery } from '#core/wire/incident.ts';
+import type { MaintenancePlan } from '#core/wire/maintenance-run.ts';
 import type { FollowedLink } from '../transcripts/links.ts';
 import type { Scenario, Step } from './scenario.ts';
 import type { Truth } from './truth.ts';

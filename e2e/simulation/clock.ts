@@ -3,7 +3,7 @@
  * simulator and the checker must use `trueNow()`.
  */
 
-import { type Clock, systemClock } from '../../proxy/core/util/clock.ts';
+import { type Clock, systemClock } from '#core/util/clock.ts';
 
 /** More than twice as long as a run, so that each timestamp shows by itself on which side of a step it was taken. */
 export const CLOCK_STEP_MS = 4 * 3_600_000;

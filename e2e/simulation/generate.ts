@@ -1,8 +1,8 @@
 /** Derives a cluster and a schedule of overlapping steps from a seed. */
 
-import { hashOf, pick, seededRandom } from '../../proxy/sim/random.ts';
-import type { Random } from '../../proxy/sim/random.ts';
-import { versionNames, versions } from '../../proxy/sim/versions.ts';
+import { hashOf, pick, seededRandom } from '#sim/random.ts';
+import type { Random } from '#sim/random.ts';
+import { versionNames, versions } from '#sim/versions.ts';
 import { isVisible } from './check/observability.ts';
 import { quietStepsOf } from './quiet/step.ts';
 import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';

@@ -2,12 +2,8 @@
 
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { IncidentsResponse } from '../../proxy/core/wire/incident.ts';
-import {
-  type MaintenanceCommand,
-  MaintenancePlan,
-  MaintenanceRuns,
-} from '../../proxy/core/wire/maintenance-run.ts';
+import { IncidentsResponse } from '#core/wire/incident.ts';
+import { type MaintenanceCommand, MaintenancePlan, MaintenanceRuns } from '#core/wire/maintenance-run.ts';
 import { type Api, CLUSTER } from './checker.ts';
 import { inTrueTime, trueNow } from './clock.ts';
 import type { DashboardStep } from './scenario.ts';

@@ -2,7 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { type Result, err, ok } from '../../proxy/core/util/result.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { PROFILES, type Profile } from './generate.ts';
 import type { BatchLimits } from './regressions.ts';
 

@@ -1,6 +1,6 @@
 /** Claims that the web app derives from a response. The checker receives them as observations. */
 
-import { diagnoseUnreachable } from '../../proxy/core/domain/members/unreachable.ts';
+import { diagnoseUnreachable } from '#core/domain/members/unreachable.ts';
 import type { ReadPage } from './checker.ts';
 
 export const readPage: ReadPage = ({ snapshot, verdict }, atMs) => {

@@ -1,8 +1,8 @@
 /** An operator who watches the dashboard and acts on each new problem within seconds. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ClusterResponse } from '../../proxy/core/wire/api.ts';
-import type { Reason } from '../../proxy/core/wire/verdict.ts';
+import type { ClusterResponse } from '#core/wire/api.ts';
+import type { Reason } from '#core/wire/verdict.ts';
 import { type Api, CLUSTER } from './checker.ts';
 import type { ClusterStep, ReactionStep } from './scenario.ts';
 import type { TestedCluster, Truth } from './truth.ts';

@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { AlertMessage } from '../../proxy/core/wire/alerts.ts';
+import { AlertMessage } from '#core/wire/alerts.ts';
 import type { RunLog } from './checker.ts';
 import { inTrueTime, trueNow } from './clock.ts';
 

@@ -4,16 +4,16 @@ import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { InjectOptions, LightMyRequestResponse } from 'fastify';
-import { type Service, serve } from '../../proxy/app/serve.ts';
-import type { Config } from '../../proxy/core/config/config.ts';
-import { systemFiles } from '../../proxy/core/config/files.ts';
-import { DEFAULT_FILE, parseConfig } from '../../proxy/core/config/parse-config.ts';
-import { formatProblem } from '../../proxy/core/config/problems.ts';
-import { openStore } from '../../proxy/core/history/open.ts';
-import { VERSION } from '../../proxy/core/util/version.ts';
-import { type Random, seededRandom } from '../../proxy/sim/random.ts';
-import type { PemPair } from '../../proxy/sim/sim.ts';
-import { STUB_ENROLLER } from '../../proxy/testing/stub-enroller.ts';
+import { type Service, serve } from '#app/serve.ts';
+import type { Config } from '#core/config/config.ts';
+import { systemFiles } from '#core/config/files.ts';
+import { DEFAULT_FILE, parseConfig } from '#core/config/parse-config.ts';
+import { formatProblem } from '#core/config/problems.ts';
+import { openStore } from '#core/history/open.ts';
+import { VERSION } from '#core/util/version.ts';
+import { type Random, seededRandom } from '#sim/random.ts';
+import type { PemPair } from '#sim/sim.ts';
+import { STUB_ENROLLER } from '#testing/stub-enroller.ts';
 import type { Api, CheckResult } from './checker.ts';
 import { createTimelineLog } from './timeline-log.ts';
 

@@ -1,5 +1,5 @@
 import os from 'node:os';
-import { startSim } from '../../proxy/sim/sim.ts';
+import { startSim } from '#sim/sim.ts';
 import { trueClock, trueNow, wallClock } from './clock.ts';
 import type { PreparedFault } from './quiet/fault.ts';
 import { QUIET_FAULTS } from './quiet/faults.ts';

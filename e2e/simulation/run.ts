@@ -2,8 +2,8 @@
 
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXTRA_KINDS } from '../../proxy/core/config/config.ts';
-import { ClustersResponse } from '../../proxy/core/wire/api.ts';
+import { EXTRA_KINDS } from '#core/config/config.ts';
+import { ClustersResponse } from '#core/wire/api.ts';
 import { createChecker } from './check/create-checker.ts';
 import { type Api, CHAT_CHANNEL, CLUSTER, type CheckResult, type RunLog } from './checker.ts';
 import { trueNow } from './clock.ts';

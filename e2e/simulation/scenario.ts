@@ -1,6 +1,6 @@
 /** The input of a simulation run. It is plain JSON, so a shrunk scenario can be saved as a regression test. */
 
-import type { QuietCode } from '../../proxy/core/domain/problems/sensor-reading.ts';
+import type { QuietCode } from '#core/domain/problems/sensor-reading.ts';
 
 export type ServerVersion = 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'lxd-6.10' | 'incus-6' | 'incus-7';
 

@@ -1,7 +1,7 @@
 /** The worker thread that runs scenarios on the virtual clock, one at a time. Started by `runner.ts`. */
 
 import { parentPort } from 'node:worker_threads';
-import { enableFreezing } from '../../proxy/core/util/freeze.ts';
+import { enableFreezing } from '#core/util/freeze.ts';
 import type { Scenario } from './scenario.ts';
 import { installVirtualEnvironment } from './virtual/install.ts';
 

@@ -2,7 +2,7 @@
 
 import { type LevelWithSilent, type Logger, levels } from 'pino';
 import { z } from 'zod';
-import { createLog } from '../../proxy/core/util/log.ts';
+import { createLog } from '#core/util/log.ts';
 import type { CheckResult } from './checker.ts';
 import { trueNow } from './clock.ts';
 

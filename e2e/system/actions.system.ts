@@ -3,8 +3,8 @@
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Action } from '../../proxy/core/wire/action.ts';
-import { messagesOf } from '../../proxy/features/doctor/testing/installation.ts';
+import type { Action } from '#core/wire/action.ts';
+import { messagesOf } from '#features/doctor/testing/installation.ts';
 import { freeNetwork } from '../clusters/addresses.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';

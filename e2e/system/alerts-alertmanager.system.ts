@@ -1,11 +1,11 @@
 // Sends the messages of an incident to a real Alertmanager.
 
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
-import { deliver, messageOf } from '../../proxy/features/alerts/testing/delivery.ts';
-import { testChannel } from '../../proxy/testing/alert-channel.ts';
-import { startReceiver } from '../../proxy/testing/http-receiver.ts';
-import { Scenario, channel } from '../../proxy/testing/incident-scenario.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import { deliver, messageOf } from '#features/alerts/testing/delivery.ts';
+import { testChannel } from '#testing/alert-channel.ts';
+import { startReceiver } from '#testing/http-receiver.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
 import { type Alertmanager, startAlertmanager } from '../fixtures/alertmanager.ts';
 import { whyMissing } from '../packages/needs.ts';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { type Pair, makePair } from '../../proxy/core/config/testing/certificates.ts';
+import { type Pair, makePair } from '#core/config/testing/certificates.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { environmentOf } from '../clusters/environment.ts';
 import { startSimulated } from '../clusters/simulated.ts';

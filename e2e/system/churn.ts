@@ -1,7 +1,7 @@
 /** Changes a simulated cluster continuously and records the changes for comparison. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SimControl } from '../../proxy/sim/control.ts';
+import type { SimControl } from '#sim/control.ts';
 
 /** A description that was set at `atMs` (ms UTC). */
 export type DescriptionChange = { atMs: number; member: string; description: string };

@@ -3,7 +3,7 @@
 
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import type { ActionRun } from '../../proxy/core/wire/action.ts';
+import type { ActionRun } from '#core/wire/action.ts';
 import { useActingRollcall } from '../contract/acting-rollcall.ts';
 import { eventually } from '../contract/eventually.ts';
 import { read } from '../contract/responses.ts';

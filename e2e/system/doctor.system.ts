@@ -6,7 +6,7 @@ import {
   configureCluster,
   createInstallation,
   messagesOf,
-} from '../../proxy/features/doctor/testing/installation.ts';
+} from '#features/doctor/testing/installation.ts';
 import type { Identity, TestCluster } from '../clusters/cluster.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../proxy/features/doctor/finding.ts';
-import { installationIn } from '../../proxy/features/doctor/testing/installation.ts';
+import type { Finding } from '#features/doctor/finding.ts';
+import { installationIn } from '#features/doctor/testing/installation.ts';
 
 /** Runs the doctor's checks on `rollcall.yaml` in `dir`, without the time limits that a busy machine exceeds. */
 export const examine = (dir: string): Promise<Finding[]> => installationIn(dir).examine();

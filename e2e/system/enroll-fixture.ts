@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest';
-import { ClusterResponse } from '../../proxy/core/wire/api.ts';
+import { ClusterResponse } from '#core/wire/api.ts';
 import type { Identity, TestCluster } from '../clusters/cluster.ts';
 import type { Target } from '../contract/targets.ts';
 import { type ProcessResult, runProxy } from '../proxy-process.ts';

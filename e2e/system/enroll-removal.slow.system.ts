@@ -3,7 +3,7 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { messagesOf } from '../../proxy/features/doctor/testing/installation.ts';
+import { messagesOf } from '#features/doctor/testing/installation.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';
 import { run } from '../clusters/software.ts';

@@ -4,8 +4,8 @@
 import { chmod, chown, mkdir, readFile, readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ClustersResponse } from '../../proxy/core/wire/api.ts';
-import { Enrollment } from '../../proxy/core/wire/enrollment.ts';
+import { ClustersResponse } from '#core/wire/api.ts';
+import { Enrollment } from '#core/wire/enrollment.ts';
 import { eventually } from '../contract/eventually.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';

@@ -1,6 +1,6 @@
 /** Parses the subset of server-sent events that the proxy uses. */
 
-import { STREAM_EVENTS, type StreamEventName, type StreamEvents } from '../../proxy/core/wire/api.ts';
+import { STREAM_EVENTS, type StreamEventName, type StreamEvents } from '#core/wire/api.ts';
 
 export type StreamEvent = {
   [Name in StreamEventName]: { name: Name; data: StreamEvents[Name] };

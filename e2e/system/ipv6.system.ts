@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ClusterResponse } from '../../proxy/core/wire/api.ts';
+import { ClusterResponse } from '#core/wire/api.ts';
 import { startLxd } from '../clusters/lxd.ts';
 import { eventually } from '../contract/eventually.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';

@@ -4,8 +4,8 @@ import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Sim, startSim } from '../../proxy/sim/sim.ts';
-import { remnantFinder } from '../../proxy/testing/key-remnants.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
+import { remnantFinder } from '#testing/key-remnants.ts';
 import { makeIdentity } from '../clusters/identity.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';
 

@@ -1,9 +1,9 @@
 /** Follows a cluster's stream like the web UI does and stores every view. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { applyDelta } from '../../proxy/core/domain/delta.ts';
-import { assess } from '../../proxy/core/domain/verdict/assess.ts';
-import type { ClusterView } from '../../proxy/core/wire/delta.ts';
+import { applyDelta } from '#core/domain/delta.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { ClusterView } from '#core/wire/delta.ts';
 import { readEvents, type StreamEvent } from './event-stream.ts';
 import { type ViewSample, describeViews } from './timeline.ts';
 

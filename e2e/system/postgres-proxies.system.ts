@@ -15,17 +15,17 @@ import {
   onTestFinished,
 } from 'vitest';
 import * as z from 'zod/mini';
-import { makePair } from '../../proxy/core/config/testing/certificates.ts';
-import { WRITE_LOCK } from '../../proxy/core/history/sql/postgres/format.ts';
-import { AlertMessage, AlertsResponse, Silence } from '../../proxy/core/wire/alerts.ts';
-import { AuditResponse } from '../../proxy/core/wire/audit.ts';
-import { CreateDisplayResponse } from '../../proxy/core/wire/display.ts';
-import { ChangesResponse, NotesResponse } from '../../proxy/core/wire/history.ts';
-import { IncidentResponse, IncidentsResponse } from '../../proxy/core/wire/incident.ts';
-import { InstanceHistory } from '../../proxy/core/wire/instance-history.ts';
-import { InstanceMatches } from '../../proxy/core/wire/instance-matches.ts';
-import { SettingsResponse } from '../../proxy/core/wire/settings.ts';
-import { CreateTokenResponse } from '../../proxy/core/wire/token.ts';
+import { makePair } from '#core/config/testing/certificates.ts';
+import { WRITE_LOCK } from '#core/history/sql/postgres/format.ts';
+import { AlertMessage, AlertsResponse, Silence } from '#core/wire/alerts.ts';
+import { AuditResponse } from '#core/wire/audit.ts';
+import { CreateDisplayResponse } from '#core/wire/display.ts';
+import { ChangesResponse, NotesResponse } from '#core/wire/history.ts';
+import { IncidentResponse, IncidentsResponse } from '#core/wire/incident.ts';
+import { InstanceHistory } from '#core/wire/instance-history.ts';
+import { InstanceMatches } from '#core/wire/instance-matches.ts';
+import { SettingsResponse } from '#core/wire/settings.ts';
+import { CreateTokenResponse } from '#core/wire/token.ts';
 import { eventually } from '../contract/eventually.ts';
 import { type Dashboard, dashboardOf } from '../fixtures/dashboard.ts';
 import { accessSettings, openAs } from '../fixtures/login.ts';

@@ -11,8 +11,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Client } from 'pg';
-import { makePair } from '../../proxy/core/config/testing/certificates.ts';
-import type { PostgresLocation } from '../../proxy/core/history/location/location.ts';
+import { makePair } from '#core/config/testing/certificates.ts';
+import type { PostgresLocation } from '#core/history/location/location.ts';
 import { pollFor } from '../clusters/poll-for.ts';
 import { freePort } from '../proxy-process.ts';
 

@@ -17,39 +17,31 @@ import {
   test,
 } from 'vitest';
 import { z } from 'zod';
-import { systemFiles } from '../../proxy/core/config/files.ts';
-import { readPostgresUrl } from '../../proxy/core/config/options/store.ts';
-import { ConfigDiagnostics } from '../../proxy/core/config/problems.ts';
-import type { StoreLocation, PostgresLocation } from '../../proxy/core/history/location/location.ts';
-import { openPostgres } from '../../proxy/core/history/postgres.ts';
-import { connectClient } from '../../proxy/core/history/sql/postgres/connect.ts';
-import { prepare } from '../../proxy/core/history/sql/postgres/format.ts';
-import { POLLING_LEASE } from '../../proxy/core/history/sql/postgres/peers.ts';
-import { connectPostgres } from '../../proxy/core/history/sql/postgres/postgres.ts';
-import { openSqlite } from '../../proxy/core/history/sqlite.ts';
-import type { HistoryStore } from '../../proxy/core/history/store.ts';
-import {
-  DAY_0,
-  DISPLAY,
-  batch,
-  change,
-  fact,
-  lifecycle,
-  sample,
-} from '../../proxy/core/history/testing/batches.ts';
-import { expectNothingLost } from '../../proxy/core/history/testing/killed-writers.ts';
-import { periodicQueries } from '../../proxy/core/history/testing/periodic-queries.ts';
-import { type Scratch, makeScratch } from '../../proxy/core/history/testing/scratch.ts';
-import { sizeLimitTests } from '../../proxy/core/history/testing/size-limit-suite.ts';
-import { historyStoreTests, valueOf } from '../../proxy/core/history/testing/store-suite.ts';
-import { exportHistory } from '../../proxy/core/history/transfer/export.ts';
-import { importHistory } from '../../proxy/core/history/transfer/import.ts';
-import { moveHistory } from '../../proxy/core/history/transfer/move.ts';
-import { checkHistory } from '../../proxy/core/history/upkeep/check.ts';
-import { inspectConnection } from '../../proxy/core/history/upkeep/postgres-inspect.ts';
-import { readSize } from '../../proxy/core/history/upkeep/size.ts';
-import { openPeerDatabase } from '../../proxy/core/peers/database.ts';
-import { readReleased } from '../../proxy/testing/released.ts';
+import { systemFiles } from '#core/config/files.ts';
+import { readPostgresUrl } from '#core/config/options/store.ts';
+import { ConfigDiagnostics } from '#core/config/problems.ts';
+import type { StoreLocation, PostgresLocation } from '#core/history/location/location.ts';
+import { openPostgres } from '#core/history/postgres.ts';
+import { connectClient } from '#core/history/sql/postgres/connect.ts';
+import { prepare } from '#core/history/sql/postgres/format.ts';
+import { POLLING_LEASE } from '#core/history/sql/postgres/peers.ts';
+import { connectPostgres } from '#core/history/sql/postgres/postgres.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import type { HistoryStore } from '#core/history/store.ts';
+import { DAY_0, DISPLAY, batch, change, fact, lifecycle, sample } from '#core/history/testing/batches.ts';
+import { expectNothingLost } from '#core/history/testing/killed-writers.ts';
+import { periodicQueries } from '#core/history/testing/periodic-queries.ts';
+import { type Scratch, makeScratch } from '#core/history/testing/scratch.ts';
+import { sizeLimitTests } from '#core/history/testing/size-limit-suite.ts';
+import { historyStoreTests, valueOf } from '#core/history/testing/store-suite.ts';
+import { exportHistory } from '#core/history/transfer/export.ts';
+import { importHistory } from '#core/history/transfer/import.ts';
+import { moveHistory } from '#core/history/transfer/move.ts';
+import { checkHistory } from '#core/history/upkeep/check.ts';
+import { inspectConnection } from '#core/history/upkeep/postgres-inspect.ts';
+import { readSize } from '#core/history/upkeep/size.ts';
+import { openPeerDatabase } from '#core/peers/database.ts';
+import { readReleased } from '#testing/released.ts';
 import { eventually } from '../contract/eventually.ts';
 import { startRelay } from '../fixtures/relay.ts';
 import { freePort } from '../proxy-process.ts';

@@ -4,7 +4,7 @@ import { mkdtemp, readFile, readdir, rm, stat, writeFile } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, expect, it } from 'vitest';
-import { messagesOf } from '../../proxy/features/doctor/testing/installation.ts';
+import { messagesOf } from '#features/doctor/testing/installation.ts';
 import { makeAdministrator } from '../clusters/administrator.ts';
 import type { Identity } from '../clusters/cluster.ts';
 import { makeIdentity } from '../clusters/identity.ts';

@@ -1,7 +1,7 @@
 /** A proxy that can be stopped, killed and restarted with the same data directory and address. */
 
 import { join } from 'node:path';
-import { ClusterResponse } from '../../proxy/core/wire/api.ts';
+import { ClusterResponse } from '#core/wire/api.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
 import { getJson } from './http.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
 import * as z from 'zod/mini';
-import { MaintenanceRuns, type MaintenanceRun } from '../../proxy/core/wire/maintenance-run.ts';
+import { MaintenanceRuns, type MaintenanceRun } from '#core/wire/maintenance-run.ts';
 import { makeAdministrator } from '../clusters/administrator.ts';
 import type { Software } from '../clusters/software.ts';
 import { type Listener, listen } from '../contract/events.ts';

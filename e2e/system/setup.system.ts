@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { Agent, fetch } from 'undici';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { P256, selfSigned } from '../../proxy/core/util/self-signed.ts';
+import { P256, selfSigned } from '#core/util/self-signed.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';
 import { type StandaloneServer, startStandalone } from '../clusters/standalone.ts';

@@ -5,7 +5,7 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Sim, type SimOptions, startSim } from '../../proxy/sim/sim.ts';
+import { type Sim, type SimOptions, startSim } from '#sim/sim.ts';
 import { type Certificate, writeConfig } from '../fixtures/clusters.ts';
 import { type Relay, startRelay } from '../fixtures/relay.ts';
 import { PASSWORD, type PostgresServer, type TestDatabase } from './postgres-server.ts';

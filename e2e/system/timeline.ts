@@ -1,7 +1,7 @@
 /** Formats observations for test failure messages, one line per change. */
 
-import type { ClusterView } from '../../proxy/core/wire/delta.ts';
-import type { Verdict } from '../../proxy/core/wire/verdict.ts';
+import type { ClusterView } from '#core/wire/delta.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
 
 /** A view, its arrival time in ms UTC, and the verdict at that time. */
 export type ViewSample = { atMs: number; view: ClusterView; verdict: Verdict };

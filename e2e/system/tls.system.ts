@@ -7,8 +7,8 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type Pair, makePair } from '../../proxy/core/config/testing/certificates.ts';
-import { fetchServerFingerprint } from '../../proxy/core/http/tls/testing/handshake.ts';
+import { type Pair, makePair } from '#core/config/testing/certificates.ts';
+import { fetchServerFingerprint } from '#core/http/tls/testing/handshake.ts';
 import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
 
 const DAY_MS = 86_400_000;

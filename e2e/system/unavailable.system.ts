@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { ClusterResponse } from '../../proxy/core/wire/api.ts';
+import { ClusterResponse } from '#core/wire/api.ts';
 import { makeAdministrator } from '../clusters/administrator.ts';
 import type { Identity, TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';

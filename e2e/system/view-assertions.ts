@@ -1,8 +1,8 @@
 /** Predicates and assertions on the views of a stream. */
 
 import { expect } from 'vitest';
-import type { Member } from '../../proxy/core/wire/snapshot.ts';
-import type { Reason, ReasonCode } from '../../proxy/core/wire/verdict.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { Reason, ReasonCode } from '#core/wire/verdict.ts';
 import { type ViewSample, describeViews } from './timeline.ts';
 
 export function memberIn({ view }: ViewSample, name: string): Member | undefined {

@@ -1,12 +1,12 @@
 /** Follows the links of every incident, and compares the dashboard there with what the link says. */
 
-import { qualifiedName } from '../../proxy/core/domain/instances/instance-name.ts';
-import { UNREACHABLE_KEY, memberDownKey } from '../../proxy/core/domain/problems/record.ts';
-import { formatRfc3339 } from '../../proxy/core/domain/text/rfc3339.ts';
-import type { ClusterResponse } from '../../proxy/core/wire/api.ts';
-import type { InstancesResponse } from '../../proxy/core/wire/detail.ts';
-import type { IncidentResponse, IncidentsResponse, Problem } from '../../proxy/core/wire/incident.ts';
-import type { ReviewLogEntry, ReviewResponse } from '../../proxy/core/wire/review.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { UNREACHABLE_KEY, memberDownKey } from '#core/domain/problems/record.ts';
+import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
+import type { ClusterResponse } from '#core/wire/api.ts';
+import type { InstancesResponse } from '#core/wire/detail.ts';
+import type { IncidentResponse, IncidentsResponse, Problem } from '#core/wire/incident.ts';
+import type { ReviewLogEntry, ReviewResponse } from '#core/wire/review.ts';
 
 export type FollowedLink = { says: string; at: string; shows: string; isTrue: boolean };
 

@@ -4,21 +4,21 @@
  */
 
 import { assert, beforeAll, expect, test } from 'vitest';
-import { createCephSensor } from '../../proxy/core/cluster/sensors/ceph-sensor.ts';
-import { readSensors } from '../../proxy/core/cluster/sensors/sensor.ts';
-import { createUsageSensors } from '../../proxy/core/cluster/sensors/usage.ts';
-import { createInstanceUsage } from '../../proxy/core/cluster/state/instance-usage.ts';
-import { createInstances } from '../../proxy/core/cluster/state/instances.ts';
-import type { ObservedSnapshot } from '../../proxy/core/domain/instances/instance-evidence.ts';
-import { RECOVERED } from '../../proxy/core/domain/problems/recovery.ts';
-import { instance, shuttingDownFor, vitals } from '../../proxy/core/domain/testing/snapshots.ts';
-import { MINUTE_MS } from '../../proxy/core/domain/time.ts';
-import { ok } from '../../proxy/core/util/result.ts';
-import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
-import { buildUndeliveredMessage } from '../../proxy/features/alerts/messages.ts';
-import { type CephScene, cephResponses } from '../../proxy/testing/ceph-metrics.ts';
-import { Scenario as ScriptedCluster, channel } from '../../proxy/testing/incident-scenario.ts';
-import { LATER_RELEASES, readReleasedWebhooks } from '../../proxy/testing/released.ts';
+import { createCephSensor } from '#core/cluster/sensors/ceph-sensor.ts';
+import { readSensors } from '#core/cluster/sensors/sensor.ts';
+import { createUsageSensors } from '#core/cluster/sensors/usage.ts';
+import { createInstanceUsage } from '#core/cluster/state/instance-usage.ts';
+import { createInstances } from '#core/cluster/state/instances.ts';
+import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import { instance, shuttingDownFor, vitals } from '#core/domain/testing/snapshots.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { ok } from '#core/util/result.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import { buildUndeliveredMessage } from '#features/alerts/messages.ts';
+import { type CephScene, cephResponses } from '#testing/ceph-metrics.ts';
+import { Scenario as ScriptedCluster, channel } from '#testing/incident-scenario.ts';
+import { LATER_RELEASES, readReleasedWebhooks } from '#testing/released.ts';
 import { Runner } from '../simulation/runner.ts';
 import type { Scenario, Step } from '../simulation/scenario.ts';
 import { EVENTS, VARIANTS } from './events.ts';

@@ -1,40 +1,30 @@
 /** Writes everything that a person reads about an event as Markdown, with the functions that the pages use. */
 
-import { memberOutagesOf } from '../../proxy/core/domain/account/member-outages.ts';
-import { affectedLists } from '../../proxy/core/domain/briefing/affected-instances.ts';
-import { isFaultItem } from '../../proxy/core/domain/briefing/statement.ts';
-import { qualifiedName } from '../../proxy/core/domain/instances/instance-name.ts';
-import {
-  describeCause,
-  describeEnding,
-  describeLength,
-  outagesOf,
-} from '../../proxy/core/domain/instances/spans.ts';
-import { latestProblems } from '../../proxy/core/domain/problems/record.ts';
-import {
-  formatDowntime,
-  instanceDowntime,
-  memberDowntime,
-  wasLost,
-} from '../../proxy/core/domain/summary/downtime.ts';
+import { memberOutagesOf } from '#core/domain/account/member-outages.ts';
+import { affectedLists } from '#core/domain/briefing/affected-instances.ts';
+import { isFaultItem } from '#core/domain/briefing/statement.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { describeCause, describeEnding, describeLength, outagesOf } from '#core/domain/instances/spans.ts';
+import { latestProblems } from '#core/domain/problems/record.ts';
+import { formatDowntime, instanceDowntime, memberDowntime, wasLost } from '#core/domain/summary/downtime.ts';
 import {
   describeIncidentLength,
   describePeriod,
   needsParagraph,
   subtitleOf,
-} from '../../proxy/core/domain/summary/incident-facts.ts';
-import { formatSpan } from '../../proxy/core/domain/summary/incident-span.ts';
-import { intervalsOf, unrecordedIn } from '../../proxy/core/domain/summary/intervals.ts';
-import { formatDuration } from '../../proxy/core/domain/text/duration.ts';
-import { timePartsOf } from '../../proxy/core/domain/text/local-time.ts';
-import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
-import type { BriefingItem } from '../../proxy/core/wire/briefing.ts';
-import type { InstancesResponse } from '../../proxy/core/wire/detail.ts';
-import type { IncidentResponse, IncidentsResponse } from '../../proxy/core/wire/incident.ts';
-import type { InstanceSpans } from '../../proxy/core/wire/instance-history.ts';
-import type { ReviewResponse, SummaryEntry } from '../../proxy/core/wire/review.ts';
-import type { StatusHistory } from '../../proxy/core/wire/series.ts';
-import type { Verdict } from '../../proxy/core/wire/verdict.ts';
+} from '#core/domain/summary/incident-facts.ts';
+import { formatSpan } from '#core/domain/summary/incident-span.ts';
+import { intervalsOf, unrecordedIn } from '#core/domain/summary/intervals.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import { timePartsOf } from '#core/domain/text/local-time.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import type { BriefingItem } from '#core/wire/briefing.ts';
+import type { InstancesResponse } from '#core/wire/detail.ts';
+import type { IncidentResponse, IncidentsResponse } from '#core/wire/incident.ts';
+import type { InstanceSpans } from '#core/wire/instance-history.ts';
+import type { ReviewResponse, SummaryEntry } from '#core/wire/review.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
 import { CHAT_CHANNEL, CLUSTER } from '../simulation/checker.ts';
 
 export type Recording = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { type Action, JoinTokens } from '../../../proxy/core/wire/action.ts';
+import { type Action, JoinTokens } from '#core/wire/action.ts';
 import { useActingRollcall } from '../acting-rollcall.ts';
 import { eventually } from '../eventually.ts';
 import { read } from '../responses.ts';

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import type { Identity } from '../../clusters/cluster.ts';
-import { fingerprintOf, makeIdentity } from '../../clusters/identity.ts';
+import type { Identity } from '#e2e/clusters/cluster.ts';
+import { fingerprintOf, makeIdentity } from '#e2e/clusters/identity.ts';
 import { connectTo } from '../https.ts';
 import { outcomeOf, read } from '../responses.ts';
 import { Success } from '../shapes/envelope.ts';

@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { makeIdentity } from '../../clusters/identity.ts';
-import { connectToServer } from '../../system/placement/server-api.ts';
+import { makeIdentity } from '#e2e/clusters/identity.ts';
+import { connectToServer } from '#e2e/system/placement/server-api.ts';
 import { type Listener, listen } from '../events.ts';
 import { eventually } from '../eventually.ts';
 import { connectTo } from '../https.ts';

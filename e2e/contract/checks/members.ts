@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { STORAGE_POOL } from '../../clusters/preseed.ts';
+import { STORAGE_POOL } from '#e2e/clusters/preseed.ts';
 import { Cluster, Member, Members } from '../shapes/cluster.ts';
 import { Failure, Success } from '../shapes/envelope.ts';
 import { MemberState } from '../shapes/member-state.ts';

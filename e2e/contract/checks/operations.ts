@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod/mini';
-import type { Cancellable } from '../../clusters/cluster.ts';
+import type { Cancellable } from '#e2e/clusters/cluster.ts';
 import { listen } from '../events.ts';
 import { eventually } from '../eventually.ts';
 import { outcomeOf, read } from '../responses.ts';

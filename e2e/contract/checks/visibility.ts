@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import type { Product } from '../../clusters/cluster.ts';
+import type { Product } from '#e2e/clusters/cluster.ts';
 import { outcomeOf } from '../responses.ts';
 import { Success } from '../shapes/envelope.ts';
 import { Project } from '../shapes/project.ts';

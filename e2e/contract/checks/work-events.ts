@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { Token } from '../../clusters/cluster.ts';
+import type { Token } from '#e2e/clusters/cluster.ts';
 import { listen, type Listener } from '../events.ts';
 import { eventually } from '../eventually.ts';
 import { LifecycleEvent, OperationEvent } from '../shapes/event.ts';

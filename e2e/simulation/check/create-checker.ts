@@ -1,9 +1,9 @@
 /** Samples the truth and Rollcall during a run, and evaluates the invariants at its end. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { AlertsResponse } from '../../../proxy/core/wire/alerts.ts';
-import { followLinks } from '../../transcripts/links.ts';
-import { renderTranscript } from '../../transcripts/render.ts';
+import type { AlertsResponse } from '#core/wire/alerts.ts';
+import { followLinks } from '#e2e/transcripts/links.ts';
+import { renderTranscript } from '#e2e/transcripts/render.ts';
 import { CLUSTER, type CreateChecker } from '../checker.ts';
 import { evaluate } from './evaluate.ts';
 import type { Evidence, Invariant } from './evidence.ts';

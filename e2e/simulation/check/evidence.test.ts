@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { AlertMessage } from '../../../proxy/core/wire/alerts.ts';
+import { AlertMessage } from '#core/wire/alerts.ts';
 import { isToldBy } from './evidence.ts';
 import type { Outage } from './outages.ts';
 

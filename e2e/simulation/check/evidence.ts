@@ -1,8 +1,8 @@
 /** The input of the invariants, and the links between true outages and recorded incidents. */
 
-import type { AccountProblem } from '../../../proxy/core/wire/account.ts';
-import type { AlertMessage } from '../../../proxy/core/wire/alerts.ts';
-import type { Incident, Problem } from '../../../proxy/core/wire/incident.ts';
+import type { AccountProblem } from '#core/wire/account.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import type { Incident, Problem } from '#core/wire/incident.ts';
 import type { RunLog } from '../checker.ts';
 import { QUIET_FAULTS } from '../quiet/faults.ts';
 import type { Setup } from '../scenario.ts';

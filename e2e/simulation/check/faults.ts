@@ -1,6 +1,6 @@
 /** Decides whether the subject of a problem really had a fault. A fault of another subject justifies nothing. */
 
-import type { Problem } from '../../../proxy/core/wire/incident.ts';
+import type { Problem } from '#core/wire/incident.ts';
 import { QUIET_FAULTS } from '../quiet/faults.ts';
 import { type Evidence, hasSubject } from './evidence.ts';
 import {

@@ -1,17 +1,12 @@
 /** Reads what Rollcall has recorded, after the run. */
 
-import type { ClusterResponse } from '../../../proxy/core/wire/api.ts';
-import type {
-  Incident,
-  IncidentResponse,
-  IncidentsResponse,
-  Problem,
-} from '../../../proxy/core/wire/incident.ts';
-import type { InstanceHistory, InstanceSpans } from '../../../proxy/core/wire/instance-history.ts';
-import type { ProblemRecord } from '../../../proxy/core/wire/problem.ts';
-import type { ReviewResponse } from '../../../proxy/core/wire/review.ts';
-import type { Uptime } from '../../../proxy/core/wire/uptime.ts';
-import type { ExportResponse } from '../../../proxy/features/review/wire/export.ts';
+import type { ClusterResponse } from '#core/wire/api.ts';
+import type { Incident, IncidentResponse, IncidentsResponse, Problem } from '#core/wire/incident.ts';
+import type { InstanceHistory, InstanceSpans } from '#core/wire/instance-history.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ReviewResponse } from '#core/wire/review.ts';
+import type { Uptime } from '#core/wire/uptime.ts';
+import type { ExportResponse } from '#features/review/wire/export.ts';
 import type { Api } from '../checker.ts';
 import { inTrueTime, wallClock } from '../clock.ts';
 import type { InstanceTruth } from '../truth.ts';

@@ -1,11 +1,11 @@
 /** Reads what Rollcall shows during a run. */
 
-import type { ClusterResponse } from '../../../proxy/core/wire/api.ts';
-import type { BriefingItem } from '../../../proxy/core/wire/briefing.ts';
-import type { Instance } from '../../../proxy/core/wire/instance.ts';
-import type { MaintenanceRun } from '../../../proxy/core/wire/maintenance-run.ts';
-import type { ClusterSnapshot } from '../../../proxy/core/wire/snapshot.ts';
-import type { Verdict } from '../../../proxy/core/wire/verdict.ts';
+import type { ClusterResponse } from '#core/wire/api.ts';
+import type { BriefingItem } from '#core/wire/briefing.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { MaintenanceRun } from '#core/wire/maintenance-run.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
 import { type Api, CLUSTER, type PageClaims, type ReadPage } from '../checker.ts';
 import { inTrueTime, wallClock } from '../clock.ts';
 

@@ -1,4 +1,4 @@
-import type { Sim } from '../../../proxy/sim/sim.ts';
+import type { Sim } from '#sim/sim.ts';
 import type { QuietStep, Setup } from '../scenario.ts';
 
 export type PreparedFault = {

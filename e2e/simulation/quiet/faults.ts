@@ -1,6 +1,6 @@
 /** The fault that causes each quiet failure. */
 
-import type { QuietCode } from '../../../proxy/core/domain/problems/sensor-reading.ts';
+import type { QuietCode } from '#core/domain/problems/sensor-reading.ts';
 import { checkFails } from './check-fails.ts';
 import { clockDrifts } from './clock-drifts.ts';
 import type { QuietFault } from './fault.ts';

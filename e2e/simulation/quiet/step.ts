@@ -1,5 +1,5 @@
-import { QUIET_CODES } from '../../../proxy/core/domain/problems/sensor-reading.ts';
-import { hashOf, pick, seededRandom } from '../../../proxy/sim/random.ts';
+import { QUIET_CODES } from '#core/domain/problems/sensor-reading.ts';
+import { hashOf, pick, seededRandom } from '#sim/random.ts';
 import { isVisible } from '../check/observability.ts';
 import { QUIET_TIMES } from '../check/tolerances.ts';
 import type { Setup, Step } from '../scenario.ts';

@@ -1,7 +1,7 @@
 /** Faults that show only in the metrics of an instance. */
 
-import { type Instance, isUp } from '../../../proxy/sim/instances/instance.ts';
-import type { Sim } from '../../../proxy/sim/sim.ts';
+import { type Instance, isUp } from '#sim/instances/instance.ts';
+import type { Sim } from '#sim/sim.ts';
 import { KILL_INTERVAL_MS } from '../check/tolerances.ts';
 import type { QuietStep } from '../scenario.ts';
 import { idOf } from '../simulated/read-truth.ts';

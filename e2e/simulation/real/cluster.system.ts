@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { TestCluster } from '../../clusters/cluster.ts';
-import { findLxd } from '../../clusters/lxd.ts';
-import { startReal } from '../../clusters/real.ts';
+import type { TestCluster } from '#e2e/clusters/cluster.ts';
+import { findLxd } from '#e2e/clusters/lxd.ts';
+import { startReal } from '#e2e/clusters/real.ts';
 import type { Setup } from '../scenario.ts';
 import { prepareRealCluster } from './cluster.ts';
 

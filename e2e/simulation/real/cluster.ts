@@ -1,9 +1,9 @@
 /** A `TestedCluster` of real daemons and containers. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { TestCluster } from '../../clusters/cluster.ts';
-import { pollFor } from '../../clusters/poll-for.ts';
-import { connectToServer, instancePath } from '../../system/placement/server-api.ts';
+import type { TestCluster } from '#e2e/clusters/cluster.ts';
+import { pollFor } from '#e2e/clusters/poll-for.ts';
+import { connectToServer, instancePath } from '#e2e/system/placement/server-api.ts';
 import type { ClusterStep, InstanceSetup, Setup } from '../scenario.ts';
 import type { TestedCluster } from '../truth.ts';
 import { failHosts } from './host-steps.ts';

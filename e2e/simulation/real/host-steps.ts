@@ -1,7 +1,7 @@
 /** Host faults on real daemons. A host is a daemon and its containers. */
 
-import type { TestCluster } from '../../clusters/cluster.ts';
-import { pollFor } from '../../clusters/poll-for.ts';
+import type { TestCluster } from '#e2e/clusters/cluster.ts';
+import { pollFor } from '#e2e/clusters/poll-for.ts';
 import { killProcess, processesOf, readProcessTable } from './process-table.ts';
 import { type RealMember, type RealState, canServe, observe } from './state.ts';
 

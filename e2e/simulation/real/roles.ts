@@ -2,9 +2,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
-import type { TestCluster } from '../../clusters/cluster.ts';
-import { leaderIn, votersIn } from '../../clusters/database-roles.ts';
-import { connectTo } from '../../contract/https.ts';
+import type { TestCluster } from '#e2e/clusters/cluster.ts';
+import { leaderIn, votersIn } from '#e2e/clusters/database-roles.ts';
+import { connectTo } from '#e2e/contract/https.ts';
 import { processesOf, readProcessTable } from './process-table.ts';
 import type { RealMember, RealState } from './state.ts';
 

@@ -1,10 +1,10 @@
 /** Runs a seed in real time against a new cluster of real daemons. */
 
-import type { Identity, TestCluster } from '../../clusters/cluster.ts';
-import { findIncus } from '../../clusters/incus.ts';
-import { findLxd } from '../../clusters/lxd.ts';
-import { startReal } from '../../clusters/real.ts';
-import type { MaybeAvailable, Software } from '../../clusters/software.ts';
+import type { Identity, TestCluster } from '#e2e/clusters/cluster.ts';
+import { findIncus } from '#e2e/clusters/incus.ts';
+import { findLxd } from '#e2e/clusters/lxd.ts';
+import { startReal } from '#e2e/clusters/real.ts';
+import type { MaybeAvailable, Software } from '#e2e/clusters/software.ts';
 import { type RunResult, runScenario } from '../run.ts';
 import type { Access, Scenario, ServerVersion } from '../scenario.ts';
 import { prepareRealCluster } from './cluster.ts';

@@ -1,9 +1,9 @@
 /** Steps that stop, start and move real containers. Each one returns false if it is not possible now. */
 
 import * as z from 'zod/mini';
-import type { TestCluster } from '../../clusters/cluster.ts';
-import { pollFor } from '../../clusters/poll-for.ts';
-import { type ServerApi, connectToServer, instancePath } from '../../system/placement/server-api.ts';
+import type { TestCluster } from '#e2e/clusters/cluster.ts';
+import { pollFor } from '#e2e/clusters/poll-for.ts';
+import { type ServerApi, connectToServer, instancePath } from '#e2e/system/placement/server-api.ts';
 import { killProcess, processesOf, readProcessTable } from './process-table.ts';
 import { type RealInstance, type RealMember, type RealState, canServe, observe } from './state.ts';
 

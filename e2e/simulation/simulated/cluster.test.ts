@@ -1,10 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, it } from 'vitest';
-import { settingsOf } from '../../../proxy/sim/instances/settings.ts';
-import { startSim } from '../../../proxy/sim/sim.ts';
-import type { Sim } from '../../../proxy/sim/sim.ts';
-import { sendRequest } from '../../../proxy/sim/testing/client.ts';
-import { fakeClock } from '../../../proxy/sim/testing/fake-clock.ts';
+import { settingsOf } from '#sim/instances/settings.ts';
+import { startSim } from '#sim/sim.ts';
+import type { Sim } from '#sim/sim.ts';
+import { sendRequest } from '#sim/testing/client.ts';
+import { fakeClock } from '#sim/testing/fake-clock.ts';
 import type { ClusterStep, InstanceSetup, Setup } from '../scenario.ts';
 import type { TestedCluster } from '../truth.ts';
 import { prepareCluster, simOptionsOf } from './cluster.ts';

@@ -1,7 +1,7 @@
 /** Builds the simulated cluster of a scenario. */
 
-import type { Sim, SimOptions } from '../../../proxy/sim/sim.ts';
-import { heartbeatTimings } from '../../../proxy/sim/timings.ts';
+import type { Sim, SimOptions } from '#sim/sim.ts';
+import { heartbeatTimings } from '#sim/timings.ts';
 import type { Scenario, Setup } from '../scenario.ts';
 import type { TestedCluster } from '../truth.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';

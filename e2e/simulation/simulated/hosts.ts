@@ -1,6 +1,6 @@
-import { sleep } from '../../../proxy/core/util/clock.ts';
-import type { SimControl } from '../../../proxy/sim/control.ts';
-import type { Member } from '../../../proxy/sim/member.ts';
+import { sleep } from '#core/util/clock.ts';
+import type { SimControl } from '#sim/control.ts';
+import type { Member } from '#sim/member.ts';
 import type { Disorder, UpgradeStep } from '../scenario.ts';
 import type { OwnHostTruth } from '../truth.ts';
 

@@ -1,12 +1,12 @@
-import { isStatefulVm } from '../../../proxy/sim/evacuation/mode.ts';
-import type { MaintenanceAction } from '../../../proxy/sim/evacuation/rejection.ts';
-import { ORIGIN } from '../../../proxy/sim/evacuation/steps.ts';
-import { isUp } from '../../../proxy/sim/instances/instance.ts';
-import type { Instance } from '../../../proxy/sim/instances/instance.ts';
-import type { Member } from '../../../proxy/sim/member.ts';
-import type { Cluster } from '../../../proxy/sim/request.ts';
-import { handleRequest } from '../../../proxy/sim/routes.ts';
-import type { Client } from '../../../proxy/sim/trust.ts';
+import { isStatefulVm } from '#sim/evacuation/mode.ts';
+import type { MaintenanceAction } from '#sim/evacuation/rejection.ts';
+import { ORIGIN } from '#sim/evacuation/steps.ts';
+import { isUp } from '#sim/instances/instance.ts';
+import type { Instance } from '#sim/instances/instance.ts';
+import type { Member } from '#sim/member.ts';
+import type { Cluster } from '#sim/request.ts';
+import { handleRequest } from '#sim/routes.ts';
+import type { Client } from '#sim/trust.ts';
 import { idOf } from './read-truth.ts';
 
 const CLIENT: Client = {

@@ -1,7 +1,7 @@
 /** The member or instance on which Rollcall runs. */
 
-import { isUp } from '../../../proxy/sim/instances/instance.ts';
-import type { Cluster } from '../../../proxy/sim/request.ts';
+import { isUp } from '#sim/instances/instance.ts';
+import type { Cluster } from '#sim/request.ts';
 import type { ClusterStep } from '../scenario.ts';
 import { type OwnHostTruth, hasNoEvent } from '../truth.ts';
 import type { Hosts } from './hosts.ts';

@@ -1,7 +1,7 @@
-import { isUp } from '../../../proxy/sim/instances/instance.ts';
-import type { Instance } from '../../../proxy/sim/instances/instance.ts';
-import type { Member } from '../../../proxy/sim/member.ts';
-import type { Cluster } from '../../../proxy/sim/request.ts';
+import { isUp } from '#sim/instances/instance.ts';
+import type { Instance } from '#sim/instances/instance.ts';
+import type { Member } from '#sim/member.ts';
+import type { Cluster } from '#sim/request.ts';
 import type { MemberTruth, StopCause, Truth } from '../truth.ts';
 
 /** The manual's default for `pool.degraded`. */

@@ -1,6 +1,6 @@
 /** The network between Rollcall and the simulated members. */
 
-import type { Sim } from '../../../proxy/sim/sim.ts';
+import type { Sim } from '#sim/sim.ts';
 import type { Setup } from '../scenario.ts';
 
 /** This is below the ports that the virtual network assigns. */

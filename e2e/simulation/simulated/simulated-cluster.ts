@@ -1,10 +1,10 @@
-import { sleep } from '../../../proxy/core/util/clock.ts';
-import type { SimControl } from '../../../proxy/sim/control.ts';
-import { ORIGIN } from '../../../proxy/sim/evacuation/steps.ts';
-import { isUp } from '../../../proxy/sim/instances/instance.ts';
-import type { Instance } from '../../../proxy/sim/instances/instance.ts';
-import type { Member } from '../../../proxy/sim/member.ts';
-import type { Cluster } from '../../../proxy/sim/request.ts';
+import { sleep } from '#core/util/clock.ts';
+import type { SimControl } from '#sim/control.ts';
+import { ORIGIN } from '#sim/evacuation/steps.ts';
+import { isUp } from '#sim/instances/instance.ts';
+import type { Instance } from '#sim/instances/instance.ts';
+import type { Member } from '#sim/member.ts';
+import type { Cluster } from '#sim/request.ts';
 import type { ClusterStep, Setup } from '../scenario.ts';
 import type { MemberTruth, OwnHostTruth, TestedCluster, Truth } from '../truth.ts';
 import { Hosts } from './hosts.ts';

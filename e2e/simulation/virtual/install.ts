@@ -3,7 +3,7 @@
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { seededRandom, seededUuid } from '../../../proxy/sim/random.ts';
+import { seededRandom, seededUuid } from '#sim/random.ts';
 import { installNetwork } from './network.ts';
 import { Scheduler } from './scheduler.ts';
 import { installClocks, installTimers } from './time.ts';

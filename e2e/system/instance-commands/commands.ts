@@ -1,7 +1,7 @@
 /** The commands of `lxc` and `incus` that can change whether an instance runs. Evacuations have their own tests. */
 
-import type { Product } from '../../clusters/cluster.ts';
-import { IDLE_IMAGE } from '../../clusters/idle-image.ts';
+import type { Product } from '#e2e/clusters/cluster.ts';
+import { IDLE_IMAGE } from '#e2e/clusters/idle-image.ts';
 
 export type Context = { name: string; product: Product; otherMember: string; dir: string };
 

@@ -2,11 +2,11 @@
 
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { TestCluster } from '../../clusters/cluster.ts';
-import { IDLE_IMAGE } from '../../clusters/idle-image.ts';
-import { OFFLINE_ENVIRONMENT } from '../../clusters/offline.ts';
-import { type Software, run } from '../../clusters/software.ts';
-import { killProcess, processesOf, readProcessTable } from '../../simulation/real/process-table.ts';
+import type { TestCluster } from '#e2e/clusters/cluster.ts';
+import { IDLE_IMAGE } from '#e2e/clusters/idle-image.ts';
+import { OFFLINE_ENVIRONMENT } from '#e2e/clusters/offline.ts';
+import { type Software, run } from '#e2e/clusters/software.ts';
+import { killProcess, processesOf, readProcessTable } from '#e2e/simulation/real/process-table.ts';
 import { COMMANDS, type Command, type Context, createSnapshot } from './commands.ts';
 
 /** In a `failure`, the instance cannot start again. In an `interruption`, its daemon is killed. */

@@ -1,4 +1,4 @@
-import { findIncus } from '../../clusters/incus.ts';
+import { findIncus } from '#e2e/clusters/incus.ts';
 import { describeInstanceCommands } from './suite.ts';
 
 describeInstanceCommands(await findIncus(7));

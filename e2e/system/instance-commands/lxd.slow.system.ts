@@ -1,4 +1,4 @@
-import { findLxd } from '../../clusters/lxd.ts';
+import { findLxd } from '#e2e/clusters/lxd.ts';
 import { describeInstanceCommands } from './suite.ts';
 
 describeInstanceCommands(await findLxd());

@@ -1,4 +1,4 @@
-import { findIncus } from '../../clusters/incus.ts';
+import { findIncus } from '#e2e/clusters/incus.ts';
 import { describeInstanceMonitoring } from './suite.ts';
 
 // unavailable.system.ts covers a missing pool on Incus 7.

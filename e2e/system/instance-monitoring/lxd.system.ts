@@ -1,4 +1,4 @@
-import { findLxd } from '../../clusters/lxd.ts';
+import { findLxd } from '#e2e/clusters/lxd.ts';
 import { describeInstanceMonitoring } from './suite.ts';
 
 await describeInstanceMonitoring(await findLxd(), {

@@ -3,11 +3,11 @@
 
 import type { Browser } from '@playwright/test';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { InstancesResponse } from '../../../proxy/core/wire/detail.ts';
-import type { TestCluster } from '../../clusters/cluster.ts';
-import { startReal } from '../../clusters/real.ts';
-import type { MaybeAvailable, Software } from '../../clusters/software.ts';
-import { eventually } from '../../contract/eventually.ts';
+import { InstancesResponse } from '#core/wire/detail.ts';
+import type { TestCluster } from '#e2e/clusters/cluster.ts';
+import { startReal } from '#e2e/clusters/real.ts';
+import type { MaybeAvailable, Software } from '#e2e/clusters/software.ts';
+import { eventually } from '#e2e/contract/eventually.ts';
 import { launchChromium } from '../chromium.ts';
 import { KEY } from '../cluster-fixture.ts';
 import { followCluster } from '../live-view.ts';

@@ -4,9 +4,9 @@ import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import * as z from 'zod/mini';
-import type { TestCluster } from '../../clusters/cluster.ts';
-import { IDLE_IMAGE } from '../../clusters/idle-image.ts';
-import { eventually } from '../../contract/eventually.ts';
+import type { TestCluster } from '#e2e/clusters/cluster.ts';
+import { IDLE_IMAGE } from '#e2e/clusters/idle-image.ts';
+import { eventually } from '#e2e/contract/eventually.ts';
 import { connectToServer } from '../placement/server-api.ts';
 
 export const POOL = 'tank';

@@ -4,13 +4,13 @@
  */
 
 import { beforeAll, describe, expect, it } from 'vitest';
-import { DEFAULT_OFFLINE_THRESHOLD_S } from '../../../proxy/core/domain/server-timings.ts';
-import { ClusterResponse } from '../../../proxy/core/wire/api.ts';
-import type { RecordedChange } from '../../../proxy/core/wire/change.ts';
-import { ChangesResponse, EventsResponse } from '../../../proxy/core/wire/history.ts';
-import { IncidentResponse } from '../../../proxy/core/wire/incident.ts';
-import { StatusHistory } from '../../../proxy/core/wire/series.ts';
-import { eventually } from '../../contract/eventually.ts';
+import { DEFAULT_OFFLINE_THRESHOLD_S } from '#core/domain/server-timings.ts';
+import { ClusterResponse } from '#core/wire/api.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import { ChangesResponse, EventsResponse } from '#core/wire/history.ts';
+import { IncidentResponse } from '#core/wire/incident.ts';
+import { StatusHistory } from '#core/wire/series.ts';
+import { eventually } from '#e2e/contract/eventually.ts';
 import { launchChromium } from '../chromium.ts';
 import { type Window, expectDuring, expectSequence, intervalsOf } from '../history-intervals.ts';
 import { getJson } from '../http.ts';

@@ -1,13 +1,13 @@
 /** Kills two members one after the other, and compares the views, notifications and report with the faults. */
 
 import { beforeAll, describe, expect, it } from 'vitest';
-import { formatDuration, formatPreciseDuration } from '../../../proxy/core/domain/text/duration.ts';
-import { formatUtc } from '../../../proxy/core/domain/text/utc.ts';
-import { AlertMessage } from '../../../proxy/core/wire/alerts.ts';
-import { IncidentResponse } from '../../../proxy/core/wire/incident.ts';
-import { environmentOf } from '../../clusters/environment.ts';
-import { eventually } from '../../contract/eventually.ts';
-import { startProxy } from '../../proxy-process.ts';
+import { formatDuration, formatPreciseDuration } from '#core/domain/text/duration.ts';
+import { formatUtc } from '#core/domain/text/utc.ts';
+import { AlertMessage } from '#core/wire/alerts.ts';
+import { IncidentResponse } from '#core/wire/incident.ts';
+import { environmentOf } from '#e2e/clusters/environment.ts';
+import { eventually } from '#e2e/contract/eventually.ts';
+import { startProxy } from '#e2e/proxy-process.ts';
 import { type Window, expectDuring } from '../history-intervals.ts';
 import { getJson, getText } from '../http.ts';
 import { followCluster } from '../live-view.ts';

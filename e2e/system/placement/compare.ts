@@ -1,6 +1,6 @@
 /** Compares a preview with what the server did. */
 
-import type { InstancePlan } from '../../../proxy/core/wire/instance-plan.ts';
+import type { InstancePlan } from '#core/wire/instance-plan.ts';
 import { type InstanceState, type InstanceStates, instanceKey, observedOutcome } from './observe.ts';
 
 export type Prediction = { instances: readonly InstancePlan[]; fails: boolean };

@@ -1,5 +1,5 @@
 import { it } from 'vitest';
-import { findIncus } from '../../clusters/incus.ts';
+import { findIncus } from '#e2e/clusters/incus.ts';
 import { testPlacement } from './suite.ts';
 
 /** These rounds use only rules that Incus 6 shares with Incus 7. See proxy/core/domain/placement/rules.ts. */

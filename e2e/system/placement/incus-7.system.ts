@@ -1,5 +1,5 @@
 import { it } from 'vitest';
-import { findIncus } from '../../clusters/incus.ts';
+import { findIncus } from '#e2e/clusters/incus.ts';
 import { testPlacement } from './suite.ts';
 
 const software = await findIncus(7);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import type { Action } from '../../../proxy/core/wire/action.ts';
-import { findLxd } from '../../clusters/lxd.ts';
+import type { Action } from '#core/wire/action.ts';
+import { findLxd } from '#e2e/clusters/lxd.ts';
 import { readInstances } from './observe.ts';
 import { PLAIN_INSTANCE } from './scenario.ts';
 import { testPlacement } from './suite.ts';

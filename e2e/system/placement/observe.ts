@@ -1,7 +1,7 @@
 /** Derives what happened to an instance from its state before and after. Shares no code with the placement model. */
 
 import * as z from 'zod/mini';
-import type { InstanceOutcome } from '../../../proxy/core/wire/instance-plan.ts';
+import type { InstanceOutcome } from '#core/wire/instance-plan.ts';
 import type { ServerApi } from './server-api.ts';
 
 const Instance = z.object({

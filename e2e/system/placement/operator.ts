@@ -2,8 +2,8 @@
 
 import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
-import { type Action, ActionPreview, ActionsResponse } from '../../../proxy/core/wire/action.ts';
-import { eventually } from '../../contract/eventually.ts';
+import { type Action, ActionPreview, ActionsResponse } from '#core/wire/action.ts';
+import { eventually } from '#e2e/contract/eventually.ts';
 import type { ActionsFixture } from '../actions-fixture.ts';
 
 /** The keys of the risks that report unreadable inputs. */

@@ -1,7 +1,7 @@
 /** Runs one scenario: preview, evacuate and compare, then the same for the way back. */
 
-import type { Action } from '../../../proxy/core/wire/action.ts';
-import type { InstancePlan } from '../../../proxy/core/wire/instance-plan.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { InstancePlan } from '#core/wire/instance-plan.ts';
 import { findMismatches } from './compare.ts';
 import type { Lab } from './lab.ts';
 import { readInstances } from './observe.ts';

@@ -1,7 +1,7 @@
 /** Generates the rounds of the differential test from a seed. */
 
-import type { Action } from '../../../proxy/core/wire/action.ts';
-import { type Random, seededRandom } from '../../../proxy/sim/random.ts';
+import type { Action } from '#core/wire/action.ts';
+import { type Random, seededRandom } from '#sim/random.ts';
 
 /** `source` is evacuated. The group `pair` has `source` and `second`; the group `solo` has only `source`. */
 export type MemberRole = 'first' | 'source' | 'second';

@@ -1,8 +1,8 @@
 /** Direct access to the daemons, so that setup and observation do not depend on Rollcall. */
 
 import * as z from 'zod/mini';
-import { type Demand, makeAdministrator } from '../../clusters/administrator.ts';
-import type { TestCluster } from '../../clusters/cluster.ts';
+import { type Demand, makeAdministrator } from '#e2e/clusters/administrator.ts';
+import type { TestCluster } from '#e2e/clusters/cluster.ts';
 
 export type ServerApi = {
   request(method: Demand['method'], path: string, json?: unknown): Promise<unknown>;

@@ -2,7 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { expect, it } from 'vitest';
-import type { Software } from '../../clusters/software.ts';
+import type { Software } from '#e2e/clusters/software.ts';
 import { startActionsFixture } from '../actions-fixture.ts';
 import { useSharedFixture } from '../shared-fixture.ts';
 import { type Lab, prepareLab } from './lab.ts';

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
-import { findIncus } from '../../clusters/incus.ts';
-import { whyMissing } from '../../packages/needs.ts';
+import { findIncus } from '#e2e/clusters/incus.ts';
+import { whyMissing } from '#e2e/packages/needs.ts';
 import { driveWithPlaybook, testRollingMaintenance } from './suite.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');

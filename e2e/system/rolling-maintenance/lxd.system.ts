@@ -1,4 +1,4 @@
-import { findLxd } from '../../clusters/lxd.ts';
+import { findLxd } from '#e2e/clusters/lxd.ts';
 import { driveWithScript, testRollingMaintenance } from './suite.ts';
 
 testRollingMaintenance(await findLxd(), driveWithScript, 'evacuating');

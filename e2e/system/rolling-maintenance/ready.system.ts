@@ -1,8 +1,8 @@
 // Kills a voter of a real cluster while another member is ready for maintenance.
 
 import { expect, it, onTestFinished } from 'vitest';
-import { findLxd } from '../../clusters/lxd.ts';
-import { eventually } from '../../contract/eventually.ts';
+import { findLxd } from '#e2e/clusters/lxd.ts';
+import { eventually } from '#e2e/contract/eventually.ts';
 import { startRollingFixture } from '../rolling-fixture.ts';
 
 const EXIT = { ready: 0, done: 3, timeout: 6 };

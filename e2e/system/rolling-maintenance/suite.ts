@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod/mini';
-import { ClusterResponse } from '../../../proxy/core/wire/api.ts';
-import { IncidentsResponse } from '../../../proxy/core/wire/incident.ts';
-import { MaintenanceReport } from '../../../proxy/core/wire/maintenance-run.ts';
-import type { MaintenanceStep } from '../../../proxy/core/wire/maintenance-summary.ts';
-import type { MaybeAvailable, Software } from '../../clusters/software.ts';
-import { eventually } from '../../contract/eventually.ts';
+import { ClusterResponse } from '#core/wire/api.ts';
+import { IncidentsResponse } from '#core/wire/incident.ts';
+import { MaintenanceReport } from '#core/wire/maintenance-run.ts';
+import type { MaintenanceStep } from '#core/wire/maintenance-summary.ts';
+import type { MaybeAvailable, Software } from '#e2e/clusters/software.ts';
+import { eventually } from '#e2e/contract/eventually.ts';
 import { type RollingFixture, startRollingFixture } from '../rolling-fixture.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { ClusterResponse, ClustersResponse } from '../../../proxy/core/wire/api.ts';
-import { LxdMember } from '../../../proxy/core/wire/snapshot.ts';
-import { connectTo } from '../../contract/https.ts';
+import { ClusterResponse, ClustersResponse } from '#core/wire/api.ts';
+import { LxdMember } from '#core/wire/snapshot.ts';
+import { connectTo } from '#e2e/contract/https.ts';
 import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
 import { getJson, getText } from '../http.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { startProxy } from '../../proxy-process.ts';
+import { startProxy } from '#e2e/proxy-process.ts';
 import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
 import { followCluster } from '../live-view.ts';
 import { isHealthy, memberIn, reasonIn } from '../view-assertions.ts';

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { connectTo } from '../../contract/https.ts';
-import { Cluster, Members } from '../../contract/shapes/cluster.ts';
-import { Success } from '../../contract/shapes/envelope.ts';
+import { connectTo } from '#e2e/contract/https.ts';
+import { Cluster, Members } from '#e2e/contract/shapes/cluster.ts';
+import { Success } from '#e2e/contract/shapes/envelope.ts';
 import type { ClusterFixture } from '../cluster-fixture.ts';
 
 /** Only Debian's Python can import the python3-pylxd package. */

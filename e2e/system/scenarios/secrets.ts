@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { listen, type Listener } from '../../contract/events.ts';
-import { eventually } from '../../contract/eventually.ts';
-import { connectTo, type Client } from '../../contract/https.ts';
+import { listen, type Listener } from '#e2e/contract/events.ts';
+import { eventually } from '#e2e/contract/eventually.ts';
+import { connectTo, type Client } from '#e2e/contract/https.ts';
 import { apiPaths, readAll, recordSocket, recordStream, type Recording } from '../all-endpoints.ts';
 import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { startProxy } from '../../proxy-process.ts';
+import { startProxy } from '#e2e/proxy-process.ts';
 import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
 import { getJson } from '../http.ts';
 import { followCluster } from '../live-view.ts';

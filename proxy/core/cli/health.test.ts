@@ -3,7 +3,7 @@ import { type RequestListener, createServer } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
-import { listeningAddresses } from '../../features/setup/service/listening.ts';
+import { listeningAddresses } from '#features/setup/service/listening.ts';
 import { systemFiles } from '../config/files.ts';
 import { parseConfig } from '../config/parse-config.ts';
 import { makePair } from '../config/testing/certificates.ts';

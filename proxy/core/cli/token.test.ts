@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { isCommandOf } from '../../testing/commands.ts';
+import { isCommandOf } from '#testing/commands.ts';
 import { fileWith, parse } from '../config/testing/settings.ts';
 import { historyFile } from '../history/location/location.ts';
 import { openSqlite } from '../history/sqlite.ts';

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { isCommandOf } from '../../testing/commands.ts';
+import { isCommandOf } from '#testing/commands.ts';
 import { cheapHash } from '../auth/testing/cheap-hash.ts';
 import { systemFiles } from '../config/files.ts';
 import { parseConfig } from '../config/parse-config.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type Upstream, startUpstream } from '../../testing/upstream.ts';
+import { type Upstream, startUpstream } from '#testing/upstream.ts';
 
 const STATE = '/1.0/cluster/members/node-2/state';
 

@@ -1,6 +1,6 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type Sim, startSim } from '../../sim/sim.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { openMemory } from '../history/testing/memory-store.ts';

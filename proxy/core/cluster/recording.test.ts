@@ -1,6 +1,6 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createTestClusters } from '../../testing/clusters.ts';
+import { createTestClusters } from '#testing/clusters.ts';
 import { NOW_MS, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
 import type { HistoryReader } from '../history/history.ts';
 import { type MemoryStore, openMemory } from '../history/testing/memory-store.ts';

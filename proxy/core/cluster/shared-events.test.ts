@@ -1,6 +1,6 @@
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
-import { scene } from '../../testing/enrollment.ts';
+import { scene } from '#testing/enrollment.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { NO_ADDRESSES } from '../lxd/endpoints.ts';
 import { identityFor } from '../lxd/testing/connect.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pino } from 'pino';
 import { expect, it } from 'vitest';
-import { startSim } from '../../sim/sim.ts';
+import { startSim } from '#sim/sim.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { systemFiles } from '../config/files.ts';
 import { storedPinFile, withStoredPin } from '../config/stored-pin.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { startSim } from '../../sim/sim.ts';
+import { startSim } from '#sim/sim.ts';
 import { addressOf, formatAddress } from './address.ts';
 import { connectAs, identityFor } from './testing/connect.ts';
 

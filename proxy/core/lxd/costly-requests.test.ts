@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
-import { fakeClock } from '../../sim/testing/fake-clock.ts';
+import { fakeClock } from '#sim/testing/fake-clock.ts';
 import { err, ok } from '../util/result.ts';
 import type { LxdClient } from './client.ts';
 import { MAX_OPEN_MS, costlyKindOf, createCostlyRequests } from './costly-requests.ts';

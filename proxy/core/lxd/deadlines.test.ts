@@ -5,7 +5,7 @@ import { performance } from 'node:perf_hooks';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type Sim, startSim } from '../../sim/sim.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
 import { selfSigned } from '../util/self-signed.ts';
 import type { FailureKind } from '../wire/snapshot.ts';
 import type { LxdClient } from './client.ts';

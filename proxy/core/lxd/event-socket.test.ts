@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { type Sim, startSim } from '../../sim/sim.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
 import type { LxdClient } from './client.ts';
 import type { EventSocket } from './event-socket.ts';
 import { connectAs, identityFor } from './testing/connect.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { startSim } from '../../sim/sim.ts';
-import { fakeClock } from '../../sim/testing/fake-clock.ts';
+import { startSim } from '#sim/sim.ts';
+import { fakeClock } from '#sim/testing/fake-clock.ts';
 import { connectAs, identityFor } from './testing/connect.ts';
 
 const DEADLINE = { deadlineMs: 30_000 };

@@ -1,7 +1,7 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type Sim, startSim } from '../../sim/sim.ts';
-import { clusterOf } from '../../testing/service.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
+import { clusterOf } from '#testing/service.ts';
 import type { ManagedCluster } from '../cluster/cluster.ts';
 import { type ManagedClusters, openClusters } from '../cluster/clusters.ts';
 import type { HistoryStore } from '../history/store.ts';

@@ -1,6 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { remnantFinder } from '../../testing/key-remnants.ts';
+import { remnantFinder } from '#testing/key-remnants.ts';
 import { createLog } from './log.ts';
 
 const HOSTILE = [

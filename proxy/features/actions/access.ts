@@ -1,14 +1,14 @@
 /** Authorization and error responses that the routes for actions and rolling maintenance share. */
 
 import type { FastifyRequest } from 'fastify';
-import type { Authenticator } from '../../core/auth/authenticator.ts';
-import type { Viewer } from '../../core/auth/viewer.ts';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { viewerOf } from '../../core/http/plugins/authorize.ts';
-import { apiError } from '../../core/http/plugins/errors.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
-import { ApiError } from '../../core/wire/api.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import type { Authenticator } from '#core/auth/authenticator.ts';
+import type { Viewer } from '#core/auth/viewer.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { ApiError } from '#core/wire/api.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { Requester } from './stored-run.ts';
 
 export const CSRF_NOTE =

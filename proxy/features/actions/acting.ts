@@ -1,17 +1,17 @@
 /** Reads from and writes to a cluster with the actions certificate. */
 
 import { z } from 'zod';
-import type { ClusterCalls, WriteRequest } from '../../core/cluster/calls.ts';
-import type { LxdClient } from '../../core/lxd/client.ts';
-import { parseEnvelope, parseWriteResponse } from '../../core/lxd/envelope.ts';
-import { type ServerInfo, fetchMembers, fetchServer } from '../../core/lxd/read/cluster.ts';
-import { IDENTITIES_EXTENSION, fetchPermissions } from '../../core/lxd/read/grant.ts';
-import { OperationSchema } from '../../core/lxd/read/operations.ts';
-import { responseListOf, stringMap, text } from '../../core/lxd/read/read.ts';
-import { type Result, ok } from '../../core/util/result.ts';
-import type { JoinTokens } from '../../core/wire/action.ts';
-import type { Operation } from '../../core/wire/operation.ts';
-import type { Failure, LxdMember } from '../../core/wire/snapshot.ts';
+import type { ClusterCalls, WriteRequest } from '#core/cluster/calls.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { parseEnvelope, parseWriteResponse } from '#core/lxd/envelope.ts';
+import { type ServerInfo, fetchMembers, fetchServer } from '#core/lxd/read/cluster.ts';
+import { IDENTITIES_EXTENSION, fetchPermissions } from '#core/lxd/read/grant.ts';
+import { OperationSchema } from '#core/lxd/read/operations.ts';
+import { responseListOf, stringMap, text } from '#core/lxd/read/read.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { JoinTokens } from '#core/wire/action.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { Failure, LxdMember } from '#core/wire/snapshot.ts';
 import { JoinTokensResponse } from './join-token.ts';
 import { at } from './requests.ts';
 

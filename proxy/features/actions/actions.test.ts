@@ -2,13 +2,13 @@
 
 import { randomUUID } from 'node:crypto';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { cheapHash } from '../../core/auth/testing/cheap-hash.ts';
-import type { Config } from '../../core/config/config.ts';
-import { type Action, type ActionRun, ActionStarted, ActionsResponse } from '../../core/wire/action.ts';
-import { AuditResponse } from '../../core/wire/audit.ts';
-import { EventsResponse } from '../../core/wire/history.ts';
-import type { SimOptions } from '../../sim/sim.ts';
-import { type HoldableClock, holdableClock } from '../../sim/testing/holdable-clock.ts';
+import { cheapHash } from '#core/auth/testing/cheap-hash.ts';
+import type { Config } from '#core/config/config.ts';
+import { type Action, type ActionRun, ActionStarted, ActionsResponse } from '#core/wire/action.ts';
+import { AuditResponse } from '#core/wire/audit.ts';
+import { EventsResponse } from '#core/wire/history.ts';
+import type { SimOptions } from '#sim/sim.ts';
+import { type HoldableClock, holdableClock } from '#sim/testing/holdable-clock.ts';
 import {
   BASE,
   EVACUATE,
@@ -29,8 +29,8 @@ import {
   statusOf,
   useHarness,
   writes,
-} from '../../testing/actions-harness.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+} from '#testing/actions-harness.ts';
+import { waitFor } from '#testing/wait-for.ts';
 
 const MOVE_ALL: Action = { ...EVACUATE, mode: 'migrate' };
 

@@ -1,7 +1,7 @@
 /** Writes audit log entries when an action starts and when it ends. */
 
-import { partsOfAction } from '../../core/domain/activity/action.ts';
-import type { Audit } from '../../core/http/audit.ts';
+import { partsOfAction } from '#core/domain/activity/action.ts';
+import type { Audit } from '#core/http/audit.ts';
 import type { StoredRun } from './stored-run.ts';
 
 /**

@@ -1,9 +1,9 @@
 /** Detects conflicts between actions that Rollcall started. */
 
-import { describeAction, memberOfAction, partsOfAction } from '../../core/domain/activity/action.ts';
-import { apiError } from '../../core/http/plugins/errors.ts';
-import type { Action, ActionRun } from '../../core/wire/action.ts';
-import type { ApiError } from '../../core/wire/api.ts';
+import { describeAction, memberOfAction, partsOfAction } from '#core/domain/activity/action.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import type { Action, ActionRun } from '#core/wire/action.ts';
+import type { ApiError } from '#core/wire/api.ts';
 import type { StoredRun } from './stored-run.ts';
 import { instanceKey } from './tracked-instances.ts';
 

@@ -1,10 +1,10 @@
 /** Reads the editable settings of a member or cluster group, with their ETag. */
 
 import { z } from 'zod';
-import { stringMap, strings, text } from '../../core/lxd/read/read.ts';
-import { type Result, ok } from '../../core/util/result.ts';
-import type { Action, CurrentSettings } from '../../core/wire/action.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import { stringMap, strings, text } from '#core/lxd/read/read.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { Action, CurrentSettings } from '#core/wire/action.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { Acting } from './acting.ts';
 import { type ServerVersion, at } from './requests.ts';
 

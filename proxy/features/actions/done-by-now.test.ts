@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Action } from '../../core/wire/action.ts';
+import type { Action } from '#core/wire/action.ts';
 import { isDoneByNow } from './done-by-now.ts';
 import { type InstanceState, type TrackedInstance, indexStates } from './tracked-instances.ts';
 

@@ -3,9 +3,9 @@
  * action's operation.
  */
 
-import { shapeOf } from '../../core/domain/members/member-status.ts';
-import type { Action } from '../../core/wire/action.ts';
-import type { LxdMember } from '../../core/wire/snapshot.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { LxdMember } from '#core/wire/snapshot.ts';
 import {
   type InstanceStates,
   type TrackedInstance,

@@ -2,13 +2,13 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { memberOfAction } from '../../core/domain/activity/action.ts';
-import { currentMove } from '../../core/domain/activity/operation.ts';
-import { type Result, err } from '../../core/util/result.ts';
-import type { ActionRun } from '../../core/wire/action.ts';
-import type { Operation } from '../../core/wire/operation.ts';
-import type { Failure, Member } from '../../core/wire/snapshot.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { memberOfAction } from '#core/domain/activity/action.ts';
+import { currentMove } from '#core/domain/activity/operation.ts';
+import { type Result, err } from '#core/util/result.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { Failure, Member } from '#core/wire/snapshot.ts';
 import { type Acting, NO_CERTIFICATE, type StartedOperation, actAs } from './acting.ts';
 import { type Counter, createCounter } from './counter.ts';
 import { followOperation } from './follow.ts';

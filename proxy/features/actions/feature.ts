@@ -1,4 +1,4 @@
-import type { Feature } from '../../core/http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import type { Actions } from './actions.ts';
 import { registerActions } from './routes.ts';
 

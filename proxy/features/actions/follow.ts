@@ -1,11 +1,11 @@
 /** Polls a cluster operation until it ends, and returns its outcome. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { isFinal } from '../../core/domain/activity/operation.ts';
-import { MINUTE_MS } from '../../core/domain/time.ts';
-import type { Result } from '../../core/util/result.ts';
-import type { Operation } from '../../core/wire/operation.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import { isFinal } from '#core/domain/activity/operation.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { Result } from '#core/util/result.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { Acting } from './acting.ts';
 import type { ActionOutcome } from './outcome.ts';
 

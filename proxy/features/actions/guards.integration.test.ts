@@ -2,8 +2,8 @@
 
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import type { Action } from '../../core/wire/action.ts';
-import { holdableClock } from '../../sim/testing/holdable-clock.ts';
+import type { Action } from '#core/wire/action.ts';
+import { holdableClock } from '#sim/testing/holdable-clock.ts';
 import {
   EVACUATE,
   RESTORE,
@@ -17,7 +17,7 @@ import {
   start,
   useHarness,
   writes,
-} from '../../testing/actions-harness.ts';
+} from '#testing/actions-harness.ts';
 
 useHarness(TOLERANT_POLLING);
 

@@ -1,8 +1,8 @@
 /** Builds join tokens in the format that `lxc cluster add` prints, and lists the valid ones. */
 
 import { z } from 'zod';
-import { instant } from '../../core/lxd/read/read.ts';
-import type { JoinTokens } from '../../core/wire/action.ts';
+import { instant } from '#core/lxd/read/read.ts';
+import type { JoinTokens } from '#core/wire/action.ts';
 
 const JoinTokenMetadata = z.object({
   serverName: z.string(),

@@ -1,4 +1,4 @@
-import type { Failure, FailureKind } from '../../core/wire/snapshot.ts';
+import type { Failure, FailureKind } from '#core/wire/snapshot.ts';
 
 export type ActionOutcome = { state: 'done' | 'failed' | 'unknown'; message: string | null };
 

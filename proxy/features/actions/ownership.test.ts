@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openMemory } from '../../core/history/testing/memory-store.ts';
+import { openMemory } from '#core/history/testing/memory-store.ts';
 import { createOwnership } from './ownership.ts';
 import { createRunStore } from './run-store.ts';
 import type { StoredRun } from './stored-run.ts';

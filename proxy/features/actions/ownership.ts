@@ -4,7 +4,7 @@
  */
 
 import type { FastifyBaseLogger } from 'fastify';
-import { apiError } from '../../core/http/plugins/errors.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
 import { findConflict, subjectsOf } from './conflicts.ts';
 import type { Rejection } from './prepare.ts';
 import type { RunStore } from './run-store.ts';

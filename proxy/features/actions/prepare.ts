@@ -2,14 +2,14 @@
  * Validates an action against the current state of the cluster and builds its requests, without sending them.
  */
 
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { shapeOf } from '../../core/domain/members/member-status.ts';
-import { isWorse } from '../../core/domain/placement/risks.ts';
-import { apiError } from '../../core/http/plugins/errors.ts';
-import { type Result, err, ok } from '../../core/util/result.ts';
-import type { ActionRequest, Risks } from '../../core/wire/action.ts';
-import type { ApiError } from '../../core/wire/api.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import { isWorse } from '#core/domain/placement/risks.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { ActionRequest, Risks } from '#core/wire/action.ts';
+import type { ApiError } from '#core/wire/api.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import { type Acting, NO_CERTIFICATE, actAs } from './acting.ts';
 import { readCurrentSettings } from './current-settings.ts';
 import { type Assessment, assessAction } from './preview/preview.ts';

@@ -1,11 +1,11 @@
 // The preview and the simulator implement the servers' rules independently, so a mismatch is a bug in one of them.
 
 import { describe, expect, it } from 'vitest';
-import type { Action } from '../../core/wire/action.ts';
-import type { InstancePlan } from '../../core/wire/instance-plan.ts';
-import type { InstanceView } from '../../sim/control.ts';
-import { pick, type Random, seededRandom } from '../../sim/random.ts';
-import { versionNames } from '../../sim/versions.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { InstancePlan } from '#core/wire/instance-plan.ts';
+import type { InstanceView } from '#sim/control.ts';
+import { pick, type Random, seededRandom } from '#sim/random.ts';
+import { versionNames } from '#sim/versions.ts';
 import {
   EVACUATE,
   RESTORE,
@@ -14,7 +14,7 @@ import {
   sim,
   startCluster,
   useHarness,
-} from '../../testing/actions-harness.ts';
+} from '#testing/actions-harness.ts';
 
 type Config = Record<string, string>;
 type NewInstance = Parameters<typeof sim.control.createInstance>[0];

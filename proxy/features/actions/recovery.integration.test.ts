@@ -1,8 +1,8 @@
 // Recovery from a failed evacuation. The same on a real daemon: e2e/system/actions-recovery.system.ts.
 
 import { expect, it } from 'vitest';
-import type { ActionRun } from '../../core/wire/action.ts';
-import type { SimOptions } from '../../sim/sim.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import type { SimOptions } from '#sim/sim.ts';
 import {
   EVACUATE,
   RESTORE,
@@ -18,8 +18,8 @@ import {
   statusOf,
   useHarness,
   writes,
-} from '../../testing/actions-harness.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+} from '#testing/actions-harness.ts';
+import { waitFor } from '#testing/wait-for.ts';
 
 useHarness(TOLERANT_POLLING);
 

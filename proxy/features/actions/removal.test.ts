@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { type Result, err, ok } from '../../core/util/result.ts';
-import type { Failure, LxdMember } from '../../core/wire/snapshot.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Failure, LxdMember } from '#core/wire/snapshot.ts';
 import { type RemovalDeps, awaitRemoval, trackRemoval } from './removal.ts';
 
 const member = (server_name: string): LxdMember => ({

@@ -1,9 +1,9 @@
 /** Waits for the removal of a member, which is one synchronous request that can take up to an hour. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
-import { type Result, err } from '../../core/util/result.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import { type Result, err } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import { type Acting, NO_CERTIFICATE } from './acting.ts';
 import { DONE, type ActionOutcome, outcomeOfFailure } from './outcome.ts';
 

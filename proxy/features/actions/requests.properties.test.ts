@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { WriteRequest } from '../../core/cluster/calls.ts';
-import { Action, type ActionKind, ActionRequest, type CurrentSettings } from '../../core/wire/action.ts';
-import { INSTANCE_OUTCOMES } from '../../core/wire/instance-plan.ts';
-import { pick, seededRandom } from '../../sim/random.ts';
+import type { WriteRequest } from '#core/cluster/calls.ts';
+import { Action, type ActionKind, ActionRequest, type CurrentSettings } from '#core/wire/action.ts';
+import { INSTANCE_OUTCOMES } from '#core/wire/instance-plan.ts';
+import { pick, seededRandom } from '#sim/random.ts';
 import { ALLOWED, ORIGIN_KEY, fixedIn, notOffered } from './requests.ts';
 import { type StepInputs, stepsOf } from './steps.ts';
 

@@ -1,13 +1,13 @@
 /** Defines the allowed write requests, and checks which actions a server supports. */
 
 import * as z from 'zod/mini';
-import type { WriteRequest } from '../../core/cluster/calls.ts';
-import { productName } from '../../core/domain/members/member-status.ts';
-import { rulesFor } from '../../core/domain/placement/rules.ts';
-import type { WriteMethod } from '../../core/lxd/exchange.ts';
-import { isName } from '../../core/lxd/names.ts';
-import type { ServerInfo } from '../../core/lxd/read/cluster.ts';
-import type { Action } from '../../core/wire/action.ts';
+import type { WriteRequest } from '#core/cluster/calls.ts';
+import { productName } from '#core/domain/members/member-status.ts';
+import { rulesFor } from '#core/domain/placement/rules.ts';
+import type { WriteMethod } from '#core/lxd/exchange.ts';
+import { isName } from '#core/lxd/names.ts';
+import type { ServerInfo } from '#core/lxd/read/cluster.ts';
+import type { Action } from '#core/wire/action.ts';
 
 export type ServerVersion = Pick<ServerInfo, 'product' | 'version' | 'apiExtensions'> &
   Partial<Pick<ServerInfo, 'clustered'>>;

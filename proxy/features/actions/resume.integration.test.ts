@@ -2,10 +2,10 @@
 
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import type { StoredRecord } from '../../core/history/store.ts';
-import { type Action, type ActionRun, ActionStarted } from '../../core/wire/action.ts';
-import { AuditResponse } from '../../core/wire/audit.ts';
-import { holdableClock } from '../../sim/testing/holdable-clock.ts';
+import type { StoredRecord } from '#core/history/store.ts';
+import { type Action, type ActionRun, ActionStarted } from '#core/wire/action.ts';
+import { AuditResponse } from '#core/wire/audit.ts';
+import { holdableClock } from '#sim/testing/holdable-clock.ts';
 import {
   EVACUATE,
   TOLERANT_POLLING,
@@ -21,8 +21,8 @@ import {
   statusOf,
   useHarness,
   writes,
-} from '../../testing/actions-harness.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+} from '#testing/actions-harness.ts';
+import { waitFor } from '#testing/wait-for.ts';
 
 useHarness(TOLERANT_POLLING);
 

@@ -1,12 +1,12 @@
 /** The routes under `/api/clusters/:cluster/actions`. */
 
 import type { FastifyInstance } from 'fastify';
-import type { Authenticator } from '../../core/auth/authenticator.ts';
-import type { Clusters } from '../../core/cluster/clusters.ts';
-import { viewerOf } from '../../core/http/plugins/authorize.ts';
-import { requireSameOrigin } from '../../core/http/plugins/same-origin.ts';
-import { requireJson } from '../../core/http/request/body.ts';
-import { ClusterParams, resolveCluster } from '../../core/http/request/cluster.ts';
+import type { Authenticator } from '#core/auth/authenticator.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { requireSameOrigin } from '#core/http/plugins/same-origin.ts';
+import { requireJson } from '#core/http/request/body.ts';
+import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
 import {
   ActionPreview,
   ActionRequest,
@@ -14,8 +14,8 @@ import {
   ActionsResponse,
   JoinTokens,
   PreviewRequest,
-} from '../../core/wire/action.ts';
-import { ApiError } from '../../core/wire/api.ts';
+} from '#core/wire/action.ts';
+import { ApiError } from '#core/wire/api.ts';
 import { CSRF_NOTE, ERROR_RESPONSES, actionsDenied, refusalFor, requesterOf, unreachable } from './access.ts';
 import { actAs } from './acting.ts';
 import type { Actions } from './actions.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ok } from '../../core/util/result.ts';
+import { ok } from '#core/util/result.ts';
 import { readInstances } from './run-result.ts';
 
 const db = { project: 'default', name: 'db', location: 'node-2' };

@@ -1,10 +1,10 @@
 /** Reads the state of the cluster after an action has ended. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { memberOfAction } from '../../core/domain/activity/action.ts';
-import { type Result, ok } from '../../core/util/result.ts';
-import type { ActionRun } from '../../core/wire/action.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import { memberOfAction } from '#core/domain/activity/action.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { Acting } from './acting.ts';
 import { isDoneByNow } from './done-by-now.ts';
 import type { ActionOutcome } from './outcome.ts';

@@ -1,10 +1,10 @@
 /** Stores the action runs of all clusters, both in memory and in the history store. */
 
 import type { FastifyBaseLogger } from 'fastify';
-import { createRecordParser } from '../../core/history/read/record-parser.ts';
-import type { HistoryStore } from '../../core/history/store.ts';
-import { StoredActionRun } from '../../core/history/stored/action-run.ts';
-import { type Result, err, ok } from '../../core/util/result.ts';
+import { createRecordParser } from '#core/history/read/record-parser.ts';
+import type { HistoryStore } from '#core/history/store.ts';
+import { StoredActionRun } from '#core/history/stored/action-run.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { RECORD_KIND, RETENTION_MS, type StoredRun, fromRecord, toRecord } from './stored-run.ts';
 
 export type RunStore = {

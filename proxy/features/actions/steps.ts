@@ -1,11 +1,11 @@
 /** Converts an action into a sequence of write requests. */
 
-import type { WriteRequest } from '../../core/cluster/calls.ts';
-import { isStandby, isVoter } from '../../core/domain/database/roles.ts';
-import { startedAfterReturn } from '../../core/domain/placement/started-after-return.ts';
-import { HOUR_MS } from '../../core/domain/time.ts';
-import type { Action, CurrentSettings } from '../../core/wire/action.ts';
-import type { InstancePlan } from '../../core/wire/instance-plan.ts';
+import type { WriteRequest } from '#core/cluster/calls.ts';
+import { isStandby, isVoter } from '#core/domain/database/roles.ts';
+import { startedAfterReturn } from '#core/domain/placement/started-after-return.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import type { Action, CurrentSettings } from '#core/wire/action.ts';
+import type { InstancePlan } from '#core/wire/instance-plan.ts';
 import type { ListedInstance } from './acting.ts';
 import { ALLOWED, ORIGIN_KEY, SHUTDOWN_TIMEOUT_S, buildRequest } from './requests.ts';
 import { instanceKey } from './tracked-instances.ts';

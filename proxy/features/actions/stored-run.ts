@@ -1,9 +1,9 @@
 /** Converts action runs to and from history records of kind `action`. */
 
-import { DAY_MS } from '../../core/domain/time.ts';
-import type { StoredRecord } from '../../core/history/store.ts';
-import type { StoredActionRun } from '../../core/history/stored/action-run.ts';
-import type { ActionRun } from '../../core/wire/action.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import type { StoredRecord } from '#core/history/store.ts';
+import type { StoredActionRun } from '#core/history/stored/action-run.ts';
+import type { ActionRun } from '#core/wire/action.ts';
 import { hasStepPerInstance } from './steps.ts';
 import type { TrackedInstance } from './tracked-instances.ts';
 

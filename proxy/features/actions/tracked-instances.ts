@@ -1,9 +1,9 @@
 /** Compares the planned outcome of each instance with its current state. */
 
-import { instanceLabel } from '../../core/domain/instances/instance.ts';
-import type { Action } from '../../core/wire/action.ts';
-import type { InstanceOutcome, InstancePlan } from '../../core/wire/instance-plan.ts';
-import type { InstanceOutcomeCounts } from '../../core/wire/occurrence.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { InstanceOutcome, InstancePlan } from '#core/wire/instance-plan.ts';
+import type { InstanceOutcomeCounts } from '#core/wire/occurrence.ts';
 import type { ListedInstance } from './acting.ts';
 import { ORIGIN_KEY } from './requests.ts';
 

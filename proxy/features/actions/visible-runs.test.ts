@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
-import { member, ok, snapshotOf } from '../../core/domain/testing/snapshots.ts';
-import { HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
-import { ActionRun } from '../../core/wire/action.ts';
-import type { PartState } from '../../core/wire/snapshot.ts';
+import { member, ok, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { ActionRun } from '#core/wire/action.ts';
+import type { PartState } from '#core/wire/snapshot.ts';
 import type { StoredRun } from './stored-run.ts';
 import { createRunPublisher } from './visible-runs.ts';
 

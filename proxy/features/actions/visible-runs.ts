@@ -1,11 +1,11 @@
 /** Selects the runs that appear in `snapshot.actions`. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { memberOfAction } from '../../core/domain/activity/action.ts';
-import { HOUR_MS, SECOND_MS } from '../../core/domain/time.ts';
-import type { ActionRun } from '../../core/wire/action.ts';
-import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { memberOfAction } from '#core/domain/activity/action.ts';
+import { HOUR_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { StoredRun } from './stored-run.ts';
 
 const RESULT_VISIBLE_MS = 30 * SECOND_MS;

@@ -4,12 +4,12 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import { incidentRecords } from '../../core/history/read/incidents.ts';
-import type { RecordParser } from '../../core/history/read/record-parser.ts';
-import type { StoreResult } from '../../core/history/store.ts';
-import type { StoredAcknowledgment } from '../../core/history/stored/alert-records.ts';
-import { INCIDENT_KIND, PastIncident } from '../../core/history/stored/incident-records.ts';
-import type { Acknowledgment, Incident } from '../../core/wire/incident.ts';
+import { incidentRecords } from '#core/history/read/incidents.ts';
+import type { RecordParser } from '#core/history/read/record-parser.ts';
+import type { StoreResult } from '#core/history/store.ts';
+import type { StoredAcknowledgment } from '#core/history/stored/alert-records.ts';
+import { INCIDENT_KIND, PastIncident } from '#core/history/stored/incident-records.ts';
+import type { Acknowledgment, Incident } from '#core/wire/incident.ts';
 import { hasAcknowledgment } from './model/record.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { acknowledgmentRecord, deleted } from './records.ts';

@@ -1,13 +1,13 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { DEFAULT_ALERTS } from '../../core/config/options/alerts.ts';
-import { NOW_MS } from '../../core/domain/testing/snapshots.ts';
-import { HOUR_MS } from '../../core/domain/time.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { err, ok } from '../../core/util/result.ts';
-import { AlertingHarness, REFUSED, STORE_DOWN, listIncidents } from '../../testing/alerting-harness.ts';
-import { channel } from '../../testing/incident-scenario.ts';
+import { DEFAULT_ALERTS } from '#core/config/options/alerts.ts';
+import { NOW_MS } from '#core/domain/testing/snapshots.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { err, ok } from '#core/util/result.ts';
+import { AlertingHarness, REFUSED, STORE_DOWN, listIncidents } from '#testing/alerting-harness.ts';
+import { channel } from '#testing/incident-scenario.ts';
 import type { Alerting } from './alerting.ts';
 
 const silenceOf = ({ cluster: { nowMs } }: AlertingHarness, member: string) => ({

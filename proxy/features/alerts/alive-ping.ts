@@ -1,5 +1,5 @@
 import type { FastifyBaseLogger } from 'fastify';
-import { MINUTE_MS } from '../../core/domain/time.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
 import { pingUrl } from './send.ts';
 
 /**

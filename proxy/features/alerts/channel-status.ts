@@ -1,8 +1,8 @@
 /** Tracks the last delivery and the last error of each channel. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { AlertChannel } from '../../core/config/config.ts';
-import type { StoredChannelStatus } from '../../core/history/stored/alert-records.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import type { StoredChannelStatus } from '#core/history/stored/alert-records.ts';
 import type { ReportedFailure } from './failure-reports.ts';
 import {
   type Attempt,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Scenario, channel } from '../../testing/incident-scenario.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
 import { createDecisionLog } from './decision-log.ts';
 import { step } from './model/engine.ts';
 

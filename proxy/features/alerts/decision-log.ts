@@ -1,9 +1,9 @@
 /** Logs why a problem did or did not open an incident, and why a channel did or did not get a message. */
 
 import type { FastifyBaseLogger } from 'fastify';
-import { whyNoFault } from '../../core/domain/problems/interval.ts';
-import { isOpenProblem } from '../../core/domain/problems/record.ts';
-import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+import { whyNoFault } from '#core/domain/problems/interval.ts';
+import { isOpenProblem } from '#core/domain/problems/record.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { type Decision, aboutIncident, isActedOn } from './model/decisions.ts';
 import type { IncidentTransition } from './model/engine.ts';
 

@@ -1,7 +1,7 @@
 /** Records each notification on its incident. */
 
-import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
-import { type StoredDelivery, deliveryKind } from '../../core/history/stored/incident-records.ts';
+import type { StoredMessage } from '#core/history/stored/alert-records.ts';
+import { type StoredDelivery, deliveryKind } from '#core/history/stored/incident-records.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { aliasRecord, deleted, deliveryRecord } from './records.ts';
 

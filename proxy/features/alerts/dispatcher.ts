@@ -1,10 +1,10 @@
 /** Stores messages until they are delivered, and records the result of each attempt. */
 
 import type { FastifyBaseLogger } from 'fastify';
-import type { AlertChannel } from '../../core/config/config.ts';
-import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
-import { destinationOf } from '../../core/outbound/destination.ts';
-import type { AlertMessage, ChannelState } from '../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import type { StoredMessage } from '#core/history/stored/alert-records.ts';
+import { destinationOf } from '#core/outbound/destination.ts';
+import type { AlertMessage, ChannelState } from '#core/wire/alerts.ts';
 import type { ChannelStatuses } from './channel-status.ts';
 import { type DeliveryLog, QUEUED } from './delivery-log.ts';
 import { decideFailureReport } from './failure-reports.ts';

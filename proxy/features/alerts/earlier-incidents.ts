@@ -1,14 +1,14 @@
 /** Finds the incidents that an incident's subjects had before it. */
 
-import { withImpact } from '../../core/domain/summary/incident-impact.ts';
-import { subjectsOf } from '../../core/domain/summary/lead-up.ts';
-import { listResolvedIncidents } from '../../core/history/read/incidents.ts';
-import type { RecordParser } from '../../core/history/read/record-parser.ts';
-import { catchStoreErrors, stopIfAborted, unwrap } from '../../core/history/read/store-reads.ts';
-import type { HistoryStore, StoreResult } from '../../core/history/store.ts';
-import { INCIDENT_KIND, PastIncident, summaryId } from '../../core/history/stored/incident-records.ts';
-import type { Incident, IncidentSummary } from '../../core/wire/incident.ts';
-import type { EarlierIncidents } from '../../core/wire/lead-up.ts';
+import { withImpact } from '#core/domain/summary/incident-impact.ts';
+import { subjectsOf } from '#core/domain/summary/lead-up.ts';
+import { listResolvedIncidents } from '#core/history/read/incidents.ts';
+import type { RecordParser } from '#core/history/read/record-parser.ts';
+import { catchStoreErrors, stopIfAborted, unwrap } from '#core/history/read/store-reads.ts';
+import type { HistoryStore, StoreResult } from '#core/history/store.ts';
+import { INCIDENT_KIND, PastIncident, summaryId } from '#core/history/stored/incident-records.ts';
+import type { Incident, IncidentSummary } from '#core/wire/incident.ts';
+import type { EarlierIncidents } from '#core/wire/lead-up.ts';
 import { type NameStore, matchSubjects } from './former-names.ts';
 import type { ImpactReader } from './impact/stored.ts';
 

@@ -4,10 +4,10 @@
  * message that fails for another reason is news too.
  */
 
-import type { AlertChannel } from '../../core/config/config.ts';
-import { HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
-import type { StoredChannelStatus, StoredMessage } from '../../core/history/stored/alert-records.ts';
-import type { AlertMessage } from '../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { StoredChannelStatus, StoredMessage } from '#core/history/stored/alert-records.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import { pendingRecipients } from './message-progress.ts';
 import { buildDiscardedMessage, buildUndeliveredMessage } from './messages.ts';
 import { type Attempt, type FailedAttempt, describeFailures, isFailure } from './recipients.ts';

@@ -1,6 +1,6 @@
-import { createRecordParser } from '../../core/history/read/record-parser.ts';
-import type { Feature } from '../../core/http/feature.ts';
-import { measureClockJumps } from '../../core/util/monotonic-clock.ts';
+import { createRecordParser } from '#core/history/read/record-parser.ts';
+import type { Feature } from '#core/http/feature.ts';
+import { measureClockJumps } from '#core/util/monotonic-clock.ts';
 import { startAlerting } from './alerting.ts';
 import { createDecisionLog } from './decision-log.ts';
 import { channelGauges } from './gauges.ts';

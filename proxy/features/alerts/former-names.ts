@@ -1,16 +1,16 @@
 /** Recognizes a member or an instance in the incidents from before its rename. Call within `catchStoreErrors`. */
 
-import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
-import { followName } from '../../core/domain/members/renames.ts';
-import { type IncidentImpact, contains } from '../../core/domain/summary/incident-impact.ts';
-import { subjectKey, subjectsOf } from '../../core/domain/summary/lead-up.ts';
-import { readInstanceNames } from '../../core/history/read/instance-names.ts';
-import { readRenames } from '../../core/history/read/member-names.ts';
-import type { HistoryStore } from '../../core/history/store.ts';
-import type { Incident, IncidentSummary, ProblemSubject } from '../../core/wire/incident.ts';
-import type { InstanceRef } from '../../core/wire/instance-problem.ts';
-import type { Instance } from '../../core/wire/instance.ts';
-import type { MemberRename } from '../../core/wire/series.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { followName } from '#core/domain/members/renames.ts';
+import { type IncidentImpact, contains } from '#core/domain/summary/incident-impact.ts';
+import { subjectKey, subjectsOf } from '#core/domain/summary/lead-up.ts';
+import { readInstanceNames } from '#core/history/read/instance-names.ts';
+import { readRenames } from '#core/history/read/member-names.ts';
+import type { HistoryStore } from '#core/history/store.ts';
+import type { Incident, IncidentSummary, ProblemSubject } from '#core/wire/incident.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { MemberRename } from '#core/wire/series.ts';
 
 export type NameStore = Pick<HistoryStore, 'changes' | 'at' | 'over'>;
 type Period = { fromMs: number; toMs: number };

@@ -1,9 +1,9 @@
 /** The Prometheus metrics of alert channels. */
 
-import { visibleChannels } from '../../core/auth/channel-access.ts';
-import type { AlertChannel } from '../../core/config/config.ts';
-import type { FeatureGauge } from '../../core/http/feature.ts';
-import type { ChannelState } from '../../core/wire/alerts.ts';
+import { visibleChannels } from '#core/auth/channel-access.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import type { FeatureGauge } from '#core/http/feature.ts';
+import type { ChannelState } from '#core/wire/alerts.ts';
 import type { Alerting } from './alerting.ts';
 import { isChannelFailing } from './rules/channel-state.ts';
 

@@ -1,23 +1,23 @@
 /** Reads open incidents from memory and resolved ones from the store. */
 
-import { isUnreachableIncident } from '../../core/domain/verdict/look.ts';
+import { isUnreachableIncident } from '#core/domain/verdict/look.ts';
 import {
   type IncidentFilter,
   listResolvedIncidents,
   readIncident,
   readResolvedIncident,
-} from '../../core/history/read/incidents.ts';
-import type { RecordParser } from '../../core/history/read/record-parser.ts';
-import type { StoreResult } from '../../core/history/store.ts';
-import { StoredDelivery, deliveryKind, summaryId } from '../../core/history/stored/incident-records.ts';
-import { err, ok } from '../../core/util/result.ts';
+} from '#core/history/read/incidents.ts';
+import type { RecordParser } from '#core/history/read/record-parser.ts';
+import type { StoreResult } from '#core/history/store.ts';
+import { StoredDelivery, deliveryKind, summaryId } from '#core/history/stored/incident-records.ts';
+import { err, ok } from '#core/util/result.ts';
 import type {
   Incident,
   IncidentResponse,
   IncidentsResponse,
   IncidentSummary,
   ListedIncident,
-} from '../../core/wire/incident.ts';
+} from '#core/wire/incident.ts';
 import { summaryOf } from './model/engine.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 

@@ -2,29 +2,29 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { visibleChannels } from '../../core/auth/channel-access.ts';
-import { type Viewer, canSeeCluster } from '../../core/auth/viewer.ts';
-import { withPastTitle } from '../../core/domain/summary/incident-impact.ts';
-import { parseRfc3339 } from '../../core/domain/text/rfc3339.ts';
-import type { StoreResult } from '../../core/history/store.ts';
-import { viewerOf } from '../../core/http/plugins/authorize.ts';
-import { apiError, unknownCluster } from '../../core/http/plugins/errors.ts';
-import { historyUnavailable } from '../../core/http/request/at.ts';
-import { ClusterParams, resolveCluster } from '../../core/http/request/cluster.ts';
-import { jsonBody, sendWithEtag } from '../../core/http/request/conditional.ts';
-import { parseLimit, sendReadError } from '../../core/http/request/list.ts';
-import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../core/http/request/query.ts';
-import { err, ok } from '../../core/util/result.ts';
-import { IncidentWithAccount } from '../../core/wire/account.ts';
-import { ApiError } from '../../core/wire/api.ts';
+import { visibleChannels } from '#core/auth/channel-access.ts';
+import { type Viewer, canSeeCluster } from '#core/auth/viewer.ts';
+import { withPastTitle } from '#core/domain/summary/incident-impact.ts';
+import { parseRfc3339 } from '#core/domain/text/rfc3339.ts';
+import type { StoreResult } from '#core/history/store.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError, unknownCluster } from '#core/http/plugins/errors.ts';
+import { historyUnavailable } from '#core/http/request/at.ts';
+import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
+import { jsonBody, sendWithEtag } from '#core/http/request/conditional.ts';
+import { parseLimit, sendReadError } from '#core/http/request/list.ts';
+import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '#core/http/request/query.ts';
+import { err, ok } from '#core/util/result.ts';
+import { IncidentWithAccount } from '#core/wire/account.ts';
+import { ApiError } from '#core/wire/api.ts';
 import {
   AcknowledgmentDraft,
   IncidentResponse,
   IncidentsResponse,
   LastIncident,
   Severity,
-} from '../../core/wire/incident.ts';
-import { EarlierIncidents } from '../../core/wire/lead-up.ts';
+} from '#core/wire/incident.ts';
+import { EarlierIncidents } from '#core/wire/lead-up.ts';
 import { type EarlierSources, readEarlierIncidents } from './earlier-incidents.ts';
 import type { DeriveImpact } from './impact/derive.ts';
 import { type ImpactSources, listWithImpact, searchIncidents } from './impact/search.ts';

@@ -5,10 +5,10 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { openSqlite } from '../../core/history/sqlite.ts';
-import { makeScratch } from '../../core/history/testing/scratch.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { Alert, AlertMessage } from '../../core/wire/alerts.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import { makeScratch } from '#core/history/testing/scratch.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { Alert, AlertMessage } from '#core/wire/alerts.ts';
 
 const KILLS = 50;
 /** A generous timeout, because each start takes seconds on a busy machine. */

@@ -1,8 +1,8 @@
 /** Alertmanager notifies its receivers only of alerts with new labels. */
 
 import { expect, it } from 'vitest';
-import { AlertingHarness } from '../../testing/alerting-harness.ts';
-import { Scenario, channel } from '../../testing/incident-scenario.ts';
+import { AlertingHarness } from '#testing/alerting-harness.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
 import { incidentIdOf } from './formats/format.ts';
 
 function outageOf(member: string, members: string[] | null = null): Scenario {

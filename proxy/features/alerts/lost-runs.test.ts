@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { StoredRecord } from '../../core/history/store.ts';
-import { LATEST_RUN_KIND } from '../../core/history/stored/maintenance-run.ts';
-import { ok } from '../../core/util/result.ts';
-import { channel } from '../../testing/incident-scenario.ts';
+import type { StoredRecord } from '#core/history/store.ts';
+import { LATEST_RUN_KIND } from '#core/history/stored/maintenance-run.ts';
+import { ok } from '#core/util/result.ts';
+import { channel } from '#testing/incident-scenario.ts';
 import { createLostRunCheck } from './lost-runs.ts';
 
 const RUN = {

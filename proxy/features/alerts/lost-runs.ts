@@ -1,11 +1,11 @@
 /** Announces the maintenance runs that no snapshot shows, because their cluster is gone or their record is damaged. */
 
-import { SECOND_MS } from '../../core/domain/time.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
 import {
   LATEST_RUN_KIND,
   LOST_RUN_KIND,
   StoredMaintenanceRun,
-} from '../../core/history/stored/maintenance-run.ts';
+} from '#core/history/stored/maintenance-run.ts';
 import { addressAnnouncement } from './model/announcements.ts';
 import type { Addressed } from './model/dispatch.ts';
 import { idOf } from './model/ids.ts';

@@ -1,7 +1,7 @@
 /** Reconciles a cluster's state in memory with the stored one, after a store outage or a takeover. */
 
-import type { StoredClusterState } from '../../core/history/stored/alert-records.ts';
-import type { IncidentState } from '../../core/history/stored/incident-state.ts';
+import type { StoredClusterState } from '#core/history/stored/alert-records.ts';
+import type { IncidentState } from '#core/history/stored/incident-state.ts';
 
 function withReported(state: IncidentState, added: readonly string[]): IncidentState {
   if (added.length === 0) return state;

@@ -1,8 +1,8 @@
 /** Which recipients have a queued message. It is stored with the message, so that it survives a restart. */
 
-import type { AlertChannel } from '../../core/config/config.ts';
-import { MINUTE_MS } from '../../core/domain/time.ts';
-import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { StoredMessage } from '#core/history/stored/alert-records.ts';
 import type { DeliveryState } from './delivery-log.ts';
 import type { Progress } from './queue/backlog.ts';
 import { type Attempt, type FailedAttempt, isFailure, recipientsOf, updateFailures } from './recipients.ts';

@@ -1,9 +1,9 @@
 /** Builds the messages that are about channels instead of incidents. */
 
 import { randomUUID } from 'node:crypto';
-import type { AlertChannel } from '../../core/config/config.ts';
-import { formatDuration } from '../../core/domain/text/duration.ts';
-import type { AlertMessage, AlertTestResponse } from '../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { AlertMessage, AlertTestResponse } from '#core/wire/alerts.ts';
 import type { DeliveryResult } from './delivery/errors.ts';
 import type { Send } from './send.ts';
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { AlertChannel } from '../../core/config/config.ts';
-import { DEFAULT_ALERTS } from '../../core/config/options/alerts.ts';
-import { HOUR_MS } from '../../core/domain/time.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { AlertingHarness, listIncidents } from '../../testing/alerting-harness.ts';
-import { startReceiver } from '../../testing/http-receiver.ts';
-import { channel } from '../../testing/incident-scenario.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { DEFAULT_ALERTS } from '#core/config/options/alerts.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { AlertingHarness, listIncidents } from '#testing/alerting-harness.ts';
+import { startReceiver } from '#testing/http-receiver.ts';
+import { channel } from '#testing/incident-scenario.ts';
 import { explainStatus } from './delivery/errors.ts';
 
 /** The channel keeps refusing its first message, and has accepted the resolution. */

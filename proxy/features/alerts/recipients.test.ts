@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_ALERTS } from '../../core/config/options/alerts.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { err, ok } from '../../core/util/result.ts';
-import { testChannel } from '../../testing/alert-channel.ts';
-import { AlertingHarness, listIncidents } from '../../testing/alerting-harness.ts';
-import { startReceiver } from '../../testing/http-receiver.ts';
+import { DEFAULT_ALERTS } from '#core/config/options/alerts.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { err, ok } from '#core/util/result.ts';
+import { testChannel } from '#testing/alert-channel.ts';
+import { AlertingHarness, listIncidents } from '#testing/alerting-harness.ts';
+import { startReceiver } from '#testing/http-receiver.ts';
 import type { DeliveryError } from './delivery/errors.ts';
 import { isChannelFailing } from './rules/channel-state.ts';
 

@@ -1,6 +1,6 @@
 /** Each recipient of a channel has its own queue and its own results. */
 
-import type { AlertChannel } from '../../core/config/config.ts';
+import type { AlertChannel } from '#core/config/config.ts';
 import type { DeliveryError, DeliveryResult } from './delivery/errors.ts';
 
 /** Only email has several recipients. The single recipient of any other channel has no address. */

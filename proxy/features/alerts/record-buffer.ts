@@ -1,9 +1,9 @@
 /** Holds writes in memory until the store accepts them, so that alerting continues during a store outage. */
 
 import type { FastifyBaseLogger } from 'fastify';
-import { recordKey, selectRecords } from '../../core/history/read/select-records.ts';
-import type { HistoryStore, RecordsQuery, StoredRecord, StoreResult } from '../../core/history/store.ts';
-import { ok } from '../../core/util/result.ts';
+import { recordKey, selectRecords } from '#core/history/read/select-records.ts';
+import type { HistoryStore, RecordsQuery, StoredRecord, StoreResult } from '#core/history/store.ts';
+import { ok } from '#core/util/result.ts';
 
 export type RecordBuffer = Pick<HistoryStore, 'records'> & {
   /** Buffers the records. `records` returns them from now on, and the next `flush` writes them together. */

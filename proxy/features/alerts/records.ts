@@ -1,8 +1,8 @@
 /** Converts the state of alerting to stored records and back. */
 
-import { DAY_MS } from '../../core/domain/time.ts';
-import type { RecordParser } from '../../core/history/read/record-parser.ts';
-import type { HistoryStore, ParsedRows, StoredRecord, StoreResult } from '../../core/history/store.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import type { RecordParser } from '#core/history/read/record-parser.ts';
+import type { HistoryStore, ParsedRows, StoredRecord, StoreResult } from '#core/history/store.ts';
 import {
   RECURRING_SILENCE_KIND,
   STATE_KIND,
@@ -13,11 +13,11 @@ import {
   StoredMessage,
   StoredRecurringSilence,
   StoredSilence,
-} from '../../core/history/stored/alert-records.ts';
-import { ALIAS_KIND, type StoredDelivery, deliveryKind } from '../../core/history/stored/incident-records.ts';
-import { MAX_TIMESTAMP_MS } from '../../core/http/request/timestamp.ts';
-import { ok } from '../../core/util/result.ts';
-import type { Alert, Silence } from '../../core/wire/alerts.ts';
+} from '#core/history/stored/alert-records.ts';
+import { ALIAS_KIND, type StoredDelivery, deliveryKind } from '#core/history/stored/incident-records.ts';
+import { MAX_TIMESTAMP_MS } from '#core/http/request/timestamp.ts';
+import { ok } from '#core/util/result.ts';
+import type { Alert, Silence } from '#core/wire/alerts.ts';
 import { DELETED } from './record-buffer.ts';
 
 export const ALERT_RETENTION_MS = 30 * DAY_MS;

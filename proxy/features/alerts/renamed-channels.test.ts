@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { AlertChannel } from '../../core/config/config.ts';
-import { testChannel } from '../../testing/alert-channel.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { testChannel } from '#testing/alert-channel.ts';
 import { fingerprintOf } from './renamed-channels.ts';
 
 const fingerprintWith = (overrides: Partial<AlertChannel>): string =>

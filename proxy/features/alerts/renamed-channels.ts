@@ -1,10 +1,10 @@
 /** Recognizes renamed channels, so that they get their queued messages and the end of open incidents. */
 
 import { createHash } from 'node:crypto';
-import type { AlertChannel } from '../../core/config/config.ts';
-import type { StoredChannelStatus } from '../../core/history/stored/alert-records.ts';
-import type { IncidentState } from '../../core/history/stored/incident-state.ts';
-import { destinationOf } from '../../core/outbound/destination.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import type { StoredChannelStatus } from '#core/history/stored/alert-records.ts';
+import type { IncidentState } from '#core/history/stored/incident-state.ts';
+import { destinationOf } from '#core/outbound/destination.ts';
 
 /** Covers everything that identifies a channel except its name and its secrets. */
 export function fingerprintOf(channel: AlertChannel): string {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NOW_MS, instance, snapshotOf, threeHealthy } from '../../core/domain/testing/snapshots.ts';
+import { NOW_MS, instance, snapshotOf, threeHealthy } from '#core/domain/testing/snapshots.ts';
 import { followRenames } from './renamed-subjects.ts';
 
 const SILENCE = { id: '1', cluster: 'prod', member: null, fromMs: 0, toMs: Infinity, why: '', by: null };

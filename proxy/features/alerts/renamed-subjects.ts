@@ -1,12 +1,12 @@
 /** Keeps silences with their member or instance through a rename. */
 
-import type { NamedCluster } from '../../core/cluster/cluster-names.ts';
-import { instanceId } from '../../core/domain/instances/instance.ts';
-import { isSameList, predecessorsOf } from '../../core/domain/members/predecessors.ts';
-import type { Silence } from '../../core/wire/alerts.ts';
-import type { InstanceRef } from '../../core/wire/instance-problem.ts';
-import type { Instance } from '../../core/wire/instance.ts';
-import type { Member } from '../../core/wire/snapshot.ts';
+import type { NamedCluster } from '#core/cluster/cluster-names.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { isSameList, predecessorsOf } from '#core/domain/members/predecessors.ts';
+import type { Silence } from '#core/wire/alerts.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 
 type SubjectLists = {
   members: readonly Member[];

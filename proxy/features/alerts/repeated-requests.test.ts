@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { AlertingHarness } from '../../testing/alerting-harness.ts';
-import { Scenario, channel } from '../../testing/incident-scenario.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { AlertingHarness } from '#testing/alerting-harness.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
 
 function acknowledgedOutage(): Scenario {
   const cluster = new Scenario();

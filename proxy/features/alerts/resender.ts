@@ -1,8 +1,8 @@
 /** Repeats open incidents to Alertmanager, which forgets alerts when it restarts or when they expire. */
 
-import type { AlertChannel } from '../../core/config/config.ts';
-import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
-import type { AlertMessage } from '../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import type { StoredMessage } from '#core/history/stored/alert-records.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { ChannelStatuses } from './channel-status.ts';
 import type { Outbox } from './queue/outbox.ts';
 import { attemptsOf } from './recipients.ts';

@@ -1,24 +1,24 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { createOpenAuthenticator } from '../../core/auth/authenticator.ts';
-import { OPEN_VIEWER, type Viewer } from '../../core/auth/viewer.ts';
-import { createMemberDetails } from '../../core/cluster/state/member-details.ts';
-import { DEFAULT_ALERTS } from '../../core/config/options/alerts.ts';
-import { NOW_MS, instance, snapshotOf } from '../../core/domain/testing/snapshots.ts';
-import { HOUR_MS } from '../../core/domain/time.ts';
-import { instanceKind, instanceName, memberLane } from '../../core/history/facts.ts';
-import type { HistoryReader } from '../../core/history/history.ts';
-import { incidentRecords } from '../../core/history/read/incidents.ts';
-import type { PastIncident } from '../../core/history/stored/incident-records.ts';
-import { batch, change, fact } from '../../core/history/testing/batches.ts';
-import { ok } from '../../core/util/result.ts';
-import { AlertsResponse } from '../../core/wire/alerts.ts';
-import { IncidentTotals, RepeatedSubjects } from '../../core/wire/incident-totals.ts';
-import { IncidentResponse, IncidentsResponse } from '../../core/wire/incident.ts';
-import { EarlierIncidents } from '../../core/wire/lead-up.ts';
-import { testChannel } from '../../testing/alert-channel.ts';
-import { AlertingHarness, STORE_DOWN } from '../../testing/alerting-harness.ts';
-import { makeApp } from '../../testing/app.ts';
-import { makeHistory } from '../../testing/history.ts';
+import { createOpenAuthenticator } from '#core/auth/authenticator.ts';
+import { OPEN_VIEWER, type Viewer } from '#core/auth/viewer.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { DEFAULT_ALERTS } from '#core/config/options/alerts.ts';
+import { NOW_MS, instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import { instanceKind, instanceName, memberLane } from '#core/history/facts.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { incidentRecords } from '#core/history/read/incidents.ts';
+import type { PastIncident } from '#core/history/stored/incident-records.ts';
+import { batch, change, fact } from '#core/history/testing/batches.ts';
+import { ok } from '#core/util/result.ts';
+import { AlertsResponse } from '#core/wire/alerts.ts';
+import { IncidentTotals, RepeatedSubjects } from '#core/wire/incident-totals.ts';
+import { IncidentResponse, IncidentsResponse } from '#core/wire/incident.ts';
+import { EarlierIncidents } from '#core/wire/lead-up.ts';
+import { testChannel } from '#testing/alert-channel.ts';
+import { AlertingHarness, STORE_DOWN } from '#testing/alerting-harness.ts';
+import { makeApp } from '#testing/app.ts';
+import { makeHistory } from '#testing/history.ts';
 
 // No test sends to these channels.
 const CHANNELS = [

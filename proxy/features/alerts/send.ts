@@ -1,11 +1,11 @@
 /** Delivers one message to one channel. Only the configured URL, or the forward proxy for it, is contacted. */
 
-import { type AlertChannel, BEARER_TYPES } from '../../core/config/config.ts';
-import { loginOf } from '../../core/config/options/channel-secrets.ts';
-import { fieldOf } from '../../core/outbound/connection-errors.ts';
-import { basicAuthorization } from '../../core/outbound/request.ts';
-import { err, ok } from '../../core/util/result.ts';
-import type { AlertMessage } from '../../core/wire/alerts.ts';
+import { type AlertChannel, BEARER_TYPES } from '#core/config/config.ts';
+import { loginOf } from '#core/config/options/channel-secrets.ts';
+import { fieldOf } from '#core/outbound/connection-errors.ts';
+import { basicAuthorization } from '#core/outbound/request.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import { type DeliveryResult, retryable } from './delivery/errors.ts';
 import { sendRequest } from './delivery/http.ts';
 import { sendMail } from './delivery/smtp.ts';

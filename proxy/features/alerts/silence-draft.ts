@@ -1,15 +1,15 @@
 /** Validates a new silence against the clock and the members and instances that exist. */
 
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { instanceLabel } from '../../core/domain/instances/instance.ts';
-import { suggest } from '../../core/domain/text/suggest.ts';
-import { TIME_OF_DAY, isTimeZone } from '../../core/history/stored/wall-clock.ts';
-import { apiError } from '../../core/http/plugins/errors.ts';
-import { type ApiResult, quoted } from '../../core/http/request/query.ts';
-import { isTimestamp } from '../../core/http/request/timestamp.ts';
-import { err, ok } from '../../core/util/result.ts';
-import { MAX_WINDOW_MINUTES, type Recurrence, type SilenceDraft, WEEKDAYS } from '../../core/wire/alerts.ts';
-import type { ApiError } from '../../core/wire/api.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { suggest } from '#core/domain/text/suggest.ts';
+import { TIME_OF_DAY, isTimeZone } from '#core/history/stored/wall-clock.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { type ApiResult, quoted } from '#core/http/request/query.ts';
+import { isTimestamp } from '#core/http/request/timestamp.ts';
+import { err, ok } from '#core/util/result.ts';
+import { MAX_WINDOW_MINUTES, type Recurrence, type SilenceDraft, WEEKDAYS } from '#core/wire/alerts.ts';
+import type { ApiError } from '#core/wire/api.ts';
 import { type NewSilence, windowAt } from './model/silences.ts';
 
 /** `clusters` are the ones that the silence applies to. */

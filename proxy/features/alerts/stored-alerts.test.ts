@@ -4,18 +4,18 @@ import { writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod/mini';
-import { DAY_MS } from '../../core/domain/time.ts';
-import { openSqlite } from '../../core/history/sqlite.ts';
-import type { HistoryStore } from '../../core/history/store.ts';
-import { makeScratch } from '../../core/history/testing/scratch.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { DEFAULT_RETENTION } from '../../core/history/upkeep/retention.ts';
-import { ok } from '../../core/util/result.ts';
-import { Alert, AlertMessage, Silence } from '../../core/wire/alerts.ts';
-import { Incident } from '../../core/wire/incident.ts';
-import { AlertingHarness, listIncidents } from '../../testing/alerting-harness.ts';
-import { channel } from '../../testing/incident-scenario.ts';
-import { type Release, readReleased, readReleasedJson } from '../../testing/released.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import type { HistoryStore } from '#core/history/store.ts';
+import { makeScratch } from '#core/history/testing/scratch.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
+import { ok } from '#core/util/result.ts';
+import { Alert, AlertMessage, Silence } from '#core/wire/alerts.ts';
+import { Incident } from '#core/wire/incident.ts';
+import { AlertingHarness, listIncidents } from '#testing/alerting-harness.ts';
+import { channel } from '#testing/incident-scenario.ts';
+import { type Release, readReleased, readReleasedJson } from '#testing/released.ts';
 
 const EXPECTED = z
   .object({ alerts: z.array(Alert), silences: z.array(Silence) })

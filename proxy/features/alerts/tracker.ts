@@ -1,21 +1,21 @@
 /** Runs the incident engine for every cluster and buffers its results for the store. */
 
 import { randomUUID } from 'node:crypto';
-import { afterJump } from '../../core/cluster/state/shift-timestamps.ts';
-import type { AlertSettings } from '../../core/config/config.ts';
-import { incidentRecords } from '../../core/history/read/incidents.ts';
+import { afterJump } from '#core/cluster/state/shift-timestamps.ts';
+import type { AlertSettings } from '#core/config/config.ts';
+import { incidentRecords } from '#core/history/read/incidents.ts';
 import {
   STATE_KIND,
   type StoredAcknowledgment,
   type StoredAlert,
   type StoredClusterState,
   type StoredMessage,
-} from '../../core/history/stored/alert-records.ts';
-import type { IncidentState } from '../../core/history/stored/incident-state.ts';
-import { withMovedTimes } from '../../core/util/moved-times.ts';
-import type { Alert, Silence } from '../../core/wire/alerts.ts';
-import type { Incident } from '../../core/wire/incident.ts';
-import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+} from '#core/history/stored/alert-records.ts';
+import type { IncidentState } from '#core/history/stored/incident-state.ts';
+import { withMovedTimes } from '#core/util/moved-times.ts';
+import type { Alert, Silence } from '#core/wire/alerts.ts';
+import type { Incident } from '#core/wire/incident.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { DecisionLog } from './decision-log.ts';
 import { mergeStates } from './merge-states.ts';
 import {

@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { HistoryStore } from '../../core/history/store.ts';
-import { NOT_ALLOWED, viewerOf } from '../../core/http/plugins/authorize.ts';
-import { parseLimit, sendReadError } from '../../core/http/request/list.ts';
-import { SingleParam } from '../../core/http/request/query.ts';
-import { parseRangeParams } from '../../core/http/request/range.ts';
-import { ApiError } from '../../core/wire/api.ts';
-import { AuditResponse } from '../../core/wire/audit.ts';
+import type { HistoryStore } from '#core/history/store.ts';
+import { NOT_ALLOWED, viewerOf } from '#core/http/plugins/authorize.ts';
+import { parseLimit, sendReadError } from '#core/http/request/list.ts';
+import { SingleParam } from '#core/http/request/query.ts';
+import { parseRangeParams } from '#core/http/request/range.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { AuditResponse } from '#core/wire/audit.ts';
 
 const AuditQuery = z.object({ from: SingleParam, to: SingleParam, limit: SingleParam, cursor: SingleParam });
 

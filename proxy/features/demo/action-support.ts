@@ -1,11 +1,11 @@
 /** Lets users run actions in the demo: suspends the scripted faults and reboots hosts that are ready. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
-import { assess } from '../../core/domain/verdict/assess.ts';
-import type { Feature } from '../../core/http/feature.ts';
-import type { DemoSim } from '../../sim/demo.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { Feature } from '#core/http/feature.ts';
+import type { DemoSim } from '#sim/demo.ts';
 
 const CLUSTER_ROUTE = '/api/clusters/:cluster';
 const START_ROUTE = `${CLUSTER_ROUTE}/maintenance`;

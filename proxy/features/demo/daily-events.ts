@@ -1,12 +1,12 @@
 /** Generates the demo's routine events: instance updates, backups and member evacuations. */
 
-import { differencesOf, storedSettingsOf } from '../../core/domain/edits/differences.ts';
-import { DAY_MS, MINUTE_MS } from '../../core/domain/time.ts';
-import type { NewOccurrence } from '../../core/history/store.ts';
-import type { Difference, LifecycleEvent } from '../../core/wire/event.ts';
-import type { Instance } from '../../core/wire/instance.ts';
-import type { Operation } from '../../core/wire/operation.ts';
-import { type Random, pick, seededRandom, seededUuid } from '../../sim/random.ts';
+import { differencesOf, storedSettingsOf } from '#core/domain/edits/differences.ts';
+import { DAY_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { NewOccurrence } from '#core/history/store.ts';
+import type { Difference, LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import { type Random, pick, seededRandom, seededUuid } from '#sim/random.ts';
 import { ABSENCES, OVERLOAD, UNEXPECTED_STOP, isAbout, leadUpOf, raisedLimitsOf } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 

@@ -1,10 +1,10 @@
 /** The demo: a simulated cluster with generated history, used when no cluster is configured. */
 
-import type { ClusterConfig } from '../../core/config/config.ts';
-import type { HistoryStore } from '../../core/history/store.ts';
-import type { Feature } from '../../core/http/feature.ts';
-import type { Instance } from '../../core/wire/instance.ts';
-import { startDemo as startSimulatedCluster } from '../../sim/demo.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import type { HistoryStore } from '#core/history/store.ts';
+import type { Feature } from '#core/http/feature.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import { startDemo as startSimulatedCluster } from '#sim/demo.ts';
 import { createActionSupport } from './action-support.ts';
 import { createInstanceStory } from './instance-story.ts';
 import { seedReadings } from './instance-usage.ts';

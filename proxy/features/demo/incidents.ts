@@ -1,9 +1,9 @@
 /** Derives the demo's past incidents and their notifications by running the incident engine over its history. */
 
-import { DEFAULT_ALERTS } from '../../core/config/options/alerts.ts';
-import { incidentRecords } from '../../core/history/read/incidents.ts';
-import type { StoredRecord } from '../../core/history/store.ts';
-import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+import { DEFAULT_ALERTS } from '#core/config/options/alerts.ts';
+import { incidentRecords } from '#core/history/read/incidents.ts';
+import type { StoredRecord } from '#core/history/store.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { deliveryOf } from '../alerts/delivery-log.ts';
 import {
   type Context,

@@ -1,10 +1,10 @@
 /** The effect of the demo's incidents on its instances and storage pools, as the server would list them. */
 
-import { isRunningStatus } from '../../core/domain/instances/instance.ts';
-import { asUnknown } from '../../core/domain/instances/unknown-instances.ts';
-import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
-import type { Instance } from '../../core/wire/instance.ts';
-import type { Member } from '../../core/wire/snapshot.ts';
+import { isRunningStatus } from '#core/domain/instances/instance.ts';
+import { asUnknown } from '#core/domain/instances/unknown-instances.ts';
+import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import {
   ABSENCES,
   HEALING,

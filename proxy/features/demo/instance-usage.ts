@@ -1,13 +1,13 @@
 /** Generates the CPU and memory history of the demo's instances, so that it continues in the live values. */
 
-import { type InstanceUsageState, WITH_PROCESSES } from '../../core/cluster/state/instance-usage.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
-import type { UsageSample } from '../../core/history/store.ts';
-import type { InstanceCounters } from '../../core/lxd/read/metrics.ts';
-import { ok } from '../../core/util/result.ts';
-import type { Instance } from '../../core/wire/instance.ts';
-import { demoSeed } from '../../sim/demo.ts';
-import { seededUsage } from '../../sim/instances/usage.ts';
+import { type InstanceUsageState, WITH_PROCESSES } from '#core/cluster/state/instance-usage.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { UsageSample } from '#core/history/store.ts';
+import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
+import { ok } from '#core/util/result.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import { demoSeed } from '#sim/demo.ts';
+import { seededUsage } from '#sim/instances/usage.ts';
 import {
   LARGE_INSTANCES,
   OVERLOAD,

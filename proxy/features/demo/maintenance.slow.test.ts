@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
-import { ClusterResponse } from '../../core/wire/api.ts';
-import { MaintenanceReport } from '../../core/wire/maintenance-run.ts';
-import { startService } from '../../testing/service.ts';
+import { ClusterResponse } from '#core/wire/api.ts';
+import { MaintenanceReport } from '#core/wire/maintenance-run.ts';
+import { startService } from '#testing/service.ts';
 
 const TIMEOUT_MS = 600_000;
 

@@ -1,17 +1,17 @@
 /** Polls a cluster until one complete snapshot, including member details, is available. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { pollCluster } from '../../core/cluster/polling/poll-cluster.ts';
-import { createMemberDetails } from '../../core/cluster/state/member-details.ts';
-import { type PolledClusterInfo, firstSnapshot } from '../../core/cluster/state/snapshot.ts';
-import type { ClusterConfig } from '../../core/config/config.ts';
-import { compareInstances } from '../../core/domain/instances/instance.ts';
-import { createLxdClient } from '../../core/lxd/client.ts';
-import { createCostlyRequests } from '../../core/lxd/costly-requests.ts';
-import { createEndpoints } from '../../core/lxd/endpoints.ts';
-import { type Clock, systemClock } from '../../core/util/clock.ts';
-import { err } from '../../core/util/result.ts';
-import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+import { pollCluster } from '#core/cluster/polling/poll-cluster.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { type PolledClusterInfo, firstSnapshot } from '#core/cluster/state/snapshot.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import { compareInstances } from '#core/domain/instances/instance.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import { createCostlyRequests } from '#core/lxd/costly-requests.ts';
+import { createEndpoints } from '#core/lxd/endpoints.ts';
+import { type Clock, systemClock } from '#core/util/clock.ts';
+import { err } from '#core/util/result.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { DemoClusterState } from './timeline.ts';
 
 const TIMEOUT_MS = 10_000;

@@ -1,12 +1,12 @@
 /** Runs the passes that follow a poll over the demo's story, so that its conclusions are Rollcall's own. */
 
-import { createConclusion } from '../../core/cluster/conclude.ts';
-import { createInstances } from '../../core/cluster/state/instances.ts';
-import { createMaintenanceTracker } from '../../core/cluster/state/maintenance-tracker.ts';
-import { trackInstanceStates } from '../../core/cluster/transitions/instance-tracker.ts';
-import type { ObservedSnapshot } from '../../core/domain/instances/instance-evidence.ts';
-import type { InstanceRecord } from '../../core/domain/instances/interruption.ts';
-import type { LifecycleEvent } from '../../core/wire/event.ts';
+import { createConclusion } from '#core/cluster/conclude.ts';
+import { createInstances } from '#core/cluster/state/instances.ts';
+import { createMaintenanceTracker } from '#core/cluster/state/maintenance-tracker.ts';
+import { trackInstanceStates } from '#core/cluster/transitions/instance-tracker.ts';
+import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
+import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
 import { UNEXPECTED_STOP, WATCH_ALL } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 

@@ -1,9 +1,9 @@
-import { totalInstances } from '../../core/domain/instances/instance.ts';
-import { type Metric, poolMetric, toStoredValue } from '../../core/domain/resources/metrics.ts';
-import { DAY_MS, HOUR_MS } from '../../core/domain/time.ts';
-import { MINUTE, QUARTER, RAW, floorTo } from '../../core/history/sql/samples/tiers.ts';
-import type { Sample } from '../../core/history/store.ts';
-import { type Random, seededRandom } from '../../sim/random.ts';
+import { totalInstances } from '#core/domain/instances/instance.ts';
+import { type Metric, poolMetric, toStoredValue } from '#core/domain/resources/metrics.ts';
+import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
+import { MINUTE, QUARTER, RAW, floorTo } from '#core/history/sql/samples/tiers.ts';
+import type { Sample } from '#core/history/store.ts';
+import { type Random, seededRandom } from '#sim/random.ts';
 import { OVERLOAD, leadUpOf, overloadBytesOf, progressIn } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 

@@ -1,8 +1,8 @@
 /** The fictional incidents in the 30 days before the demo starts. */
 
-import type { WatchRules } from '../../core/domain/instances/instance-watch.ts';
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
-import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 export const STORY_MS = 30 * DAY_MS;
 /** All hosts and instances started this long ago, before the story. */

@@ -1,21 +1,14 @@
 /** Computes the state of the demo cluster at any time in its generated history. */
 
-import { countByMember } from '../../core/domain/instances/instance.ts';
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
-import type { PlacementFact } from '../../core/history/stored/placement.ts';
-import type { ActionRun } from '../../core/wire/action.ts';
-import type { HardwareResponse, MemberDetail } from '../../core/wire/detail.ts';
-import type { Acknowledgment } from '../../core/wire/incident.ts';
-import type { Instance } from '../../core/wire/instance.ts';
-import type {
-  ClusterSnapshot,
-  Member,
-  PartState,
-  Probe,
-  SlowPollState,
-  Since,
-} from '../../core/wire/snapshot.ts';
-import { goDuration, goTime } from '../../sim/go-format.ts';
+import { countByMember } from '#core/domain/instances/instance.ts';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { PlacementFact } from '#core/history/stored/placement.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import type { HardwareResponse, MemberDetail } from '#core/wire/detail.ts';
+import type { Acknowledgment } from '#core/wire/incident.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ClusterSnapshot, Member, PartState, Probe, SlowPollState, Since } from '#core/wire/snapshot.ts';
+import { goDuration, goTime } from '#sim/go-format.ts';
 import { createInstanceStory } from './instance-story.ts';
 import {
   ABSENCES,

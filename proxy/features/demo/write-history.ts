@@ -1,13 +1,13 @@
 /** Writes the demo's generated history to the store, as if Rollcall had recorded it. */
 
-import { createClusterViews } from '../../core/cluster/state/cluster-views.ts';
-import type { ObservedSnapshot } from '../../core/domain/instances/instance-evidence.ts';
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
-import type { Fact, HistoryStore, NewOccurrence, Sample, UsageSample } from '../../core/history/store.ts';
-import { DEFAULT_RETENTION } from '../../core/history/upkeep/retention.ts';
-import { createRecordWriter } from '../../core/history/write/new-records.ts';
-import type { RecordedChange } from '../../core/wire/change.ts';
-import type { LifecycleEvent } from '../../core/wire/event.ts';
+import { createClusterViews } from '#core/cluster/state/cluster-views.ts';
+import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { Fact, HistoryStore, NewOccurrence, Sample, UsageSample } from '#core/history/store.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
+import { createRecordWriter } from '#core/history/write/new-records.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
 import { dailyEvents, unexpectedStopEvents } from './daily-events.ts';
 import { type PastIncidents, createPastIncidents } from './incidents.ts';
 import { usageBatches } from './instance-usage.ts';

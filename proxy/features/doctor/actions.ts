@@ -1,18 +1,18 @@
 /** Checks the permissions of the actions certificate. */
 
-import type { ClusterConfig } from '../../core/config/config.ts';
-import { scriptletUpdateAdvice } from '../../core/domain/access/grant.ts';
-import { shellArg } from '../../core/domain/text/shell.ts';
-import { createLxdClient } from '../../core/lxd/client.ts';
-import { fetchServer } from '../../core/lxd/read/cluster.ts';
-import { fetchGrant } from '../../core/lxd/read/grant.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import { scriptletUpdateAdvice } from '#core/domain/access/grant.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import { fetchServer } from '#core/lxd/read/cluster.ts';
+import { fetchGrant } from '#core/lxd/read/grant.ts';
 import {
   isDeniedByScriptlet,
   mayMaintain,
   labelsWithResult,
   checkPermissions,
-} from '../../core/lxd/read/permissions.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
+} from '#core/lxd/read/permissions.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { within } from './collect.ts';
 import type { DoctorContext } from './context.ts';
 import { type Finding, reporterFor } from './finding.ts';

@@ -1,8 +1,8 @@
 /** Started by `blocks.ts`. Reports after each table, so that a check that is cut short still has a result. */
 
-import { requireIntactBlocks } from '../../core/history/sql/check/check-file.ts';
-import { connectToRead } from '../../core/history/sql/connect.ts';
-import { attempt } from '../../core/history/sql/store-error.ts';
+import { requireIntactBlocks } from '#core/history/sql/check/check-file.ts';
+import { connectToRead } from '#core/history/sql/connect.ts';
+import { attempt } from '#core/history/sql/store-error.ts';
 import type { BlockCheck } from './blocks.ts';
 
 const report = (check: BlockCheck): Promise<unknown> =>

@@ -1,9 +1,9 @@
 /** Looks for damaged blocks in the history file, for as long as doctor can wait. */
 
 import { fork } from 'node:child_process';
-import { RESTORE_ADVICE } from '../../core/history/remedy.ts';
-import type { StoreFailure } from '../../core/history/store.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
+import { RESTORE_ADVICE } from '#core/history/remedy.ts';
+import type { StoreFailure } from '#core/history/store.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 export type BlockCheck =

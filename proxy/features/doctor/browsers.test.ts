@@ -3,11 +3,11 @@
 import { chmod } from 'node:fs/promises';
 import fastify from 'fastify';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { startHostileProvider } from '../../core/auth/oidc/testing/hostile-provider.ts';
-import { startRealProvider } from '../../core/auth/oidc/testing/real-provider.ts';
-import { makePair } from '../../core/config/testing/certificates.ts';
-import { startSilentServer } from '../../core/lxd/testing/servers.ts';
-import { listen } from '../../testing/app.ts';
+import { startHostileProvider } from '#core/auth/oidc/testing/hostile-provider.ts';
+import { startRealProvider } from '#core/auth/oidc/testing/real-provider.ts';
+import { makePair } from '#core/config/testing/certificates.ts';
+import { startSilentServer } from '#core/lxd/testing/servers.ts';
+import { listen } from '#testing/app.ts';
 import {
   type TestInstallation,
   findingsAtLevel,

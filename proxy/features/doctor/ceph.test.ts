@@ -1,8 +1,8 @@
 import { createServer } from 'node:http';
 import { expect, it } from 'vitest';
-import { fileWith, parse, problemsOf } from '../../core/config/testing/settings.ts';
-import { cephMetrics } from '../../testing/ceph-metrics.ts';
-import { listen } from '../../testing/http-receiver.ts';
+import { fileWith, parse, problemsOf } from '#core/config/testing/settings.ts';
+import { cephMetrics } from '#testing/ceph-metrics.ts';
+import { listen } from '#testing/http-receiver.ts';
 import { examineCeph } from './ceph.ts';
 
 async function manager(body: string): Promise<string> {

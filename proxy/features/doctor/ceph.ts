@@ -1,7 +1,7 @@
 /** Checks that the managers in the `ceph` section report Ceph's health. */
 
-import { readManager } from '../../core/cluster/ceph/managers.ts';
-import type { ClusterConfig } from '../../core/config/config.ts';
+import { readManager } from '#core/cluster/ceph/managers.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 export async function examineCeph(

@@ -1,11 +1,11 @@
 import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
-import { toDay } from '../../core/config/certificates.ts';
-import type { ClusterConfig, TlsConfig } from '../../core/config/config.ts';
-import { expiresSoon, validityProblem } from '../../core/config/options/tls.ts';
-import { CERTIFICATE_NOTICE_MS } from '../../core/domain/problems/kinds/certificates.ts';
-import { DAY_MS } from '../../core/domain/time.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
+import { toDay } from '#core/config/certificates.ts';
+import type { ClusterConfig, TlsConfig } from '#core/config/config.ts';
+import { expiresSoon, validityProblem } from '#core/config/options/tls.ts';
+import { CERTIFICATE_NOTICE_MS } from '#core/domain/problems/kinds/certificates.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { type Check, type Finding, type FindingReporter, reporterFor } from './finding.ts';
 
 /** Servers reject a client certificate outside its validity period. */

@@ -4,9 +4,9 @@
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { SKEW_WARNING_MS } from '../../core/domain/server-timings.ts';
-import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
-import type { LxdClient } from '../../core/lxd/client.ts';
+import { SKEW_WARNING_MS } from '#core/domain/server-timings.ts';
+import { formatPreciseDuration } from '#core/domain/text/duration.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
 import type { DoctorContext } from './context.ts';
 import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';

@@ -1,14 +1,14 @@
 /** Checks one cluster's endpoints, members and certificate permissions concurrently. */
 
 import { X509Certificate } from 'node:crypto';
-import { toFingerprint } from '../../core/config/certificates.ts';
-import type { ClusterConfig } from '../../core/config/config.ts';
-import { type LxdClient, createLxdClient } from '../../core/lxd/client.ts';
-import { type KnownAddresses, knownOrigins, originOf } from '../../core/lxd/endpoints.ts';
-import { findMember } from '../../core/lxd/find-member.ts';
-import type { ServerInfo } from '../../core/lxd/read/cluster.ts';
-import { IDENTITIES_EXTENSION, fetchGrant } from '../../core/lxd/read/grant.ts';
-import { checkPermissions } from '../../core/lxd/read/permissions.ts';
+import { toFingerprint } from '#core/config/certificates.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import { type LxdClient, createLxdClient } from '#core/lxd/client.ts';
+import { type KnownAddresses, knownOrigins, originOf } from '#core/lxd/endpoints.ts';
+import { findMember } from '#core/lxd/find-member.ts';
+import type { ServerInfo } from '#core/lxd/read/cluster.ts';
+import { IDENTITIES_EXTENSION, fetchGrant } from '#core/lxd/read/grant.ts';
+import { checkPermissions } from '#core/lxd/read/permissions.ts';
 import { examineActions } from './actions.ts';
 import { examineCeph } from './ceph.ts';
 import {

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { Output } from '../../core/cli/output.ts';
-import { startSim } from '../../sim/sim.ts';
+import type { Output } from '#core/cli/output.ts';
+import { startSim } from '#sim/sim.ts';
 import { doctorCommand, reportAsText } from './command.ts';
 import { CHECKS, type Finding, reporterFor } from './finding.ts';
 import { configureCluster, createInstallation } from './testing/installation.ts';

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
-import type { CommandArgs } from '../../core/cli/command-line.ts';
-import { toColumns } from '../../core/cli/history/columns.ts';
-import type { Output } from '../../core/cli/output.ts';
-import { DEFAULT_FILE } from '../../core/config/parse-config.ts';
+import type { CommandArgs } from '#core/cli/command-line.ts';
+import { toColumns } from '#core/cli/history/columns.ts';
+import type { Output } from '#core/cli/output.ts';
+import { DEFAULT_FILE } from '#core/config/parse-config.ts';
 import { type DoctorOptions, runChecks } from './doctor.ts';
 import { type Finding, type Level, LEVELS, worstOf } from './finding.ts';
 

@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { access, constants, mkdtemp, rmdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { shellArg } from '../../core/domain/text/shell.ts';
-import { lockFile, acquireLock } from '../../core/history/location/lock.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { lockFile, acquireLock } from '#core/history/location/lock.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { formatMode, modeOf } from './files.ts';
 import { type Finding, reporterFor } from './finding.ts';
 

@@ -1,15 +1,11 @@
 /** Checks a configured PostgreSQL database: whether it is in use, accepts writes and has dedicated sessions. */
 
-import { formatBytes } from '../../core/config/values.ts';
-import { resolveActiveLocation } from '../../core/history/location/active-location.ts';
-import { type PostgresLocation, formatLocation } from '../../core/history/location/location.ts';
-import { damageAdvice } from '../../core/history/remedy.ts';
-import type { Retention, StoreFailure, StoreFailureKind } from '../../core/history/store.ts';
-import {
-  POOLING_PROBLEM,
-  POOLING_REMEDY,
-  inspectConnection,
-} from '../../core/history/upkeep/postgres-inspect.ts';
+import { formatBytes } from '#core/config/values.ts';
+import { resolveActiveLocation } from '#core/history/location/active-location.ts';
+import { type PostgresLocation, formatLocation } from '#core/history/location/location.ts';
+import { damageAdvice } from '#core/history/remedy.ts';
+import type { Retention, StoreFailure, StoreFailureKind } from '#core/history/store.ts';
+import { POOLING_PROBLEM, POOLING_REMEDY, inspectConnection } from '#core/history/upkeep/postgres-inspect.ts';
 import { FULL_CHECK } from './blocks.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { sizeInThread } from './history.ts';

@@ -1,10 +1,10 @@
 import { mkdir } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { makePair } from '../../core/config/testing/certificates.ts';
-import { DAY_MS } from '../../core/domain/time.ts';
-import { acquireLock } from '../../core/history/location/lock.ts';
-import { httpResponse, startStandaloneServer, startTlsServer } from '../../core/lxd/testing/servers.ts';
-import { type Sim, type SimOptions, startSim } from '../../sim/sim.ts';
+import { makePair } from '#core/config/testing/certificates.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import { acquireLock } from '#core/history/location/lock.ts';
+import { httpResponse, startStandaloneServer, startTlsServer } from '#core/lxd/testing/servers.ts';
+import { type Sim, type SimOptions, startSim } from '#sim/sim.ts';
 import { worstOf } from './finding.ts';
 import {
   type TestInstallation,

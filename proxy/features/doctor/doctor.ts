@@ -1,8 +1,8 @@
 /** Runs all checks concurrently, in at most about 10 s, without making changes. */
 
-import { createEndpointCache } from '../../core/cluster/endpoint-cache.ts';
-import type { ConfigResult } from '../../core/config/parse-config.ts';
-import { formatLocation } from '../../core/history/location/location.ts';
+import { createEndpointCache } from '#core/cluster/endpoint-cache.ts';
+import type { ConfigResult } from '#core/config/parse-config.ts';
+import { formatLocation } from '#core/history/location/location.ts';
 import { examineHttpsCertificate } from './certificates.ts';
 import { examineCluster } from './cluster.ts';
 import { collect } from './collect.ts';

@@ -1,7 +1,7 @@
 /** Checks one server: DNS, TCP, TLS, trust and clock. A connection failure skips the later steps. */
 
-import { addressOf } from '../../core/lxd/address.ts';
-import type { ServerInfo } from '../../core/lxd/read/cluster.ts';
+import { addressOf } from '#core/lxd/address.ts';
+import type { ServerInfo } from '#core/lxd/read/cluster.ts';
 import { checkClock, checkRoundTrip, measure } from './clock.ts';
 import type { ReportFinding } from './collect.ts';
 import type { DoctorContext } from './context.ts';

@@ -1,6 +1,6 @@
 import { chmod, chown, mkdir } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { makePair } from '../../core/config/testing/certificates.ts';
+import { makePair } from '#core/config/testing/certificates.ts';
 import {
   type TestInstallation,
   configureCluster,

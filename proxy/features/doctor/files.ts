@@ -5,9 +5,9 @@
 
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { ClusterConfig, TlsConfig } from '../../core/config/config.ts';
-import { accessClassOf, currentUser } from '../../core/config/key-access.ts';
-import { shellArg } from '../../core/domain/text/shell.ts';
+import type { ClusterConfig, TlsConfig } from '#core/config/config.ts';
+import { accessClassOf, currentUser } from '#core/config/key-access.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const OPEN_TO_OTHERS = 0o077;

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
-import { createEndpointCache } from '../../core/cluster/endpoint-cache.ts';
-import { type KnownAddresses, NO_ADDRESSES } from '../../core/lxd/endpoints.ts';
-import { type Sim, startSim } from '../../sim/sim.ts';
+import { createEndpointCache } from '#core/cluster/endpoint-cache.ts';
+import { type KnownAddresses, NO_ADDRESSES } from '#core/lxd/endpoints.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
 import {
   type TestInstallation,
   configureCluster,

@@ -1,6 +1,6 @@
 /** Tells the endpoints of former members from those that the cluster still depends on. */
 
-import { type KnownAddresses, type ListedMember, originOf } from '../../core/lxd/endpoints.ts';
+import { type KnownAddresses, type ListedMember, originOf } from '#core/lxd/endpoints.ts';
 import type { Finding } from './finding.ts';
 
 /** `cutOff` names the members that are running, but to which no address leads from this machine. */

@@ -1,13 +1,13 @@
 /** Checks the TLS handshake and the certificate pin. */
 
 import { performance } from 'node:perf_hooks';
-import type { ClusterConfig } from '../../core/config/config.ts';
-import type { Address } from '../../core/lxd/address.ts';
-import { toFailure } from '../../core/lxd/failure.ts';
-import { pinnedConnector } from '../../core/lxd/pinned-connector.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../core/util/result.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import type { Address } from '#core/lxd/address.ts';
+import { toFailure } from '#core/lxd/failure.ts';
+import { pinnedConnector } from '#core/lxd/pinned-connector.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { ReportFinding } from './collect.ts';
 import type { DoctorTimeouts } from './context.ts';
 import type { FindingReporter } from './finding.ts';

@@ -4,8 +4,8 @@
  */
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { readSize } from '../../core/history/upkeep/size.ts';
-import { allowDistantServers } from '../../core/util/connection-attempts.ts';
+import { readSize } from '#core/history/upkeep/size.ts';
+import { allowDistantServers } from '#core/util/connection-attempts.ts';
 
 allowDistantServers();
 parentPort?.postMessage(await readSize(workerData));

@@ -1,12 +1,12 @@
 import { chmod, mkdir, stat, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { historyFile } from '../../core/history/location/location.ts';
-import { openSqlite } from '../../core/history/sqlite.ts';
-import { DAY_0, batch, fact } from '../../core/history/testing/batches.ts';
-import { damageBlock } from '../../core/history/testing/damage.ts';
-import { makeScratch, type Scratch } from '../../core/history/testing/scratch.ts';
-import { DEFAULT_RETENTION } from '../../core/history/upkeep/retention.ts';
+import { historyFile } from '#core/history/location/location.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import { DAY_0, batch, fact } from '#core/history/testing/batches.ts';
+import { damageBlock } from '#core/history/testing/damage.ts';
+import { makeScratch, type Scratch } from '#core/history/testing/scratch.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
 import { describeBlocks } from './blocks.ts';
 import type { Finding } from './finding.ts';
 import { examineHistory, classifyFreeSpace } from './history.ts';

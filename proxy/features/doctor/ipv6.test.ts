@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startSim } from '../../sim/sim.ts';
+import { startSim } from '#sim/sim.ts';
 import { configureCluster, findingsAtLevel, createInstallation, messagesOf } from './testing/installation.ts';
 
 test('a cluster with IPv6 addresses is examined like any other', async ({ onTestFinished }) => {

@@ -1,12 +1,12 @@
 // Tests the certificate, permission and extension checks without a cluster.
 
 import { describe, expect, test } from 'vitest';
-import type { ClusterConfig } from '../../core/config/config.ts';
-import { makePair } from '../../core/config/testing/certificates.ts';
-import type { PermissionReport } from '../../core/lxd/read/permissions.ts';
-import { connectAs } from '../../core/lxd/testing/connect.ts';
-import { startStandaloneServer } from '../../core/lxd/testing/servers.ts';
-import type { Grant } from '../../core/wire/grant.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import { makePair } from '#core/config/testing/certificates.ts';
+import type { PermissionReport } from '#core/lxd/read/permissions.ts';
+import { connectAs } from '#core/lxd/testing/connect.ts';
+import { startStandaloneServer } from '#core/lxd/testing/servers.ts';
+import type { Grant } from '#core/wire/grant.ts';
 import { examineClientCertificate, examineClusterCertificate } from './certificates.ts';
 import { DEFAULT_TIMEOUTS } from './context.ts';
 import { examineExtensions } from './extensions.ts';

@@ -3,8 +3,8 @@
  * responds, so the first server to respond may be unable to return the list.
  */
 
-import type { GetOptions, LxdClient } from '../../core/lxd/client.ts';
-import { fetchMembers } from '../../core/lxd/read/cluster.ts';
+import type { GetOptions, LxdClient } from '#core/lxd/client.ts';
+import { fetchMembers } from '#core/lxd/read/cluster.ts';
 
 type Attempt = { origin: string; list: Awaited<ReturnType<typeof fetchMembers>> };
 

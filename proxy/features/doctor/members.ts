@@ -3,9 +3,9 @@
  * cluster network, so a connection failure there does not mean that the member is faulty.
  */
 
-import { originOf } from '../../core/lxd/endpoints.ts';
-import type { MemberSearchResult } from '../../core/lxd/find-member.ts';
-import type { LxdMember } from '../../core/wire/snapshot.ts';
+import { originOf } from '#core/lxd/endpoints.ts';
+import type { MemberSearchResult } from '#core/lxd/find-member.ts';
+import type { LxdMember } from '#core/wire/snapshot.ts';
 import type { Check, Finding, FindingReporter } from './finding.ts';
 import { presentsPin } from './former-members.ts';
 

@@ -1,9 +1,9 @@
 /** Checks that the cluster accepts the metrics certificate. */
 
-import type { ClusterConfig } from '../../core/config/config.ts';
-import { metricsCommand } from '../../core/domain/access/grant.ts';
-import { checkMetricsAccess } from '../../core/lxd/read/metrics-access.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import { metricsCommand } from '#core/domain/access/grant.ts';
+import { checkMetricsAccess } from '#core/lxd/read/metrics-access.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import type { DoctorContext } from './context.ts';
 import { type Finding, reporterFor } from './finding.ts';
 

@@ -1,12 +1,12 @@
 /** Checks that the members, projects and instances which the configuration names exist. */
 
-import type { EndpointCache } from '../../core/cluster/endpoint-cache.ts';
-import type { AlertChannel, ClusterConfig } from '../../core/config/config.ts';
-import { type ClusterNames, unmatchedFilters, unmatchedPatterns } from '../../core/domain/unmatched-names.ts';
-import { createLxdClient } from '../../core/lxd/client.ts';
-import { knownOrigins } from '../../core/lxd/endpoints.ts';
-import { fetchServer } from '../../core/lxd/read/cluster.ts';
-import { fetchInstanceNames } from '../../core/lxd/read/instances.ts';
+import type { EndpointCache } from '#core/cluster/endpoint-cache.ts';
+import type { AlertChannel, ClusterConfig } from '#core/config/config.ts';
+import { type ClusterNames, unmatchedFilters, unmatchedPatterns } from '#core/domain/unmatched-names.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import { knownOrigins } from '#core/lxd/endpoints.ts';
+import { fetchServer } from '#core/lxd/read/cluster.ts';
+import { fetchInstanceNames } from '#core/lxd/read/instances.ts';
 import type { DoctorContext } from './context.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { raceForMemberList } from './member-list.ts';

@@ -1,7 +1,7 @@
 // Tests members on a private network, whose listed addresses are unreachable.
 
 import { type TestContext, expect, test } from 'vitest';
-import { type Sim, type SimOptions, startSim } from '../../sim/sim.ts';
+import { type Sim, type SimOptions, startSim } from '#sim/sim.ts';
 import type { Finding } from './finding.ts';
 import {
   configureCluster,

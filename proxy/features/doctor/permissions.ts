@@ -3,21 +3,21 @@
  * unnecessary.
  */
 
-import type { ClusterConfig } from '../../core/config/config.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
 import {
   RESTRICTED_TOKEN,
   describeGrant,
   readOnlyAdvice,
   readOnlyMethod,
   viewerToken,
-} from '../../core/domain/access/grant.ts';
+} from '#core/domain/access/grant.ts';
 import {
   type PermissionResult,
   type PermissionReport,
   labelsWithResult,
-} from '../../core/lxd/read/permissions.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
-import type { Grant } from '../../core/wire/grant.ts';
+} from '#core/lxd/read/permissions.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import type { Grant } from '#core/wire/grant.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const NARROWER = 'protect its key, or enroll with a restricted certificate';

@@ -2,10 +2,10 @@
 
 import { connect } from 'node:net';
 import { performance } from 'node:perf_hooks';
-import { type Address, formatAddress } from '../../core/lxd/address.ts';
-import { ConnectionError, toFailure } from '../../core/lxd/failure.ts';
-import { type Result, err, ok } from '../../core/util/result.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import { type Address, formatAddress } from '#core/lxd/address.ts';
+import { ConnectionError, toFailure } from '#core/lxd/failure.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
 

@@ -1,8 +1,8 @@
 /** Checks that the OIDC provider is reachable, matches the configured issuer, and supports the login flow. */
 
-import type { OidcFailure } from '../../core/auth/oidc/errors.ts';
-import { createProvider } from '../../core/auth/oidc/provider.ts';
-import type { OidcSettings } from '../../core/auth/oidc/settings.ts';
+import type { OidcFailure } from '#core/auth/oidc/errors.ts';
+import { createProvider } from '#core/auth/oidc/provider.ts';
+import type { OidcSettings } from '#core/auth/oidc/settings.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { type MissingCapability, missingCapabilities } from './provider-capabilities.ts';
 

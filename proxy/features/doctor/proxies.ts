@@ -1,8 +1,8 @@
 /** Checks the Rollcall processes that share a database: one must be polling, and their clocks must agree. */
 
-import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
-import type { PostgresLocation } from '../../core/history/location/location.ts';
-import { type ProxyRegistry, readProxies } from '../../core/history/proxies.ts';
+import { formatPreciseDuration } from '#core/domain/text/duration.ts';
+import type { PostgresLocation } from '#core/history/location/location.ts';
+import { type ProxyRegistry, readProxies } from '#core/history/proxies.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { SELF_SIGNED } from '../../core/config/options/tls.ts';
-import { P256, selfSigned } from '../../core/util/self-signed.ts';
+import { SELF_SIGNED } from '#core/config/options/tls.ts';
+import { P256, selfSigned } from '#core/util/self-signed.ts';
 import { createInstallation } from './testing/installation.ts';
 
 const OWN = { cert: 'own.crt', key: 'own.key' };

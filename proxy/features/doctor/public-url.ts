@@ -1,6 +1,6 @@
-import { hostNameOf } from '../../core/config/addresses.ts';
-import type { ConfigResult } from '../../core/config/parse-config.ts';
-import type { Problem } from '../../core/config/problems.ts';
+import { hostNameOf } from '#core/config/addresses.ts';
+import type { ConfigResult } from '#core/config/parse-config.ts';
+import type { Problem } from '#core/config/problems.ts';
 import {
   checkAddress,
   checkCoverage,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { DAY, DAY_0 } from '../../core/history/testing/batches.ts';
-import { DEFAULT_RETENTION } from '../../core/history/upkeep/retention.ts';
+import { DAY, DAY_0 } from '#core/history/testing/batches.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
 import { examineRetention } from './retention.ts';
 
 const RETENTION = { ...DEFAULT_RETENTION, maxBytes: 1e9 };

@@ -1,10 +1,10 @@
 /** Reports how far the history reaches, and whether the size limit threatens it. */
 
-import { formatBytes, formatSize } from '../../core/config/values.ts';
-import { describeLimitShare, isNearSizeLimit } from '../../core/domain/history-limit.ts';
-import { formatUtcTimestamp } from '../../core/domain/text/utc.ts';
-import type { Retention, StoreSize } from '../../core/history/store.ts';
-import { forecast } from '../../core/history/upkeep/forecast.ts';
+import { formatBytes, formatSize } from '#core/config/values.ts';
+import { describeLimitShare, isNearSizeLimit } from '#core/domain/history-limit.ts';
+import { formatUtcTimestamp } from '#core/domain/text/utc.ts';
+import type { Retention, StoreSize } from '#core/history/store.ts';
+import { forecast } from '#core/history/upkeep/forecast.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const REMEDY = 'raise history.maxSize, or shorten history.keep; see docs/history.md';

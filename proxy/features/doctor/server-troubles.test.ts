@@ -3,7 +3,7 @@
 import { createServer as createHttpServer } from 'node:http';
 import { type Server, type Socket, createServer } from 'node:net';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { startSim } from '../../sim/sim.ts';
+import { startSim } from '#sim/sim.ts';
 import type { Finding } from './finding.ts';
 import {
   configureCluster,

@@ -1,9 +1,9 @@
 /** Reports the same configuration errors and warnings as `rollcall start`. */
 
-import type { ConfigResult } from '../../core/config/parse-config.ts';
-import type { Problem } from '../../core/config/problems.ts';
-import { formatListen } from '../../core/config/values.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
+import type { ConfigResult } from '#core/config/parse-config.ts';
+import type { Problem } from '#core/config/problems.ts';
+import { formatListen } from '#core/config/values.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 export function examineSettings(settings: ConfigResult): Finding[] {

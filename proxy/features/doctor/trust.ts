@@ -1,12 +1,12 @@
 /** Checks that a server trusts the client certificate and is the expected member. */
 
 import { X509Certificate } from 'node:crypto';
-import { toFingerprint } from '../../core/config/certificates.ts';
-import type { ClusterConfig } from '../../core/config/config.ts';
-import { shellArg } from '../../core/domain/text/shell.ts';
-import type { LxdClient } from '../../core/lxd/client.ts';
-import { type ServerInfo, fetchServer } from '../../core/lxd/read/cluster.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
+import { toFingerprint } from '#core/config/certificates.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { type ServerInfo, fetchServer } from '#core/lxd/read/cluster.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import type { ReportFinding } from './collect.ts';
 import type { DoctorContext } from './context.ts';
 import type { FindingReporter } from './finding.ts';

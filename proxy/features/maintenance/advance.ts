@@ -1,10 +1,10 @@
 /** Performs the checks of a run's current step, and starts its action if one is due. */
 
 import { createHash } from 'node:crypto';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../core/config/options/maintenance-checks.ts';
-import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
-import type { Action, Risks } from '../../core/wire/action.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { DEFAULT_MAINTENANCE_WAIT_MS } from '#core/config/options/maintenance-checks.ts';
+import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { Action, Risks } from '#core/wire/action.ts';
 import type { Actions } from '../actions/actions.ts';
 import { assessAction } from '../actions/preview/preview.ts';
 import { RETENTION_MS } from '../actions/stored-run.ts';

@@ -1,7 +1,7 @@
 /** Writes audit log entries for the start of a run and for its commands. */
 
-import type { Audit } from '../../core/http/audit.ts';
-import type { MaintenanceCommand } from '../../core/wire/maintenance-run.ts';
+import type { Audit } from '#core/http/audit.ts';
+import type { MaintenanceCommand } from '#core/wire/maintenance-run.ts';
 import { ID_PREFIX_LENGTH } from '../actions/audit.ts';
 import type { Requester } from '../actions/stored-run.ts';
 import type { RollingRun } from './run.ts';

@@ -1,11 +1,11 @@
 /** The pure rules for an operator's commands. */
 
-import { type Result, err, ok } from '../../core/util/result.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import {
   MAINTENANCE_COMMANDS,
   type MaintenanceCommand,
   type MaintenanceCommandName,
-} from '../../core/wire/maintenance-run.ts';
+} from '#core/wire/maintenance-run.ts';
 import { isCoveredBy, overridesFor, withOverrides } from './overrides.ts';
 import {
   Draft,

@@ -1,8 +1,8 @@
 /** Rejects manual actions that would interfere with a run. */
 
-import { apiError } from '../../core/http/plugins/errors.ts';
-import type { Action } from '../../core/wire/action.ts';
-import type { ApiError } from '../../core/wire/api.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { ApiError } from '#core/wire/api.ts';
 import { instanceKey } from '../actions/tracked-instances.ts';
 import { type RollingMember, type RollingRun, currentMember } from './run.ts';
 

@@ -1,9 +1,9 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import type { IssuedToken } from '../../core/auth/tokens.ts';
-import type { AccessConfig } from '../../core/config/config.ts';
-import { DAY_MS, MINUTE_MS } from '../../core/domain/time.ts';
-import { makeScratch } from '../../core/history/testing/scratch.ts';
+import type { IssuedToken } from '#core/auth/tokens.ts';
+import type { AccessConfig } from '#core/config/config.ts';
+import { DAY_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { makeScratch } from '#core/history/testing/scratch.ts';
 import type { Requester } from '../actions/stored-run.ts';
 import { type ConsentDeps, describeAbsence, describeLostRole, withConsent } from './consent.ts';
 import { createRevisionMarks } from './revision-marks.ts';

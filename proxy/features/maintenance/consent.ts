@@ -1,12 +1,12 @@
 /** Decides whether the operator's decision to run still applies. */
 
 import { createHash } from 'node:crypto';
-import type { Tokens } from '../../core/auth/tokens.ts';
-import { canSeeCluster } from '../../core/auth/viewer.ts';
-import type { Config } from '../../core/config/config.ts';
-import { MAX_REBOOT_MS } from '../../core/domain/maintenance/maintenance-run.ts';
-import { formatDuration } from '../../core/domain/text/duration.ts';
-import type { ReloadProblem } from '../../core/wire/settings.ts';
+import type { Tokens } from '#core/auth/tokens.ts';
+import { canSeeCluster } from '#core/auth/viewer.ts';
+import type { Config } from '#core/config/config.ts';
+import { MAX_REBOOT_MS } from '#core/domain/maintenance/maintenance-run.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { ReloadProblem } from '#core/wire/settings.ts';
 import type { Requester } from '../actions/stored-run.ts';
 import type { RollingRun } from './run.ts';
 import type { Latest } from './store.ts';

@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
-import type { Clusters } from '../../core/cluster/clusters.ts';
-import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { Peers } from '../actions/ownership.ts';
 import { SETTLE_MS, type StepContext, advance } from './advance.ts';
 import { type ConsentDeps, describeAbsence, describeLostRole } from './consent.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { err } from '../../core/util/result.ts';
-import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
+import { err } from '#core/util/result.ts';
+import type { MaintenanceRun } from '#core/wire/maintenance-run.ts';
 import {
   TOLERANT_POLLING,
   serve,
@@ -10,7 +10,7 @@ import {
   useHarness,
   wrapStore,
   writes,
-} from '../../testing/actions-harness.ts';
+} from '#testing/actions-harness.ts';
 import {
   AT_HOME,
   placements,
@@ -22,8 +22,8 @@ import {
   startRun,
   startWithInstances,
   stateRequest,
-} from '../../testing/maintenance-harness.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+} from '#testing/maintenance-harness.ts';
+import { waitFor } from '#testing/wait-for.ts';
 
 useHarness(TOLERANT_POLLING);
 

@@ -1,4 +1,4 @@
-import type { Feature } from '../../core/http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import type { Actions } from '../actions/actions.ts';
 import { conflictWithRun } from './conflicts.ts';
 import { createDriver } from './driver.ts';

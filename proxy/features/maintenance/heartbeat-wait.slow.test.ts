@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { sim, useHarness } from '../../testing/actions-harness.ts';
-import { readyAt, send, settled, startRun, startWithInstances } from '../../testing/maintenance-harness.ts';
+import { sim, useHarness } from '#testing/actions-harness.ts';
+import { readyAt, send, settled, startRun, startWithInstances } from '#testing/maintenance-harness.ts';
 
 useHarness();
 

@@ -5,9 +5,9 @@
  */
 
 import { z } from 'zod';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { DEFAULT_OFFLINE_THRESHOLD_S } from '../../core/domain/server-timings.ts';
-import { SECOND_MS } from '../../core/domain/time.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { DEFAULT_OFFLINE_THRESHOLD_S } from '#core/domain/server-timings.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
 import { readerOf } from './checks/member-reads.ts';
 
 const Server = z.object({ config: z.object({ 'cluster.offline_threshold': z.coerce.number().positive() }) });

@@ -2,10 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
-import type { Clusters } from '../../core/cluster/clusters.ts';
-import { SECOND_MS } from '../../core/domain/time.ts';
-import type { StoreResult } from '../../core/history/store.ts';
-import { err, ok } from '../../core/util/result.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import type { StoreResult } from '#core/history/store.ts';
+import { err, ok } from '#core/util/result.ts';
 import { computeDowntime } from './checks/downtime.ts';
 import { movesOwnInstance } from './own-move.ts';
 import type { RevisionMarks } from './revision-marks.ts';

@@ -1,23 +1,23 @@
 /** Starts, lists and controls rolling maintenance runs. Only Pause and Abort apply before they are stored. */
 
 import * as z from 'zod/mini';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import type { Clusters } from '../../core/cluster/clusters.ts';
-import { SECOND_MS } from '../../core/domain/time.ts';
-import { remedyFor } from '../../core/history/remedy.ts';
-import type { StoreFailure, StoreResult } from '../../core/history/store.ts';
-import type { Audit } from '../../core/http/audit.ts';
-import { apiError } from '../../core/http/plugins/errors.ts';
-import { badCursor } from '../../core/http/request/list.ts';
-import { type Result, err, ok } from '../../core/util/result.ts';
-import type { ApiError } from '../../core/wire/api.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import { remedyFor } from '#core/history/remedy.ts';
+import type { StoreFailure, StoreResult } from '#core/history/store.ts';
+import type { Audit } from '#core/http/audit.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { badCursor } from '#core/http/request/list.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { ApiError } from '#core/wire/api.ts';
 import type {
   MaintenanceCommand,
   MaintenancePlan,
   MaintenanceReport,
   MaintenanceRequest,
   MaintenanceRun,
-} from '../../core/wire/maintenance-run.ts';
+} from '#core/wire/maintenance-run.ts';
 import { unreachable } from '../actions/access.ts';
 import type { Requester } from '../actions/stored-run.ts';
 import { auditCommand, auditStart } from './audit.ts';

@@ -1,14 +1,14 @@
 /** Reads how far a member is evacuated. It decides the next step when the result of an action is not known. */
 
 import { z } from 'zod';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { isFinal, maintenanceOf } from '../../core/domain/activity/operation.ts';
-import { isLeader } from '../../core/domain/database/roles.ts';
-import { shapeOf } from '../../core/domain/members/member-status.ts';
-import { OperationSchema } from '../../core/lxd/read/operations.ts';
-import { listOf } from '../../core/lxd/read/read.ts';
-import { type Result, ok } from '../../core/util/result.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
+import { isLeader } from '#core/domain/database/roles.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import { OperationSchema } from '#core/lxd/read/operations.ts';
+import { listOf } from '#core/lxd/read/read.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import { ORIGIN_KEY, at } from '../actions/requests.ts';
 import { readerOf } from './checks/member-reads.ts';
 

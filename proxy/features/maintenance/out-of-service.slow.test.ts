@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_THRESHOLDS } from '../../core/domain/resources/thresholds.ts';
-import { HOUR_MS } from '../../core/domain/time.ts';
-import { MaintenancePlan } from '../../core/wire/maintenance-run.ts';
-import { HEADERS, service, sim, snapshot, useHarness } from '../../testing/actions-harness.ts';
+import { DEFAULT_THRESHOLDS } from '#core/domain/resources/thresholds.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import { MaintenancePlan } from '#core/wire/maintenance-run.ts';
+import { HEADERS, service, sim, snapshot, useHarness } from '#testing/actions-harness.ts';
 import {
   postTo,
   readyAt,
@@ -10,8 +10,8 @@ import {
   settled,
   startRun,
   startWithInstances,
-} from '../../testing/maintenance-harness.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+} from '#testing/maintenance-harness.ts';
+import { waitFor } from '#testing/wait-for.ts';
 
 useHarness();
 

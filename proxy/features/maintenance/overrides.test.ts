@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { isWorse } from '../../core/domain/placement/risks.ts';
-import { GIB, instance, member, stateOf } from '../../core/domain/placement/testing/state.ts';
-import type { PlacementInstance } from '../../core/domain/placement/types.ts';
-import { NOW_MS, snapshotOf, threeHealthy } from '../../core/domain/testing/snapshots.ts';
-import { StoredMaintenanceRun } from '../../core/history/stored/maintenance-run.ts';
-import type { Gate } from '../../core/wire/maintenance-run.ts';
-import { serverFacts } from '../../testing/server-facts.ts';
+import { isWorse } from '#core/domain/placement/risks.ts';
+import { GIB, instance, member, stateOf } from '#core/domain/placement/testing/state.ts';
+import type { PlacementInstance } from '#core/domain/placement/types.ts';
+import { NOW_MS, snapshotOf, threeHealthy } from '#core/domain/testing/snapshots.ts';
+import { StoredMaintenanceRun } from '#core/history/stored/maintenance-run.ts';
+import type { Gate } from '#core/wire/maintenance-run.ts';
+import { serverFacts } from '#testing/server-facts.ts';
 import { assess } from '../actions/preview/assess.ts';
 import type { Context } from '../actions/preview/findings.ts';
 import { previewGates } from './checks/preview-gates.ts';

@@ -4,9 +4,9 @@
  * sentences, which match no cause, so the operator is asked again.
  */
 
-import { exceeds } from '../../core/domain/placement/risks.ts';
-import type { Risks } from '../../core/wire/action.ts';
-import type { Gate } from '../../core/wire/maintenance-run.ts';
+import { exceeds } from '#core/domain/placement/risks.ts';
+import type { Risks } from '#core/wire/action.ts';
+import type { Gate } from '#core/wire/maintenance-run.ts';
 
 export const causesOfRisks = (risks: Risks): string[] =>
   Object.entries(risks).map(([key, severity]) => `${key}\n${severity}`);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { startCluster } from '../../testing/polled-cluster.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+import { startCluster } from '#testing/polled-cluster.ts';
+import { waitFor } from '#testing/wait-for.ts';
 import { buildPlan } from './checks/plan.ts';
 import { movesOwnInstance } from './own-move.ts';
 import { type RollingRun, newRun } from './run.ts';

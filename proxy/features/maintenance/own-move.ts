@@ -1,4 +1,4 @@
-import type { Cluster } from '../../core/cluster/cluster.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
 import type { RollingRun } from './run.ts';
 
 /** Whether the current step moves the instance that hosts Rollcall, which can copy the data directory. */

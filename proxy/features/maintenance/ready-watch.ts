@@ -4,10 +4,10 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { isVoter } from '../../core/domain/database/roles.ts';
-import { SECOND_MS } from '../../core/domain/time.ts';
-import type { Gate } from '../../core/wire/maintenance-run.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { isVoter } from '#core/domain/database/roles.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import type { Gate } from '#core/wire/maintenance-run.ts';
 import { SETTLE_MS, awaitWork, waitMsOf } from './advance.ts';
 import { gatingChecks, httpGate } from './checks/http-gate.ts';
 import { readServer } from './checks/member-reads.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { err } from '../../core/util/result.ts';
-import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
+import { err } from '#core/util/result.ts';
+import type { MaintenanceRun } from '#core/wire/maintenance-run.ts';
 import {
   TOLERANT_POLLING,
   serve,
@@ -9,8 +9,8 @@ import {
   snapshot,
   useHarness,
   wrapStore,
-} from '../../testing/actions-harness.ts';
-import { startReceiver } from '../../testing/http-receiver.ts';
+} from '#testing/actions-harness.ts';
+import { startReceiver } from '#testing/http-receiver.ts';
 import {
   postTo,
   readyAt,
@@ -20,8 +20,8 @@ import {
   startRun,
   startWithInstances,
   stepOf,
-} from '../../testing/maintenance-harness.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+} from '#testing/maintenance-harness.ts';
+import { waitFor } from '#testing/wait-for.ts';
 
 useHarness(TOLERANT_POLLING);
 

@@ -1,12 +1,12 @@
 // Restarts Rollcall during a run. A takeover by another proxy: e2e/system/postgres-takeover.system.ts.
 
 import { expect, it } from 'vitest';
-import { DAY_MS } from '../../core/domain/time.ts';
-import type { StoredRecord } from '../../core/history/store.ts';
-import { StoredActionRun } from '../../core/history/stored/action-run.ts';
-import { LATEST_RUN_KIND, StoredMaintenanceRun } from '../../core/history/stored/maintenance-run.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { err } from '../../core/util/result.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import type { StoredRecord } from '#core/history/store.ts';
+import { StoredActionRun } from '#core/history/stored/action-run.ts';
+import { LATEST_RUN_KIND, StoredMaintenanceRun } from '#core/history/stored/maintenance-run.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { err } from '#core/util/result.ts';
 import {
   listActions,
   openStore,
@@ -15,7 +15,7 @@ import {
   useHarness,
   wrapStore,
   writes,
-} from '../../testing/actions-harness.ts';
+} from '#testing/actions-harness.ts';
 import {
   AT_HOME,
   placements,
@@ -27,8 +27,8 @@ import {
   startWithInstances,
   stateRequest,
   stepOf,
-} from '../../testing/maintenance-harness.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+} from '#testing/maintenance-harness.ts';
+import { waitFor } from '#testing/wait-for.ts';
 
 useHarness();
 

@@ -7,7 +7,7 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';
-import type { StoreLocation } from '../../core/history/location/location.ts';
+import type { StoreLocation } from '#core/history/location/location.ts';
 import type { Latest } from './store.ts';
 
 export type RevisionMarks = {

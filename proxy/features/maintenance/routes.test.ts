@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { AuditResponse } from '../../core/wire/audit.ts';
-import { MaintenanceRuns } from '../../core/wire/maintenance-run.ts';
+import { AuditResponse } from '#core/wire/audit.ts';
+import { MaintenanceRuns } from '#core/wire/maintenance-run.ts';
 import {
   EVACUATE,
   begin,
@@ -11,7 +11,7 @@ import {
   snapshot,
   useHarness,
   writes,
-} from '../../testing/actions-harness.ts';
+} from '#testing/actions-harness.ts';
 import {
   AT_HOME,
   MAINTENANCE,
@@ -24,8 +24,8 @@ import {
   startRun,
   startWithInstances,
   stateRequest,
-} from '../../testing/maintenance-harness.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+} from '#testing/maintenance-harness.ts';
+import { waitFor } from '#testing/wait-for.ts';
 
 useHarness();
 

@@ -2,18 +2,18 @@
 
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Authenticator } from '../../core/auth/authenticator.ts';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import type { Clusters } from '../../core/cluster/clusters.ts';
-import { viewerOf } from '../../core/http/plugins/authorize.ts';
-import { apiError } from '../../core/http/plugins/errors.ts';
-import { requireSameOrigin } from '../../core/http/plugins/same-origin.ts';
-import { requireJson } from '../../core/http/request/body.ts';
-import { ClusterParams, resolveCluster } from '../../core/http/request/cluster.ts';
-import { parseLimit } from '../../core/http/request/list.ts';
-import { SingleParam } from '../../core/http/request/query.ts';
-import { type Result, err, ok } from '../../core/util/result.ts';
-import { ApiError } from '../../core/wire/api.ts';
+import type { Authenticator } from '#core/auth/authenticator.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { requireSameOrigin } from '#core/http/plugins/same-origin.ts';
+import { requireJson } from '#core/http/request/body.ts';
+import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
+import { parseLimit } from '#core/http/request/list.ts';
+import { SingleParam } from '#core/http/request/query.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import { ApiError } from '#core/wire/api.ts';
 import {
   MaintenanceCommand,
   MaintenancePlan,
@@ -22,7 +22,7 @@ import {
   MaintenanceRequest,
   MaintenanceRun,
   MaintenanceRuns,
-} from '../../core/wire/maintenance-run.ts';
+} from '#core/wire/maintenance-run.ts';
 import { CSRF_NOTE, ERROR_RESPONSES, actionsDenied, refusalFor, requesterOf } from '../actions/access.ts';
 import type { Maintenance } from './maintenance.ts';
 

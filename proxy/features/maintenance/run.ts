@@ -1,8 +1,8 @@
 /** The state of a rolling maintenance run, and the changes that events and commands share. */
 
-import type { StoredMaintenanceRun } from '../../core/history/stored/maintenance-run.ts';
-import type { Gate, MaintenanceRequest } from '../../core/wire/maintenance-run.ts';
-import type { MaintenancePause, MaintenanceStep } from '../../core/wire/maintenance-summary.ts';
+import type { StoredMaintenanceRun } from '#core/history/stored/maintenance-run.ts';
+import type { Gate, MaintenanceRequest } from '#core/wire/maintenance-run.ts';
+import type { MaintenancePause, MaintenanceStep } from '#core/wire/maintenance-summary.ts';
 import { withOverrides } from './overrides.ts';
 
 export type RollingRun = StoredMaintenanceRun;

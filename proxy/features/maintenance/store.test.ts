@@ -1,16 +1,16 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { DAY_MS } from '../../core/domain/time.ts';
-import { openSqlite } from '../../core/history/sqlite.ts';
-import type { HistoryStore } from '../../core/history/store.ts';
-import { LATEST_RUN_KIND, downtimeKind, finishedRunKind } from '../../core/history/stored/maintenance-run.ts';
-import { DAY_0 } from '../../core/history/testing/batches.ts';
-import { type Scratch, makeScratch } from '../../core/history/testing/scratch.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { exportHistory } from '../../core/history/transfer/export.ts';
-import { importHistory } from '../../core/history/transfer/import.ts';
-import { DEFAULT_RETENTION } from '../../core/history/upkeep/retention.ts';
-import { recordSchema } from '../../core/history/upkeep/row-schemas.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import type { HistoryStore } from '#core/history/store.ts';
+import { LATEST_RUN_KIND, downtimeKind, finishedRunKind } from '#core/history/stored/maintenance-run.ts';
+import { DAY_0 } from '#core/history/testing/batches.ts';
+import { type Scratch, makeScratch } from '#core/history/testing/scratch.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { exportHistory } from '#core/history/transfer/export.ts';
+import { importHistory } from '#core/history/transfer/import.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
+import { recordSchema } from '#core/history/upkeep/row-schemas.ts';
 import { type RollingRun, newRun } from './run.ts';
 import { type RollingStore, createRollingStore } from './store.ts';
 

@@ -4,17 +4,17 @@
  */
 
 import type { FastifyBaseLogger } from 'fastify';
-import { createRecordParser } from '../../core/history/read/record-parser.ts';
-import type { HistoryStore, StoreResult, StoredRecord } from '../../core/history/store.ts';
+import { createRecordParser } from '#core/history/read/record-parser.ts';
+import type { HistoryStore, StoreResult, StoredRecord } from '#core/history/store.ts';
 import {
   LATEST_RUN_KIND,
   StoredDowntime,
   StoredMaintenanceRun,
   downtimeKind,
   finishedRunKind,
-} from '../../core/history/stored/maintenance-run.ts';
-import { ok } from '../../core/util/result.ts';
-import type { InstanceDowntime } from '../../core/wire/maintenance-run.ts';
+} from '#core/history/stored/maintenance-run.ts';
+import { ok } from '#core/util/result.ts';
+import type { InstanceDowntime } from '#core/wire/maintenance-run.ts';
 import type { RollingRun } from './run.ts';
 
 /**

@@ -1,9 +1,9 @@
 // Applies random events and commands to a run, including those that do not fit its state.
 
 import { expect, it } from 'vitest';
-import { StoredMaintenanceRun } from '../../core/history/stored/maintenance-run.ts';
-import { type Gate, MAINTENANCE_COMMANDS, type MaintenanceCommand } from '../../core/wire/maintenance-run.ts';
-import { type Random, seededRandom } from '../../sim/random.ts';
+import { StoredMaintenanceRun } from '#core/history/stored/maintenance-run.ts';
+import { type Gate, MAINTENANCE_COMMANDS, type MaintenanceCommand } from '#core/wire/maintenance-run.ts';
+import { type Random, seededRandom } from '#sim/random.ts';
 import { acceptedCommands, applyCommand } from './commands.ts';
 import { overridesFor } from './overrides.ts';
 import { type RollingRun, blockingGates, currentMember, isFinished, newRun } from './run.ts';

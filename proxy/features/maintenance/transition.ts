@@ -1,7 +1,7 @@
 /** The pure state machine of a run: applies what the driver has observed or done. */
 
-import type { Gate } from '../../core/wire/maintenance-run.ts';
-import type { MaintenanceStep } from '../../core/wire/maintenance-summary.ts';
+import type { Gate } from '#core/wire/maintenance-run.ts';
+import type { MaintenanceStep } from '#core/wire/maintenance-summary.ts';
 import type { Baseline, Reboot, InstanceReading } from './checks/types.ts';
 import { remainingOverrides, withOverrides } from './overrides.ts';
 import { Draft, type RollingRun, blockingGates, describeGates } from './run.ts';

@@ -1,7 +1,7 @@
 /** Converts a stored run to the forms that the API and the snapshot use. */
 
-import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
-import type { MaintenanceSummary } from '../../core/wire/maintenance-summary.ts';
+import type { MaintenanceRun } from '#core/wire/maintenance-run.ts';
+import type { MaintenanceSummary } from '#core/wire/maintenance-summary.ts';
 import type { Turn } from './checks/types.ts';
 import { acceptedCommands } from './commands.ts';
 import { type RollingMember, type RollingRun, currentMember } from './run.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { NO_INSTANCES } from '../../core/domain/instances/instance.ts';
+import { NO_INSTANCES } from '#core/domain/instances/instance.ts';
 import {
   NOW_MS,
   type SnapshotOverrides,
@@ -12,8 +12,8 @@ import {
   pollState,
   snapshotOf,
   vitals,
-} from '../../core/domain/testing/snapshots.ts';
-import { assess } from '../../core/domain/verdict/assess.ts';
+} from '#core/domain/testing/snapshots.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
 import { METRIC_FAMILIES } from './families.ts';
 
 /** Returns the cluster's samples that match `about`, formatted as `name{label="value"} number`. */

@@ -3,18 +3,18 @@
  * treat them as current.
  */
 
-import { isFresh, isReadingFresh } from '../../core/domain/freshness.ts';
-import { reportedStatusOf, probeStatusOf } from '../../core/domain/members/member-status.ts';
-import { isStandalone } from '../../core/domain/members/standalone.ts';
-import { openProblems } from '../../core/domain/problems/reasons.ts';
-import { isOpenProblem } from '../../core/domain/problems/record.ts';
-import { isFromSensor } from '../../core/domain/problems/sensor-reading.ts';
-import { situationOf } from '../../core/domain/problems/situation.ts';
-import { poolSpacesOf } from '../../core/domain/resources/pools.ts';
-import { InstanceProblemKind } from '../../core/wire/instance-problem.ts';
-import { MaintenancePause } from '../../core/wire/maintenance-summary.ts';
-import type { ClusterSnapshot, Member } from '../../core/wire/snapshot.ts';
-import { Level, type Verdict } from '../../core/wire/verdict.ts';
+import { isFresh, isReadingFresh } from '#core/domain/freshness.ts';
+import { reportedStatusOf, probeStatusOf } from '#core/domain/members/member-status.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { openProblems } from '#core/domain/problems/reasons.ts';
+import { isOpenProblem } from '#core/domain/problems/record.ts';
+import { isFromSensor } from '#core/domain/problems/sensor-reading.ts';
+import { situationOf } from '#core/domain/problems/situation.ts';
+import { poolSpacesOf } from '#core/domain/resources/pools.ts';
+import { InstanceProblemKind } from '#core/wire/instance-problem.ts';
+import { MaintenancePause } from '#core/wire/maintenance-summary.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import { Level, type Verdict } from '#core/wire/verdict.ts';
 
 export type MetricsContext = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: number };
 

@@ -1,4 +1,4 @@
-import type { Feature } from '../../core/http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { registerMetrics } from './routes.ts';
 
 export const metricsFeature: Feature = (app, deps) => {

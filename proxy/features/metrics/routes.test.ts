@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { online, snapshotOf } from '../../core/domain/testing/snapshots.ts';
-import { makeApp } from '../../testing/app.ts';
+import { online, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { makeApp } from '#testing/app.ts';
 
 const NAME = 'a "b"\\c\nd';
 

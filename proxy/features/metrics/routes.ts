@@ -2,9 +2,9 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { listVisibleClusters } from '../../core/auth/viewer.ts';
-import type { FeatureDeps } from '../../core/http/feature.ts';
-import { viewerOf } from '../../core/http/plugins/authorize.ts';
+import { listVisibleClusters } from '#core/auth/viewer.ts';
+import type { FeatureDeps } from '#core/http/feature.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { writeMetrics } from './write.ts';
 
 const TEXT = {

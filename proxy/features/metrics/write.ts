@@ -1,9 +1,9 @@
 /** Serializes cluster and process metrics in the Prometheus or OpenMetrics format. */
 
 import type * as Prometheus from 'prom-client';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { assess } from '../../core/domain/verdict/assess.ts';
-import type { FeatureGauge } from '../../core/http/feature.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { FeatureGauge } from '#core/http/feature.ts';
 import { METRIC_FAMILIES, type MetricsContext } from './families.ts';
 
 type Format = Prometheus.PrometheusContentType | Prometheus.OpenMetricsContentType;

@@ -1,4 +1,4 @@
-import type { Feature } from '../../core/http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { registerNotes } from './routes.ts';
 
 export const notesFeature: Feature = (app, deps) => {

@@ -1,12 +1,12 @@
 import type { FastifyInstance, InjectOptions } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { DAY, MINUTE, NOW_MS } from '../../core/domain/testing/snapshots.ts';
-import { unavailable } from '../../core/history/testing/unavailable.ts';
-import { ApiError } from '../../core/wire/api.ts';
-import { MAX_NOTE_LENGTH, Note, NotesResponse, RevisionsResponse } from '../../core/wire/history.ts';
-import { NoteConflict } from '../../core/wire/note-draft.ts';
-import { makeApp } from '../../testing/app.ts';
-import { type TestHistory, makeHistory } from '../../testing/history.ts';
+import { DAY, MINUTE, NOW_MS } from '#core/domain/testing/snapshots.ts';
+import { unavailable } from '#core/history/testing/unavailable.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { MAX_NOTE_LENGTH, Note, NotesResponse, RevisionsResponse } from '#core/wire/history.ts';
+import { NoteConflict } from '#core/wire/note-draft.ts';
+import { makeApp } from '#testing/app.ts';
+import { type TestHistory, makeHistory } from '#testing/history.ts';
 
 const BASE = '/api/clusters/prod/notes';
 const WRITE_HEADERS = { 'x-rollcall': '1', 'content-type': 'application/json' };

@@ -2,23 +2,23 @@
 
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Clusters } from '../../core/cluster/clusters.ts';
-import { remedyFor } from '../../core/history/remedy.ts';
-import type { StoreFailure, HistoryStore } from '../../core/history/store.ts';
-import type { Audit } from '../../core/http/audit.ts';
-import { viewerOf } from '../../core/http/plugins/authorize.ts';
-import { apiError } from '../../core/http/plugins/errors.ts';
-import { historyUnavailable } from '../../core/http/request/at.ts';
-import { resolveCluster } from '../../core/http/request/cluster.ts';
-import { jsonBody, sendWithEtag } from '../../core/http/request/conditional.ts';
-import { type ApiResult, SingleParam, quoted } from '../../core/http/request/query.ts';
-import { parseRangeParams } from '../../core/http/request/range.ts';
-import { isTimestamp } from '../../core/http/request/timestamp.ts';
-import { type Result, err, ok } from '../../core/util/result.ts';
-import { ApiError } from '../../core/wire/api.ts';
-import type { AuditKind } from '../../core/wire/audit.ts';
-import { Note, NotesResponse, RevisionsResponse } from '../../core/wire/history.ts';
-import { NoteConflict, NoteDraft, NoteEdit } from '../../core/wire/note-draft.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { remedyFor } from '#core/history/remedy.ts';
+import type { StoreFailure, HistoryStore } from '#core/history/store.ts';
+import type { Audit } from '#core/http/audit.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { historyUnavailable } from '#core/http/request/at.ts';
+import { resolveCluster } from '#core/http/request/cluster.ts';
+import { jsonBody, sendWithEtag } from '#core/http/request/conditional.ts';
+import { type ApiResult, SingleParam, quoted } from '#core/http/request/query.ts';
+import { parseRangeParams } from '#core/http/request/range.ts';
+import { isTimestamp } from '#core/http/request/timestamp.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import { ApiError } from '#core/wire/api.ts';
+import type { AuditKind } from '#core/wire/audit.ts';
+import { Note, NotesResponse, RevisionsResponse } from '#core/wire/history.ts';
+import { NoteConflict, NoteDraft, NoteEdit } from '#core/wire/note-draft.ts';
 
 const NoteParams = z.object({ cluster: z.string(), id: z.string() });
 const NotesQuery = z.object({

@@ -1,10 +1,10 @@
 /** Caches the analysis of one cluster until its inputs change. Nothing is computed without a request. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { reportsStoredCephBytes } from '../../core/domain/server-behavior.ts';
-import type { StoreFailure } from '../../core/history/store.ts';
-import { type Result, ok } from '../../core/util/result.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { reportsStoredCephBytes } from '#core/domain/server-behavior.ts';
+import type { StoreFailure } from '#core/history/store.ts';
+import { type Result, ok } from '#core/util/result.ts';
 import { type Analysis, type CoveredAnalysis, analyze } from './analysis.ts';
 import { coverageOf } from './coverage.ts';
 import { healingOf, inputOf, membersOf } from './input.ts';

@@ -1,7 +1,7 @@
 /** Describes how current and how complete the inputs of a prediction are. */
 
-import { isFresh, isReadingFresh } from '../../core/domain/freshness.ts';
-import { nameList } from '../../core/domain/problems/phrases.ts';
+import { isFresh, isReadingFresh } from '#core/domain/freshness.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
 import { isHostDown } from './input.ts';
 import type { Observation } from './observation.ts';
 

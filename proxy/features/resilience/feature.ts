@@ -1,5 +1,5 @@
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import type { Feature } from '../../core/http/feature.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { type AnalysisCache, createAnalysisCache } from './analysis-cache.ts';
 import { resilienceGauges } from './gauges.ts';
 import { registerResilience } from './routes.ts';

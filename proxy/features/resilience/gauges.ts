@@ -1,9 +1,9 @@
 /** The Prometheus metrics of the failure prediction. A value is omitted if its inputs are stale or unknown. */
 
-import { listVisibleClusters } from '../../core/auth/viewer.ts';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import type { Clusters } from '../../core/cluster/clusters.ts';
-import type { FeatureGauge } from '../../core/http/feature.ts';
+import { listVisibleClusters } from '#core/auth/viewer.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import type { FeatureGauge } from '#core/http/feature.ts';
 import type { AnalysisCache } from './analysis-cache.ts';
 import type { Assessment } from './rules/types.ts';
 import { FINDING_CODES, type FailureOutcome, type ResilienceFinding } from './wire/resilience.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assessQuorum } from '../../core/domain/database/quorum.ts';
+import { assessQuorum } from '#core/domain/database/quorum.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -10,7 +10,7 @@ import {
   silent,
   snapshotOf,
   threeHealthy,
-} from '../../core/domain/testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
 import { membersOf } from './input.ts';
 import { assessResilience } from './rules/assess.ts';
 import { inputOf } from './rules/testing/inputs.ts';

@@ -1,16 +1,16 @@
 /** Converts an observation to the input of the failure prediction. */
 
-import { type Vote, isAbsent, memberCondition, voteOf } from '../../core/domain/conditions.ts';
-import { anyServerResponds } from '../../core/domain/database/reachability.ts';
-import { isVoter } from '../../core/domain/database/roles.ts';
-import { isReadingFresh } from '../../core/domain/freshness.ts';
-import { instanceId } from '../../core/domain/instances/instance.ts';
-import { isStandalone } from '../../core/domain/members/standalone.ts';
-import { memoryConfigOf, placementMemoryOf } from '../../core/domain/placement/memory.ts';
-import type { PlacementInstance, StringMap } from '../../core/domain/placement/types.ts';
-import { canHeal, hasLostHealing } from '../../core/domain/server-behavior.ts';
-import type { InstancePlacement, MonitoredInstance, PlacementDevice } from '../../core/wire/placement.ts';
-import type { ClusterSnapshot, Member } from '../../core/wire/snapshot.ts';
+import { type Vote, isAbsent, memberCondition, voteOf } from '#core/domain/conditions.ts';
+import { anyServerResponds } from '#core/domain/database/reachability.ts';
+import { isVoter } from '#core/domain/database/roles.ts';
+import { isReadingFresh } from '#core/domain/freshness.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { memoryConfigOf, placementMemoryOf } from '#core/domain/placement/memory.ts';
+import type { PlacementInstance, StringMap } from '#core/domain/placement/types.ts';
+import { canHeal, hasLostHealing } from '#core/domain/server-behavior.ts';
+import type { InstancePlacement, MonitoredInstance, PlacementDevice } from '#core/wire/placement.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { Observation } from './observation.ts';
 import { poolGrowthOf } from './pool-growth.ts';
 import type { ResilienceInput, ResilienceMember } from './rules/types.ts';

@@ -1,13 +1,13 @@
 /** Collects the data that a prediction is based on, from the current state or from history. */
 
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import type { PlacementState } from '../../core/domain/placement/types.ts';
-import { DAY_MS } from '../../core/domain/time.ts';
-import type { StoreFailure } from '../../core/history/store.ts';
-import { type Result, ok } from '../../core/util/result.ts';
-import type { InstanceUsage } from '../../core/wire/instance-usage.ts';
-import type { MonitoredInstance, PlacementSettings } from '../../core/wire/placement.ts';
-import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { PlacementState } from '#core/domain/placement/types.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import type { StoreFailure } from '#core/history/store.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { InstanceUsage } from '#core/wire/instance-usage.ts';
+import type { MonitoredInstance, PlacementSettings } from '#core/wire/placement.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { type GrowthRates, readGrowthRates } from './pool-growth.ts';
 
 export type Observation = {

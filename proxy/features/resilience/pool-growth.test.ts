@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { poolMetric, toStoredValue } from '../../core/domain/resources/metrics.ts';
-import { GIB, online, snapshotOf, vitals } from '../../core/domain/testing/snapshots.ts';
-import type { SamplesQuery } from '../../core/history/store.ts';
-import { DAY_0, HOUR, batch } from '../../core/history/testing/batches.ts';
-import { openMemory } from '../../core/history/testing/memory-store.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { ok } from '../../core/util/result.ts';
+import { poolMetric, toStoredValue } from '#core/domain/resources/metrics.ts';
+import { GIB, online, snapshotOf, vitals } from '#core/domain/testing/snapshots.ts';
+import type { SamplesQuery } from '#core/history/store.ts';
+import { DAY_0, HOUR, batch } from '#core/history/testing/batches.ts';
+import { openMemory } from '#core/history/testing/memory-store.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { ok } from '#core/util/result.ts';
 import { poolGrowthOf, readGrowthRates } from './pool-growth.ts';
 
 const NAMES = ['node-1', 'node-2'];

@@ -1,13 +1,13 @@
 /** Measures how fast storage pools grow, from the recorded usage of the last week. */
 
-import { fromStoredValue, poolMetric, poolOfMetric } from '../../core/domain/resources/metrics.ts';
-import { poolSpacesOf } from '../../core/domain/resources/pools.ts';
-import { reportsStoredCephBytes } from '../../core/domain/server-behavior.ts';
-import { DAY_MS, HOUR_MS } from '../../core/domain/time.ts';
-import type { HistoryReader } from '../../core/history/history.ts';
-import type { SampleRow, StoreFailure } from '../../core/history/store.ts';
-import { type Result, ok } from '../../core/util/result.ts';
-import type { ClusterSnapshot, Member } from '../../core/wire/snapshot.ts';
+import { fromStoredValue, poolMetric, poolOfMetric } from '#core/domain/resources/metrics.ts';
+import { poolSpacesOf } from '#core/domain/resources/pools.ts';
+import { reportsStoredCephBytes } from '#core/domain/server-behavior.ts';
+import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import type { SampleRow, StoreFailure } from '#core/history/store.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { PoolGrowth } from './rules/types.ts';
 
 const WINDOW_MS = 7 * DAY_MS;

@@ -1,13 +1,13 @@
 // The prediction and the simulator implement healing independently, so a mismatch is a bug in one of them.
 
 import { describe, expect, it } from 'vitest';
-import { MINUTE_MS } from '../../core/domain/time.ts';
-import type { InstanceView } from '../../sim/control.ts';
-import { type Random, pick, seededRandom } from '../../sim/random.ts';
-import { holdableClock } from '../../sim/testing/holdable-clock.ts';
-import { type VersionName, versionNames } from '../../sim/versions.ts';
-import { serve, service, sim, startCluster, useHarness } from '../../testing/actions-harness.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { InstanceView } from '#sim/control.ts';
+import { type Random, pick, seededRandom } from '#sim/random.ts';
+import { holdableClock } from '#sim/testing/holdable-clock.ts';
+import { type VersionName, versionNames } from '#sim/versions.ts';
+import { serve, service, sim, startCluster, useHarness } from '#testing/actions-harness.ts';
+import { waitFor } from '#testing/wait-for.ts';
 import { type InstanceImpact, Resilience, ScenarioDetail } from './wire/resilience.ts';
 
 type Config = Record<string, string>;

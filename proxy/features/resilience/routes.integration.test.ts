@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as z from 'zod/mini';
-import type { ClusterConfig } from '../../core/config/config.ts';
-import { makeScratch } from '../../core/history/testing/scratch.ts';
-import { type Sim, startSim } from '../../sim/sim.ts';
-import { clusterOf, startService } from '../../testing/service.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import { makeScratch } from '#core/history/testing/scratch.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
+import { clusterOf, startService } from '#testing/service.ts';
 import { Resilience, ResilienceSummary, ScenarioDetail } from './wire/resilience.ts';
 
 const WAIT = { timeout: 30_000, interval: 100 };

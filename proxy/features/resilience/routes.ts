@@ -2,14 +2,14 @@
 
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import type { FeatureDeps } from '../../core/http/feature.ts';
-import { apiError, unknownMember } from '../../core/http/plugins/errors.ts';
-import { ClusterParams } from '../../core/http/request/cluster.ts';
-import { AtQuery, sendLiveOrHistorical } from '../../core/http/request/live-or-historical.ts';
-import { rejectUnknownParams, valuesOf } from '../../core/http/request/query.ts';
-import { ok } from '../../core/util/result.ts';
-import { ApiError } from '../../core/wire/api.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { FeatureDeps } from '#core/http/feature.ts';
+import { apiError, unknownMember } from '#core/http/plugins/errors.ts';
+import { ClusterParams } from '#core/http/request/cluster.ts';
+import { AtQuery, sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
+import { rejectUnknownParams, valuesOf } from '#core/http/request/query.ts';
+import { ok } from '#core/util/result.ts';
+import { ApiError } from '#core/wire/api.ts';
 import type { AnalysisCache } from './analysis-cache.ts';
 import { type CoveredAnalysis, findUnknownMember, resilienceOf, scenarioOf } from './analysis.ts';
 import { describeOutlook } from './rules/outlook.ts';

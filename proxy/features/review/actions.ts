@@ -1,11 +1,11 @@
 /** Describes operator actions in the opening paragraph. */
 
-import { describeAction } from '../../core/domain/activity/action.ts';
-import { foldRunActions } from '../../core/domain/maintenance/maintenance-history.ts';
-import { nameList } from '../../core/domain/problems/phrases.ts';
-import type { FormatTime } from '../../core/domain/problems/situation.ts';
-import { SECOND_MS } from '../../core/domain/time.ts';
-import type { Occurrence } from '../../core/wire/occurrence.ts';
+import { describeAction } from '#core/domain/activity/action.ts';
+import { foldRunActions } from '#core/domain/maintenance/maintenance-history.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import type { FormatTime } from '#core/domain/problems/situation.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
 import type { Report } from './report-data.ts';
 
 const MAX_ACTIONS = 6;

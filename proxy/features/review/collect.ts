@@ -1,17 +1,17 @@
 /** Loads the history of a time range for all export formats. */
 
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import type { Situation } from '../../core/domain/problems/situation.ts';
-import { assessAtTime } from '../../core/domain/verdict/assess.ts';
-import type { HistoryReader } from '../../core/history/history.ts';
-import { incidentsDuring } from '../../core/history/read/incidents.ts';
-import { catchStoreErrors, stopIfAborted, unwrap } from '../../core/history/read/store-reads.ts';
-import type { HistoryStore, StoreFailure } from '../../core/history/store.ts';
-import { NO_HISTORY } from '../../core/http/request/at.ts';
-import type { Range } from '../../core/http/request/range.ts';
-import { type Result, err } from '../../core/util/result.ts';
-import type { IncidentResponse } from '../../core/wire/incident.ts';
-import type { Verdict } from '../../core/wire/verdict.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Situation } from '#core/domain/problems/situation.ts';
+import { assessAtTime } from '#core/domain/verdict/assess.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { incidentsDuring } from '#core/history/read/incidents.ts';
+import { catchStoreErrors, stopIfAborted, unwrap } from '#core/history/read/store-reads.ts';
+import type { HistoryStore, StoreFailure } from '#core/history/store.ts';
+import { NO_HISTORY } from '#core/http/request/at.ts';
+import type { Range } from '#core/http/request/range.ts';
+import { type Result, err } from '#core/util/result.ts';
+import type { IncidentResponse } from '#core/wire/incident.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
 import { investigate, readInterruptions } from './findings.ts';
 import { readLists } from './lists.ts';
 import type { Report } from './report-data.ts';

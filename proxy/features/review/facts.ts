@@ -1,23 +1,23 @@
 /** States the trigger, the longest outage and the resolution of an incident, each in a few words. */
 
-import { isOpenSpan } from '../../core/domain/account/account.ts';
-import { isHostOutage, isOwnReboot, isShutdown } from '../../core/domain/account/hosts.ts';
-import { tally } from '../../core/domain/account/instance-groups.ts';
-import { lossesOf } from '../../core/domain/account/losses.ts';
-import { needsRestore } from '../../core/domain/account/next-step.ts';
-import { actorClauses, removalClause } from '../../core/domain/account/outcome.ts';
-import { SAME_EVENT_MS, eventsOf } from '../../core/domain/account/summary-events.ts';
-import { titleOf } from '../../core/domain/account/title.ts';
-import { clauseOfAlike, inState, isNotResponding, membersOf } from '../../core/domain/account/topics.ts';
-import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
-import { predicateOf } from '../../core/domain/problems/describe.ts';
-import { type Predicate, did, textParam } from '../../core/domain/problems/kind.ts';
-import { instanceCount, nameList } from '../../core/domain/problems/phrases.ts';
-import { UPGRADE_KEY } from '../../core/domain/problems/record.ts';
-import { counted } from '../../core/domain/summary/phrases.ts';
-import { capitalize, leading } from '../../core/domain/text/clause.ts';
-import type { Account, AccountProblem } from '../../core/wire/account.ts';
-import type { IncidentFact, IncidentFacts, ReviewLane } from '../../core/wire/review.ts';
+import { isOpenSpan } from '#core/domain/account/account.ts';
+import { isHostOutage, isOwnReboot, isShutdown } from '#core/domain/account/hosts.ts';
+import { tally } from '#core/domain/account/instance-groups.ts';
+import { lossesOf } from '#core/domain/account/losses.ts';
+import { needsRestore } from '#core/domain/account/next-step.ts';
+import { actorClauses, removalClause } from '#core/domain/account/outcome.ts';
+import { SAME_EVENT_MS, eventsOf } from '#core/domain/account/summary-events.ts';
+import { titleOf } from '#core/domain/account/title.ts';
+import { clauseOfAlike, inState, isNotResponding, membersOf } from '#core/domain/account/topics.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { predicateOf } from '#core/domain/problems/describe.ts';
+import { type Predicate, did, textParam } from '#core/domain/problems/kind.ts';
+import { instanceCount, nameList } from '#core/domain/problems/phrases.ts';
+import { UPGRADE_KEY } from '#core/domain/problems/record.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
+import { capitalize, leading } from '#core/domain/text/clause.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
+import type { IncidentFact, IncidentFacts, ReviewLane } from '#core/wire/review.ts';
 import type { Findings } from './findings.ts';
 import { byImpact } from './lanes.ts';
 

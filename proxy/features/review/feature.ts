@@ -1,4 +1,4 @@
-import type { Feature } from '../../core/http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { registerLeadUp } from './lead-up/routes.ts';
 import { registerExport } from './routes.ts';
 

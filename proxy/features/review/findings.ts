@@ -1,23 +1,23 @@
 /** Reads the facts for a report's opening paragraph: trigger, impact, recovery and access. */
 
-import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
-import { accountOfEpisode, listsInstances } from '../../core/domain/account/recorded.ts';
-import { isReported, problemsWithin } from '../../core/domain/problems/interval.ts';
-import { endOf, isMemberOutage } from '../../core/domain/problems/record.ts';
-import { withoutRepeats } from '../../core/domain/problems/repeats.ts';
-import type { Situation } from '../../core/domain/problems/situation.ts';
-import { type Episode, episodeOfIncident, episodesOf } from '../../core/domain/summary/episodes.ts';
-import { MINUTE_MS } from '../../core/domain/time.ts';
-import { instanceName } from '../../core/history/facts.ts';
-import type { HistoryReader } from '../../core/history/history.ts';
-import { distinctInstances, readMemberImpact, readProblemImpact } from '../../core/history/read/impact.ts';
-import { unwrap } from '../../core/history/read/store-reads.ts';
-import type { Interruption } from '../../core/history/read/transitions.ts';
-import type { Range } from '../../core/http/request/range.ts';
-import type { Account } from '../../core/wire/account.ts';
-import type { Incident, IncidentSummary } from '../../core/wire/incident.ts';
-import type { AffectedInstance, ReviewResponse } from '../../core/wire/review.ts';
-import type { StatusHistory } from '../../core/wire/series.ts';
+import { isLimitedToProjects } from '#core/domain/access/grant.ts';
+import { accountOfEpisode, listsInstances } from '#core/domain/account/recorded.ts';
+import { isReported, problemsWithin } from '#core/domain/problems/interval.ts';
+import { endOf, isMemberOutage } from '#core/domain/problems/record.ts';
+import { withoutRepeats } from '#core/domain/problems/repeats.ts';
+import type { Situation } from '#core/domain/problems/situation.ts';
+import { type Episode, episodeOfIncident, episodesOf } from '#core/domain/summary/episodes.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { instanceName } from '#core/history/facts.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { distinctInstances, readMemberImpact, readProblemImpact } from '#core/history/read/impact.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import type { Interruption } from '#core/history/read/transitions.ts';
+import type { Range } from '#core/http/request/range.ts';
+import type { Account } from '#core/wire/account.ts';
+import type { Incident, IncidentSummary } from '#core/wire/incident.ts';
+import type { AffectedInstance, ReviewResponse } from '#core/wire/review.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
 import { readPreceding } from './preceding.ts';
 
 /** A report describes this many incidents beside the worst, and as many unwatched instances. It counts the rest. */

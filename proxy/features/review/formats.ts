@@ -1,13 +1,13 @@
 /** Writes a report as Markdown, CSV or JSON. */
 
-import { describeAction } from '../../core/domain/activity/action.ts';
-import { type ChronicleEntry, chronicle } from '../../core/domain/activity/chronicle.ts';
-import { foldMoveOccurrences } from '../../core/domain/instances/instance-events.ts';
-import { problemsWithin } from '../../core/domain/problems/interval.ts';
-import { problemsIn, summarizeAll } from '../../core/domain/summary/summary.ts';
-import { type Csv, csvOf, timeCell } from '../../core/domain/text/csv.ts';
-import { inTurn } from '../../core/util/take-turns.ts';
-import type { ReviewResponse } from '../../core/wire/review.ts';
+import { describeAction } from '#core/domain/activity/action.ts';
+import { type ChronicleEntry, chronicle } from '#core/domain/activity/chronicle.ts';
+import { foldMoveOccurrences } from '#core/domain/instances/instance-events.ts';
+import { problemsWithin } from '#core/domain/problems/interval.ts';
+import { problemsIn, summarizeAll } from '#core/domain/summary/summary.ts';
+import { type Csv, csvOf, timeCell } from '#core/domain/text/csv.ts';
+import { inTurn } from '#core/util/take-turns.ts';
+import type { ReviewResponse } from '#core/wire/review.ts';
 import { actionsIn } from './actions.ts';
 import { factsOf } from './facts.ts';
 import { lanesOfReport } from './lanes.ts';

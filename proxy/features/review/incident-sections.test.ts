@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { problemOf } from '../../core/domain/testing/problem-records.ts';
-import { MINUTE, NOW_MS } from '../../core/domain/testing/snapshots.ts';
+import { problemOf } from '#core/domain/testing/problem-records.ts';
+import { MINUTE, NOW_MS } from '#core/domain/testing/snapshots.ts';
 import { instanceTable, problemTable } from './incident-sections.ts';
 import { clockOf } from './layout.ts';
 

@@ -1,14 +1,14 @@
 /** The sections of a report that list an incident's problems, history, notifications and instances. */
 
-import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
-import { instanceLabel } from '../../core/domain/instances/instance.ts';
-import { formatLength, pastClause } from '../../core/domain/problems/interval.ts';
-import type { EpisodeProblem } from '../../core/domain/summary/episodes.ts';
-import { counted } from '../../core/domain/summary/phrases.ts';
-import type { Change } from '../../core/wire/change.ts';
-import type { IncidentResponse } from '../../core/wire/incident.ts';
-import type { ProblemEnd } from '../../core/wire/problem.ts';
-import type { AffectedInstance, ReviewLane } from '../../core/wire/review.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { formatLength, pastClause } from '#core/domain/problems/interval.ts';
+import type { EpisodeProblem } from '#core/domain/summary/episodes.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
+import type { Change } from '#core/wire/change.ts';
+import type { IncidentResponse } from '#core/wire/incident.ts';
+import type { ProblemEnd } from '#core/wire/problem.ts';
+import type { AffectedInstance, ReviewLane } from '#core/wire/review.ts';
 import { type Clock, section, table } from './layout.ts';
 import { markdownText } from './markdown-text.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { CLUSTER } from '../../core/domain/problems/kind.ts';
-import { problemInterval } from '../../core/domain/testing/problem-intervals.ts';
-import type { Interruption } from '../../core/history/read/transitions.ts';
-import type { AffectedInstance } from '../../core/wire/review.ts';
+import { CLUSTER } from '#core/domain/problems/kind.ts';
+import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
+import type { Interruption } from '#core/history/read/transitions.ts';
+import type { AffectedInstance } from '#core/wire/review.ts';
 import { lanesOf } from './lanes.ts';
 
 const OUTAGE = problemInterval('offline', 'node-2', 0, 50);

@@ -1,15 +1,11 @@
 /** Builds the chart of a review: one lane for each affected subject. */
 
-import {
-  MAX_INSTANCE_NAMES,
-  isInstanceOutage,
-  watchedIn,
-} from '../../core/domain/account/instance-groups.ts';
-import { formatLongest } from '../../core/domain/account/topics.ts';
-import { downtimeOf } from '../../core/domain/instances/downtime.ts';
-import { instancesIn } from '../../core/domain/instances/instance-lists.ts';
-import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
-import { DETECTION_MS } from '../../core/domain/members/reboot.ts';
+import { MAX_INSTANCE_NAMES, isInstanceOutage, watchedIn } from '#core/domain/account/instance-groups.ts';
+import { formatLongest } from '#core/domain/account/topics.ts';
+import { downtimeOf } from '#core/domain/instances/downtime.ts';
+import { instancesIn } from '#core/domain/instances/instance-lists.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { DETECTION_MS } from '#core/domain/members/reboot.ts';
 import {
   formatLength,
   indexByKey,
@@ -18,31 +14,31 @@ import {
   knownDuration,
   overlaps,
   problemsWithin,
-} from '../../core/domain/problems/interval.ts';
-import { areAllDaemonsDown } from '../../core/domain/problems/kinds/access.ts';
-import { failureWordOf } from '../../core/domain/problems/kinds/member-phase.ts';
-import { UPGRADE_KEY, endOf, knownUntil, isMemberOutage } from '../../core/domain/problems/record.ts';
-import { KINDS } from '../../core/domain/problems/registry.ts';
-import { isFromSensor } from '../../core/domain/problems/sensor-reading.ts';
-import { POOL_USERS } from '../../core/domain/resources/pool-users.ts';
-import { problemDowntime } from '../../core/domain/summary/downtime.ts';
-import { type EpisodeProblem, worstFirst } from '../../core/domain/summary/episodes.ts';
-import { impactLabel } from '../../core/domain/summary/incident-impact.ts';
+} from '#core/domain/problems/interval.ts';
+import { areAllDaemonsDown } from '#core/domain/problems/kinds/access.ts';
+import { failureWordOf } from '#core/domain/problems/kinds/member-phase.ts';
+import { UPGRADE_KEY, endOf, knownUntil, isMemberOutage } from '#core/domain/problems/record.ts';
+import { KINDS } from '#core/domain/problems/registry.ts';
+import { isFromSensor } from '#core/domain/problems/sensor-reading.ts';
+import { POOL_USERS } from '#core/domain/resources/pool-users.ts';
+import { problemDowntime } from '#core/domain/summary/downtime.ts';
+import { type EpisodeProblem, worstFirst } from '#core/domain/summary/episodes.ts';
+import { impactLabel } from '#core/domain/summary/incident-impact.ts';
 import {
   type Length,
   formatBounds,
   formatSpan,
   lengthOf as lengthOfSpan,
   totalLength,
-} from '../../core/domain/summary/incident-span.ts';
-import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
-import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
-import { type TimeIndex, indexByTime } from '../../core/domain/time-index.ts';
-import { type Interruption, type Period, hostDowntimeOf } from '../../core/history/read/transitions.ts';
-import type { InstanceGroup } from '../../core/wire/account.ts';
-import type { ProblemSubject } from '../../core/wire/incident.ts';
-import type { ProblemRecord } from '../../core/wire/problem.ts';
-import type { AffectedInstance, ReviewBar, ReviewLane } from '../../core/wire/review.ts';
+} from '#core/domain/summary/incident-span.ts';
+import { unrecordedIn } from '#core/domain/summary/intervals.ts';
+import { formatPreciseDuration } from '#core/domain/text/duration.ts';
+import { type TimeIndex, indexByTime } from '#core/domain/time-index.ts';
+import { type Interruption, type Period, hostDowntimeOf } from '#core/history/read/transitions.ts';
+import type { InstanceGroup } from '#core/wire/account.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { AffectedInstance, ReviewBar, ReviewLane } from '#core/wire/review.ts';
 import type { Report } from './report-data.ts';
 
 /** `problems` are those of the incident, and `records` all that were recorded during it. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatUtc } from '../../core/domain/text/utc.ts';
+import { formatUtc } from '#core/domain/text/utc.ts';
 import { zonedFormatter } from './layout.ts';
 
 describe('a formatted timestamp', () => {

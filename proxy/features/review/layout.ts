@@ -1,6 +1,6 @@
 /** The building blocks of a Markdown report: times, sections and tables. */
 
-import { formatUtc } from '../../core/domain/text/utc.ts';
+import { formatUtc } from '#core/domain/text/utc.ts';
 import { markdownText } from './markdown-text.ts';
 
 /**

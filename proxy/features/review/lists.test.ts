@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { summarize } from '../../core/domain/summary/summary.ts';
-import { statusHistoryOf } from '../../core/domain/testing/status-history.ts';
-import type { NewOccurrence } from '../../core/history/store.ts';
+import { summarize } from '#core/domain/summary/summary.ts';
+import { statusHistoryOf } from '#core/domain/testing/status-history.ts';
+import type { NewOccurrence } from '#core/history/store.ts';
 import {
   DAY_0,
   HOUR,
@@ -9,9 +9,9 @@ import {
   lifecycle,
   operationEnded,
   warningBegan,
-} from '../../core/history/testing/batches.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import { makeHistory } from '../../testing/history.ts';
+} from '#core/history/testing/batches.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { makeHistory } from '#testing/history.ts';
 import { readLists } from './lists.ts';
 
 const RANGE = { fromMs: DAY_0, toMs: DAY_0 + HOUR };

@@ -1,12 +1,12 @@
 /** Loads the changes and events of a range. The lists are capped, but they still yield complete totals. */
 
-import { shapeOf } from '../../core/domain/members/member-status.ts';
-import type { RangeHistory } from '../../core/domain/summary/summary.ts';
-import type { HistoryReader } from '../../core/history/history.ts';
-import { stopIfAborted, unwrap } from '../../core/history/read/store-reads.ts';
-import type { OccurrenceDigest, Page, StoreResult } from '../../core/history/store.ts';
-import type { Range } from '../../core/http/request/range.ts';
-import { ChangeKind, type RecordedChange } from '../../core/wire/change.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import type { RangeHistory } from '#core/domain/summary/summary.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { stopIfAborted, unwrap } from '#core/history/read/store-reads.ts';
+import type { OccurrenceDigest, Page, StoreResult } from '#core/history/store.ts';
+import type { Range } from '#core/http/request/range.ts';
+import { ChangeKind, type RecordedChange } from '#core/wire/change.ts';
 
 /** A longer list would be slow to export and too long to read. */
 const MAX_ITEMS = 20_000;

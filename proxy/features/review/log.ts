@@ -1,19 +1,19 @@
 /** Lists what changed during an incident, with each change once. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { needsRestore } from '../../core/domain/account/next-step.ts';
-import { movedClause } from '../../core/domain/account/outcome.ts';
-import { inState, instanceClause, keyOfGroup } from '../../core/domain/account/topics.ts';
-import { describeAction } from '../../core/domain/activity/action.ts';
-import { overlaps } from '../../core/domain/problems/interval.ts';
-import { is } from '../../core/domain/problems/kind.ts';
-import { endOf, isMemberOutage } from '../../core/domain/problems/record.ts';
-import type { EpisodeProblem } from '../../core/domain/summary/episodes.ts';
-import { leading } from '../../core/domain/text/clause.ts';
-import { MINUTE_MS } from '../../core/domain/time.ts';
-import type { Account, InstanceGroup } from '../../core/wire/account.ts';
-import type { ProblemRecord } from '../../core/wire/problem.ts';
-import type { ReviewLogEntry } from '../../core/wire/review.ts';
+import { needsRestore } from '#core/domain/account/next-step.ts';
+import { movedClause } from '#core/domain/account/outcome.ts';
+import { inState, instanceClause, keyOfGroup } from '#core/domain/account/topics.ts';
+import { describeAction } from '#core/domain/activity/action.ts';
+import { overlaps } from '#core/domain/problems/interval.ts';
+import { is } from '#core/domain/problems/kind.ts';
+import { endOf, isMemberOutage } from '#core/domain/problems/record.ts';
+import type { EpisodeProblem } from '#core/domain/summary/episodes.ts';
+import { leading } from '#core/domain/text/clause.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { Account, InstanceGroup } from '#core/wire/account.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ReviewLogEntry } from '#core/wire/review.ts';
 import type { ActionEvent } from './actions.ts';
 import { transitionsOf } from './transitions.ts';
 import type { Visibility } from './visibility.ts';

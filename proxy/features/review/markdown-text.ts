@@ -2,7 +2,7 @@
  * Escapes untrusted text for Markdown, so it cannot add formatting or break out of its line or table cell.
  */
 
-import { toCodePointLabel } from '../../core/util/escape-control-characters.ts';
+import { toCodePointLabel } from '#core/util/escape-control-characters.ts';
 
 /** Invisible characters and bidirectional controls, which reorder the surrounding text. */
 const INVISIBLE =

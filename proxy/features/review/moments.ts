@@ -1,15 +1,15 @@
 /** Chooses the moments that show an incident on the dashboard, and the range that its report covers. */
 
-import { countOf } from '../../core/domain/instances/instance-lists.ts';
-import { LEVEL_RANK, UNREACHABLE_KEY } from '../../core/domain/problems/record.ts';
-import { SECOND_MS } from '../../core/domain/time.ts';
-import type { HistoryReader } from '../../core/history/history.ts';
-import type { ShownProblem } from '../../core/history/read/shown-problems.ts';
-import { unwrap } from '../../core/history/read/store-reads.ts';
-import type { Range } from '../../core/http/request/range.ts';
-import type { Incident } from '../../core/wire/incident.ts';
-import type { ProblemRecord } from '../../core/wire/problem.ts';
-import type { IncidentMoments } from '../../core/wire/review.ts';
+import { countOf } from '#core/domain/instances/instance-lists.ts';
+import { LEVEL_RANK, UNREACHABLE_KEY } from '#core/domain/problems/record.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import type { ShownProblem } from '#core/history/read/shown-problems.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import type { Range } from '#core/http/request/range.ts';
+import type { Incident } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { IncidentMoments } from '#core/wire/review.ts';
 import { type Visibility, visibilityOf } from './visibility.ts';
 
 type Past = Pick<HistoryReader, 'view' | 'shownProblems' | 'occurrences'>;

@@ -1,12 +1,12 @@
 /** Writes the opening paragraph of a report from the accounts of its incidents. */
 
-import { isOpenSpan } from '../../core/domain/account/account.ts';
-import { isOwnReboot } from '../../core/domain/account/hosts.ts';
-import { pastTitleOf } from '../../core/domain/account/past-title.ts';
-import { eventsOf } from '../../core/domain/account/summary-events.ts';
-import { summaryOf } from '../../core/domain/account/summary.ts';
-import { titleOf } from '../../core/domain/account/title.ts';
-import { longList } from '../../core/domain/account/topics.ts';
+import { isOpenSpan } from '#core/domain/account/account.ts';
+import { isOwnReboot } from '#core/domain/account/hosts.ts';
+import { pastTitleOf } from '#core/domain/account/past-title.ts';
+import { eventsOf } from '#core/domain/account/summary-events.ts';
+import { summaryOf } from '#core/domain/account/summary.ts';
+import { titleOf } from '#core/domain/account/title.ts';
+import { longList } from '#core/domain/account/topics.ts';
 import {
   formatLength,
   isFault,
@@ -14,20 +14,20 @@ import {
   overlaps,
   pastClause,
   problemsWithin,
-} from '../../core/domain/problems/interval.ts';
-import { endOf } from '../../core/domain/problems/record.ts';
-import type { FormatTime } from '../../core/domain/problems/situation.ts';
-import type { Episode } from '../../core/domain/summary/episodes.ts';
-import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
-import { counted } from '../../core/domain/summary/phrases.ts';
-import { capitalize, leading } from '../../core/domain/text/clause.ts';
-import { DATA_GAP_LABELS } from '../../core/domain/text/data-gap.ts';
-import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
-import { createParagraphClock } from '../../core/domain/text/local-time.ts';
-import { isUnrecordedGap } from '../../core/domain/verdict/recording-gap.ts';
-import type { IncidentSummary } from '../../core/wire/incident.ts';
-import type { Passage } from '../../core/wire/review.ts';
-import type { Since } from '../../core/wire/since.ts';
+} from '#core/domain/problems/interval.ts';
+import { endOf } from '#core/domain/problems/record.ts';
+import type { FormatTime } from '#core/domain/problems/situation.ts';
+import type { Episode } from '#core/domain/summary/episodes.ts';
+import { unrecordedIn } from '#core/domain/summary/intervals.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
+import { capitalize, leading } from '#core/domain/text/clause.ts';
+import { DATA_GAP_LABELS } from '#core/domain/text/data-gap.ts';
+import { formatPreciseDuration } from '#core/domain/text/duration.ts';
+import { createParagraphClock } from '#core/domain/text/local-time.ts';
+import { isUnrecordedGap } from '#core/domain/verdict/recording-gap.ts';
+import type { IncidentSummary } from '#core/wire/incident.ts';
+import type { Passage } from '#core/wire/review.ts';
+import type { Since } from '#core/wire/since.ts';
 import { describeActions } from './actions.ts';
 import { MAX_DESCRIBED } from './findings.ts';
 import type { Report } from './report-data.ts';

@@ -1,16 +1,16 @@
 /** Finds the action, operation or change that directly preceded a failure, concerned the same subject and could have caused it. */
 
-import { describeAction } from '../../core/domain/activity/action.ts';
-import { describeChange } from '../../core/domain/activity/change.ts';
-import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
-import { isMemberOutage } from '../../core/domain/problems/record.ts';
-import { HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
-import type { HistoryReader } from '../../core/history/history.ts';
-import { unwrap } from '../../core/history/read/store-reads.ts';
-import type { ChangeKind } from '../../core/wire/change.ts';
-import type { ProblemSubject } from '../../core/wire/incident.ts';
-import type { Occurrence } from '../../core/wire/occurrence.ts';
-import type { ProblemRecord } from '../../core/wire/problem.ts';
+import { describeAction } from '#core/domain/activity/action.ts';
+import { describeChange } from '#core/domain/activity/change.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { isMemberOutage } from '#core/domain/problems/record.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import type { ChangeKind } from '#core/wire/change.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 
 /** `text` is a clause such as `ana evacuated node-3`. */
 type Preceding = { atMs: number; text: string };

@@ -1,10 +1,10 @@
 import type { FastifyBaseLogger } from 'fastify';
-import type { Viewer } from '../../core/auth/viewer.ts';
-import { readIncident } from '../../core/history/read/incidents.ts';
-import { createRecordParser } from '../../core/history/read/record-parser.ts';
-import type { HistoryStore, StoreResult } from '../../core/history/store.ts';
-import { ok } from '../../core/util/result.ts';
-import type { IncidentResponse } from '../../core/wire/incident.ts';
+import type { Viewer } from '#core/auth/viewer.ts';
+import { readIncident } from '#core/history/read/incidents.ts';
+import { createRecordParser } from '#core/history/read/record-parser.ts';
+import type { HistoryStore, StoreResult } from '#core/history/store.ts';
+import { ok } from '#core/util/result.ts';
+import type { IncidentResponse } from '#core/wire/incident.ts';
 
 /**
  * Returns null unless the incident belongs to `cluster`. Channel names and errors can reveal other clusters

@@ -1,11 +1,11 @@
-import type { RangeHistory } from '../../core/domain/summary/summary.ts';
-import type { Interruption } from '../../core/history/read/transitions.ts';
-import type { IncidentResponse } from '../../core/wire/incident.ts';
-import type { LeadUpResponse } from '../../core/wire/lead-up.ts';
-import type { IncidentMoments } from '../../core/wire/review.ts';
-import type { EarlierChange, OtherChanges } from '../../core/wire/review.ts';
-import type { ClusterIdentity } from '../../core/wire/snapshot.ts';
-import type { Verdict } from '../../core/wire/verdict.ts';
+import type { RangeHistory } from '#core/domain/summary/summary.ts';
+import type { Interruption } from '#core/history/read/transitions.ts';
+import type { IncidentResponse } from '#core/wire/incident.ts';
+import type { LeadUpResponse } from '#core/wire/lead-up.ts';
+import type { IncidentMoments } from '#core/wire/review.ts';
+import type { EarlierChange, OtherChanges } from '#core/wire/review.ts';
+import type { ClusterIdentity } from '#core/wire/snapshot.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
 import type { Findings } from './findings.ts';
 import type { Visibility } from './visibility.ts';
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { accountOfEpisode } from '../../core/domain/account/recorded.ts';
-import { CLUSTER } from '../../core/domain/problems/kind.ts';
-import { episodesOf } from '../../core/domain/summary/episodes.ts';
-import { change, happened, note, operationEnded, warned } from '../../core/domain/testing/history.ts';
-import { problemInterval } from '../../core/domain/testing/problem-intervals.ts';
+import { accountOfEpisode } from '#core/domain/account/recorded.ts';
+import { CLUSTER } from '#core/domain/problems/kind.ts';
+import { episodesOf } from '#core/domain/summary/episodes.ts';
+import { change, happened, note, operationEnded, warned } from '#core/domain/testing/history.ts';
+import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
 import {
   NO_HEARTBEAT,
   instance,
@@ -12,12 +12,12 @@ import {
   online,
   snapshotOf,
   vitals,
-} from '../../core/domain/testing/snapshots.ts';
-import { span, statusHistoryOf } from '../../core/domain/testing/status-history.ts';
-import { assess } from '../../core/domain/verdict/assess.ts';
-import { ok } from '../../core/util/result.ts';
-import type { Occurrence } from '../../core/wire/occurrence.ts';
-import type { ProblemRecord } from '../../core/wire/problem.ts';
+} from '#core/domain/testing/snapshots.ts';
+import { span, statusHistoryOf } from '#core/domain/testing/status-history.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { ok } from '#core/util/result.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { type Findings, investigate } from './findings.ts';
 import type { Report } from './report-data.ts';
 import { incidentReport } from './report.ts';

@@ -1,12 +1,12 @@
 /** Renders a time range as a Markdown incident report. All text from the cluster is escaped. */
 
-import { type ChronicleEntry, chronicle } from '../../core/domain/activity/chronicle.ts';
-import { distinctChanges } from '../../core/domain/activity/distinct.ts';
-import { withOutcome } from '../../core/domain/activity/problem-changes.ts';
-import { foldMoveOccurrences } from '../../core/domain/instances/instance-events.ts';
-import { productName } from '../../core/domain/members/member-status.ts';
-import { indexByKey, isReported, problemsWithin } from '../../core/domain/problems/interval.ts';
-import { withoutRepeats } from '../../core/domain/problems/repeats.ts';
+import { type ChronicleEntry, chronicle } from '#core/domain/activity/chronicle.ts';
+import { distinctChanges } from '#core/domain/activity/distinct.ts';
+import { withOutcome } from '#core/domain/activity/problem-changes.ts';
+import { foldMoveOccurrences } from '#core/domain/instances/instance-events.ts';
+import { productName } from '#core/domain/members/member-status.ts';
+import { indexByKey, isReported, problemsWithin } from '#core/domain/problems/interval.ts';
+import { withoutRepeats } from '#core/domain/problems/repeats.ts';
 import {
   type Availability,
   availability,
@@ -16,20 +16,20 @@ import {
   formatAvailableShare,
   formatOnlineShare,
   formatDurationShare,
-} from '../../core/domain/summary/availability.ts';
-import { type EventCategory, categoryOf } from '../../core/domain/summary/event-counts.ts';
-import { formatSpan } from '../../core/domain/summary/incident-span.ts';
-import { formatPeriod } from '../../core/domain/summary/problem-lines.ts';
-import { summaryList } from '../../core/domain/summary/rank.ts';
-import { type RangeHistory, summarize } from '../../core/domain/summary/summary.ts';
-import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
-import { plainMessage } from '../../core/domain/text/plain-message.ts';
-import { formatShare } from '../../core/domain/text/share.ts';
-import { formatUtc } from '../../core/domain/text/utc.ts';
-import { inTurn } from '../../core/util/take-turns.ts';
-import type { ProblemRecord } from '../../core/wire/problem.ts';
-import type { Passage, SummaryEntry } from '../../core/wire/review.ts';
-import type { Verdict } from '../../core/wire/verdict.ts';
+} from '#core/domain/summary/availability.ts';
+import { type EventCategory, categoryOf } from '#core/domain/summary/event-counts.ts';
+import { formatSpan } from '#core/domain/summary/incident-span.ts';
+import { formatPeriod } from '#core/domain/summary/problem-lines.ts';
+import { summaryList } from '#core/domain/summary/rank.ts';
+import { type RangeHistory, summarize } from '#core/domain/summary/summary.ts';
+import { formatPreciseDuration } from '#core/domain/text/duration.ts';
+import { plainMessage } from '#core/domain/text/plain-message.ts';
+import { formatShare } from '#core/domain/text/share.ts';
+import { formatUtc } from '#core/domain/text/utc.ts';
+import { inTurn } from '#core/util/take-turns.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Passage, SummaryEntry } from '#core/wire/review.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { lanesOfReport } from './lanes.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';

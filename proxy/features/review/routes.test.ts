@@ -1,13 +1,13 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { change, happened, warned } from '../../core/domain/testing/history.ts';
-import { MINUTE, NOW_MS, snapshotOf } from '../../core/domain/testing/snapshots.ts';
-import { span, statusHistoryOf } from '../../core/domain/testing/status-history.ts';
-import { formatRfc3339 } from '../../core/domain/text/rfc3339.ts';
-import { ok } from '../../core/util/result.ts';
-import { ApiError } from '../../core/wire/api.ts';
-import { makeApp } from '../../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
+import { change, happened, warned } from '#core/domain/testing/history.ts';
+import { MINUTE, NOW_MS, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { span, statusHistoryOf } from '#core/domain/testing/status-history.ts';
+import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
+import { ok } from '#core/util/result.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { makeApp } from '#testing/app.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '#testing/history.ts';
 import { ExportResponse } from './wire/export.ts';
 
 const START_MS = NOW_MS - 30 * MINUTE;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { problemInterval } from '../../core/domain/testing/problem-intervals.ts';
+import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
 import { transitionsOf } from './transitions.ts';
 import { visibilityOf, visibilityOfRecords } from './visibility.ts';
 

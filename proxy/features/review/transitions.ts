@@ -1,15 +1,15 @@
 /** Describes the start and the end of each problem, for the log of a review. */
 
-import { isInstanceOutage } from '../../core/domain/account/instance-groups.ts';
-import { needsRestore } from '../../core/domain/account/next-step.ts';
-import { clauseOf, predicateOf } from '../../core/domain/problems/describe.ts';
-import { type Predicate, did, is, textParam, was } from '../../core/domain/problems/kind.ts';
-import { describeOutcome } from '../../core/domain/problems/outcomes.ts';
-import { nameList } from '../../core/domain/problems/phrases.ts';
-import { UNREACHABLE_KEY, isRetrospective, isMemberOutage } from '../../core/domain/problems/record.ts';
-import { SECOND_MS } from '../../core/domain/time.ts';
-import type { ProblemRecord } from '../../core/wire/problem.ts';
-import type { ProblemTransition } from '../../core/wire/review.ts';
+import { isInstanceOutage } from '#core/domain/account/instance-groups.ts';
+import { needsRestore } from '#core/domain/account/next-step.ts';
+import { clauseOf, predicateOf } from '#core/domain/problems/describe.ts';
+import { type Predicate, did, is, textParam, was } from '#core/domain/problems/kind.ts';
+import { describeOutcome } from '#core/domain/problems/outcomes.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { UNREACHABLE_KEY, isRetrospective, isMemberOutage } from '#core/domain/problems/record.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ProblemTransition } from '#core/wire/review.ts';
 import type { Visibility } from './visibility.ts';
 
 type Edge = Omit<ProblemTransition, 'text' | 'problems'> & { problem: ProblemRecord; predicate: Predicate };

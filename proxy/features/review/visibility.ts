@@ -3,9 +3,9 @@
  * the dashboard still shows the opposite, so links use the times at which its versions were recorded.
  */
 
-import { listsInstances } from '../../core/domain/account/recorded.ts';
-import { countOf, namesIn } from '../../core/domain/instances/instance-lists.ts';
-import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
+import { listsInstances } from '#core/domain/account/recorded.ts';
+import { countOf, namesIn } from '#core/domain/instances/instance-lists.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import {
   type Timed,
   UNREACHABLE_KEY,
@@ -14,11 +14,11 @@ import {
   isRetrospective,
   memberDownKey,
   occurrenceId,
-} from '../../core/domain/problems/record.ts';
-import { indexByTime } from '../../core/domain/time-index.ts';
-import type { ShownProblem } from '../../core/history/read/shown-problems.ts';
-import type { InstanceGroup } from '../../core/wire/account.ts';
-import type { ProblemRecord } from '../../core/wire/problem.ts';
+} from '#core/domain/problems/record.ts';
+import { indexByTime } from '#core/domain/time-index.ts';
+import type { ShownProblem } from '#core/history/read/shown-problems.ts';
+import type { InstanceGroup } from '#core/wire/account.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 
 /** Without stored versions, as before store format 5, each function returns the time of the statement itself. */
 export type Visibility = {

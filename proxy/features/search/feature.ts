@@ -1,4 +1,4 @@
-import type { Feature } from '../../core/http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { registerSearch } from './routes.ts';
 
 export const searchFeature: Feature = (app, { clusters }) => {

@@ -2,13 +2,13 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { listVisibleClusters } from '../../core/auth/viewer.ts';
-import type { Clusters } from '../../core/cluster/clusters.ts';
-import { viewerOf } from '../../core/http/plugins/authorize.ts';
-import { parseSearchText } from '../../core/http/request/list.ts';
-import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '../../core/http/request/query.ts';
-import { ApiError } from '../../core/wire/api.ts';
-import { SearchResponse } from '../../core/wire/search.ts';
+import { listVisibleClusters } from '#core/auth/viewer.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { parseSearchText } from '#core/http/request/list.ts';
+import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '#core/http/request/query.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { SearchResponse } from '#core/wire/search.ts';
 import { search } from './search.ts';
 
 const Query = z.object({ text: SingleParam, except: MultiParam });

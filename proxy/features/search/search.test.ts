@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createOpenAuthenticator } from '../../core/auth/authenticator.ts';
-import { OPEN_VIEWER } from '../../core/auth/viewer.ts';
-import { createMemberDetails } from '../../core/cluster/state/member-details.ts';
-import { instance, online, snapshotOf } from '../../core/domain/testing/snapshots.ts';
-import { ApiError } from '../../core/wire/api.ts';
-import { SearchResponse } from '../../core/wire/search.ts';
-import { makeApp } from '../../testing/app.ts';
+import { createOpenAuthenticator } from '#core/auth/authenticator.ts';
+import { OPEN_VIEWER } from '#core/auth/viewer.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { instance, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { SearchResponse } from '#core/wire/search.ts';
+import { makeApp } from '#testing/app.ts';
 
 const INSTANCES = {
   wien: [instance('web-1', 'w-1'), instance('shop', 'w-2', { project: 'sales' })],

@@ -1,14 +1,14 @@
 /** Searches cached members and instances by name, and by their cluster, member, project and addresses. */
 
-import type { Cluster } from '../../core/cluster/cluster.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
 import {
   type RankTarget,
   createRanker,
   hasAddressSeparator,
   toRankTarget,
-} from '../../core/domain/activity/rank.ts';
-import { addressesOf } from '../../core/domain/instances/instance.ts';
-import type { SearchResponse } from '../../core/wire/search.ts';
+} from '#core/domain/activity/rank.ts';
+import { addressesOf } from '#core/domain/instances/instance.ts';
+import type { SearchResponse } from '#core/wire/search.ts';
 
 const MAX_RESULTS = 50;
 

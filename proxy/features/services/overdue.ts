@@ -1,4 +1,4 @@
-import { parseReplicatorSchedule } from '../../core/domain/schedule.ts';
+import { parseReplicatorSchedule } from '#core/domain/schedule.ts';
 
 const gapMsOf = (schedule: string): number => parseReplicatorSchedule(schedule)?.longestGapMs ?? Infinity;
 

@@ -1,6 +1,6 @@
 /** Checks instances against the policy of their placement group. */
 
-import type { Instance } from '../../core/wire/instance.ts';
+import type { Instance } from '#core/wire/instance.ts';
 
 const PATH = /^\/1\.0\/instances\/([^/?]+)(?:\?project=([^&]+))?$/;
 

@@ -4,19 +4,13 @@
  */
 
 import { z } from 'zod';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
-import { parseEnvelope } from '../../core/lxd/envelope.ts';
-import { instant, stringMap, strings, text } from '../../core/lxd/read/read.ts';
-import { type Result } from '../../core/util/result.ts';
-import type {
-  ClusterLink,
-  PlacementGroup,
-  Rebalancing,
-  Replicator,
-  Services,
-} from '../../core/wire/services.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { isLimitedToProjects } from '#core/domain/access/grant.ts';
+import { parseEnvelope } from '#core/lxd/envelope.ts';
+import { instant, stringMap, strings, text } from '#core/lxd/read/read.ts';
+import { type Result } from '#core/util/result.ts';
+import type { ClusterLink, PlacementGroup, Rebalancing, Replicator, Services } from '#core/wire/services.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import { hasRunTimes, isOverdue } from './overdue.ts';
 import { policyViolation, instancesIn } from './placement.ts';
 

@@ -1,11 +1,11 @@
 /** `/api/clusters/:cluster/services`: links to other clusters, placement groups, replicators and rebalancing. */
 
 import type { FastifyInstance } from 'fastify';
-import type { Cluster } from '../../core/cluster/cluster.ts';
-import type { Clusters } from '../../core/cluster/clusters.ts';
-import { resolveCluster } from '../../core/http/request/cluster.ts';
-import { ApiError } from '../../core/wire/api.ts';
-import { Services } from '../../core/wire/services.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { resolveCluster } from '#core/http/request/cluster.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { Services } from '#core/wire/services.ts';
 import { readServices } from './read-services.ts';
 
 /** Reading a link's state sends a request to the linked cluster, so all viewers share a cached result. */

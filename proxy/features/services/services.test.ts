@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { createMemberDetails } from '../../core/cluster/state/member-details.ts';
-import { DAY, NOW_MS, instance, snapshotOf } from '../../core/domain/testing/snapshots.ts';
-import { ok } from '../../core/util/result.ts';
-import type { Grant } from '../../core/wire/grant.ts';
-import { Services } from '../../core/wire/services.ts';
-import { makeApp } from '../../testing/app.ts';
-import { serverFacts } from '../../testing/server-facts.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { DAY, NOW_MS, instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { ok } from '#core/util/result.ts';
+import type { Grant } from '#core/wire/grant.ts';
+import { Services } from '#core/wire/services.ts';
+import { makeApp } from '#testing/app.ts';
+import { serverFacts } from '#testing/server-facts.ts';
 import { isOverdue } from './overdue.ts';
 import { policyViolation } from './placement.ts';
 

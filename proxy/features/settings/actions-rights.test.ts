@@ -1,18 +1,10 @@
 import { X509Certificate } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
-import { toFingerprint } from '../../core/config/certificates.ts';
-import { type ActionsRights, type ActionsSettings, SettingsResponse } from '../../core/wire/settings.ts';
-import {
-  serve,
-  service,
-  sim,
-  start,
-  startCluster,
-  useHarness,
-  writes,
-} from '../../testing/actions-harness.ts';
-import { remnantFinder } from '../../testing/key-remnants.ts';
-import { waitFor } from '../../testing/wait-for.ts';
+import { toFingerprint } from '#core/config/certificates.ts';
+import { type ActionsRights, type ActionsSettings, SettingsResponse } from '#core/wire/settings.ts';
+import { serve, service, sim, start, startCluster, useHarness, writes } from '#testing/actions-harness.ts';
+import { remnantFinder } from '#testing/key-remnants.ts';
+import { waitFor } from '#testing/wait-for.ts';
 import { createRightsCache, readRights } from './actions-rights.ts';
 
 describe('the actions certificate in /api/settings', () => {

@@ -1,12 +1,12 @@
 /** Reads the rights of an actions certificate from its cluster, with GET requests only. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ClusterCalls } from '../../core/cluster/calls.ts';
-import type { LxdClient } from '../../core/lxd/client.ts';
-import { fetchServer } from '../../core/lxd/read/cluster.ts';
-import { fetchGrant, fetchPermissions } from '../../core/lxd/read/grant.ts';
-import type { ActionsRights } from '../../core/wire/settings.ts';
-import type { Failure } from '../../core/wire/snapshot.ts';
+import type { ClusterCalls } from '#core/cluster/calls.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { fetchServer } from '#core/lxd/read/cluster.ts';
+import { fetchGrant, fetchPermissions } from '#core/lxd/read/grant.ts';
+import type { ActionsRights } from '#core/wire/settings.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 
 export async function readRights(
   calls: Pick<ClusterCalls, 'get'>,

@@ -1,6 +1,6 @@
-import type { Viewer } from '../../core/auth/viewer.ts';
-import type { FeatureGauge } from '../../core/http/feature.ts';
-import type { ReloadProblem } from '../../core/wire/settings.ts';
+import type { Viewer } from '#core/auth/viewer.ts';
+import type { FeatureGauge } from '#core/http/feature.ts';
+import type { ReloadProblem } from '#core/wire/settings.ts';
 
 /** The errors can name any cluster, so they require access to all clusters. */
 export const visibleProblem = (problem: ReloadProblem | null, { clusters }: Viewer): ReloadProblem | null =>

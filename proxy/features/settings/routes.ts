@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify';
-import type { Viewer } from '../../core/auth/viewer.ts';
-import { viewerOf } from '../../core/http/plugins/authorize.ts';
-import { type ReloadProblem, SettingsResponse } from '../../core/wire/settings.ts';
+import type { Viewer } from '#core/auth/viewer.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { type ReloadProblem, SettingsResponse } from '#core/wire/settings.ts';
 import { visibleProblem } from './reload-gauges.ts';
 
 export function registerSettings(

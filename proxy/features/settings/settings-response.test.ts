@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { cheapHash } from '../../core/auth/testing/cheap-hash.ts';
-import type { Config } from '../../core/config/config.ts';
-import { SECRETS, client, fileWith, own, parse } from '../../core/config/testing/settings.ts';
-import { NOW_MS, snapshotOf } from '../../core/domain/testing/snapshots.ts';
-import { SettingsResponse } from '../../core/wire/settings.ts';
-import { remnantFinder } from '../../testing/key-remnants.ts';
+import { cheapHash } from '#core/auth/testing/cheap-hash.ts';
+import type { Config } from '#core/config/config.ts';
+import { SECRETS, client, fileWith, own, parse } from '#core/config/testing/settings.ts';
+import { NOW_MS, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { SettingsResponse } from '#core/wire/settings.ts';
+import { remnantFinder } from '#testing/key-remnants.ts';
 import { type RuntimeState, buildSettingsResponse } from './settings-response.ts';
 
 const HASH = cheapHash('correct horse');

@@ -4,16 +4,11 @@
  */
 
 import { X509Certificate } from 'node:crypto';
-import { toFingerprint } from '../../core/config/certificates.ts';
-import type { AccessConfig, ClientPair, ClusterConfig, Config, TlsPair } from '../../core/config/config.ts';
-import { formatListen, isLoopback } from '../../core/config/values.ts';
-import type {
-  ActionsRights,
-  ClusterSettings,
-  LoginSettings,
-  SettingsResponse,
-} from '../../core/wire/settings.ts';
-import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+import { toFingerprint } from '#core/config/certificates.ts';
+import type { AccessConfig, ClientPair, ClusterConfig, Config, TlsPair } from '#core/config/config.ts';
+import { formatListen, isLoopback } from '#core/config/values.ts';
+import type { ActionsRights, ClusterSettings, LoginSettings, SettingsResponse } from '#core/wire/settings.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 type RunningCluster = { cluster: ClusterConfig; snapshot: ClusterSnapshot; rights?: ActionsRights | null };
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { HistoryStore } from '../../core/history/store.ts';
+import type { HistoryStore } from '#core/history/store.ts';
 
 /** PostgreSQL reads a sample of each table for this figure. */
 const CACHE_MS = 30_000;

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
-import { fingerprintOf } from '../../core/util/self-signed.ts';
+import { fingerprintOf } from '#core/util/self-signed.ts';
 import { accepted, created, failure, notAuthorized, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import type { SimRequest } from '../request.ts';

@@ -1,4 +1,4 @@
-import { sleep } from '../../core/util/clock.ts';
+import { sleep } from '#core/util/clock.ts';
 import { failure, success, successFromJson } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardTo, whenServingMembers } from '../forwarding.ts';

@@ -1,6 +1,6 @@
 /** The effect of a host's shutdown and startup on its instances. */
 
-import { sleep } from '../../core/util/clock.ts';
+import { sleep } from '#core/util/clock.ts';
 import { requestorIn, rulesOf } from '../evacuation/context.ts';
 import type { Context } from '../evacuation/context.ts';
 import { isStartProtected, shouldAutostart } from '../evacuation/mode.ts';

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { waitFor } from '../../testing/wait-for.ts';
+import { waitFor } from '#testing/wait-for.ts';
 import { startSim } from '../sim.ts';
 import type { Sim, SimOptions } from '../sim.ts';
 import { sendRequest, error, success } from '../testing/client.ts';

@@ -1,6 +1,6 @@
 /** A request that needs the state of a hung VM waits for its QEMU process, without a timeout. */
 
-import { sleep } from '../../core/util/clock.ts';
+import { sleep } from '#core/util/clock.ts';
 import type { Cluster } from '../request.ts';
 import type { Instance } from './instance.ts';
 

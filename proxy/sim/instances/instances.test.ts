@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Clock } from '../../core/util/clock.ts';
+import type { Clock } from '#core/util/clock.ts';
 import { maintain } from '../maintenance.ts';
 import { named, createTestWorld } from '../testing/test-world.ts';
 import type { TestWorld } from '../testing/test-world.ts';

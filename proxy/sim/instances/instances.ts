@@ -1,4 +1,4 @@
-import type { Clock } from '../../core/util/clock.ts';
+import type { Clock } from '#core/util/clock.ts';
 import type { EventBus } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
 import type { Requestor } from '../operations.ts';

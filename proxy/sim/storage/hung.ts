@@ -1,6 +1,6 @@
 /** A request that needs the usage of a hung pool starts a program, which keeps waiting after the client has left. */
 
-import { sleep } from '../../core/util/clock.ts';
+import { sleep } from '#core/util/clock.ts';
 import { type SimResponse, failure } from '../envelope.ts';
 import type { Member } from '../member.ts';
 import type { Cluster } from '../request.ts';

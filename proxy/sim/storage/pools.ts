@@ -1,4 +1,4 @@
-import type { Clock } from '../../core/util/clock.ts';
+import type { Clock } from '#core/util/clock.ts';
 import { hostOf } from '../hardware/host.ts';
 import { drift, wholePages } from '../hardware/metrics.ts';
 import type { Member } from '../member.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../../core/util/clock.ts';
+import type { Clock } from '#core/util/clock.ts';
 
 type Timer = { atMs: number; order: number; run: () => void };
 

@@ -1,7 +1,7 @@
 /** A real-time clock that a test can pause, to inspect a short-lived state of the simulated cluster. */
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Clock } from '../../core/util/clock.ts';
+import type { Clock } from '#core/util/clock.ts';
 import { fakeClock } from './fake-clock.ts';
 
 const TICK_MS = 5;

@@ -1,21 +1,21 @@
 import { lazy } from 'react';
 import { Outlet, useMatch, useParams } from 'react-router';
 import type { Recording } from '~wire/history-point.ts';
-import { useFollow } from '../../core/api/live-context.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { SinceWhen } from '../../core/components/time/Timestamp.tsx';
-import { useDashboard } from '../../core/components/useDashboard.ts';
-import { useAt } from '../../core/url/at.tsx';
-import { LEVEL_STYLES } from '../../lib/status/levels.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
-import { Suspense } from '../../ui/Suspense.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useFollow } from '#web/core/api/live-context.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { SinceWhen } from '#web/core/components/time/Timestamp.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { useAt } from '#web/core/url/at.tsx';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { MaintenanceRunLine } from './MaintenanceRunLine.tsx';
 import { OutageBanner } from './OutageBanner.tsx';
 import { StaleBanner } from './StaleBanner.tsx';
 
 const ActionRuns = lazy(async () => ({
-  default: (await import('../../features/actions/ActionRuns.tsx')).ActionRuns,
+  default: (await import('#web/features/actions/ActionRuns.tsx')).ActionRuns,
 }));
 
 /**

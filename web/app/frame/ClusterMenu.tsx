@@ -1,12 +1,12 @@
 import type { ClusterSummary } from '~wire/api.ts';
-import { useInstallation } from '../../core/api/installation.ts';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { styleOfCluster } from '../../lib/status/cluster-style.ts';
-import { Button, ButtonLink } from '../../ui/Button.tsx';
-import { Icon } from '../../ui/Icon.tsx';
-import { Popover, closePopover } from '../../ui/Popover.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useInstallation } from '#web/core/api/installation.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { styleOfCluster } from '#web/lib/status/cluster-style.ts';
+import { Button, ButtonLink } from '#web/ui/Button.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
+import { Popover, closePopover } from '#web/ui/Popover.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** `current` is null on pages that cover all clusters. */
 type ClusterMenuProps = { current: string | null; name: string; clusters: readonly ClusterSummary[] };

@@ -1,7 +1,7 @@
 import { formatDuration } from '~domain/text/duration.ts';
-import { useConnection } from '../../core/api/live-context.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../core/components/time/Timestamp.tsx';
+import { useConnection } from '#web/core/api/live-context.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 
 type ConnectionNoteProps = {
   observedAtMs: number | null;

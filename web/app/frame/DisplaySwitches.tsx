@@ -1,8 +1,8 @@
-import { THEMES, ZONES, useDisplay, defaultZone } from '../../core/url/display.tsx';
-import { zoneLabel } from '../../lib/time/zone-labels.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Choice } from '../../ui/Choice.tsx';
-import { closePopover } from '../../ui/Popover.tsx';
+import { THEMES, ZONES, useDisplay, defaultZone } from '#web/core/url/display.tsx';
+import { zoneLabel } from '#web/lib/time/zone-labels.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Choice } from '#web/ui/Choice.tsx';
+import { closePopover } from '#web/ui/Popover.tsx';
 
 const THEME_LABELS = { system: 'System', light: 'Light', dark: 'Dark' } as const;
 

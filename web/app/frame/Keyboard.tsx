@@ -1,17 +1,17 @@
 import { type ReactNode, use, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useNavigate, useSearchParams } from 'react-router';
-import { preloadIcons } from '../../core/components/frame/useLevelIcon.ts';
-import { useNavItems } from '../../core/components/frame/useNavItems.ts';
-import { useNotifications } from '../../core/components/frame/useNotifications.ts';
-import { withAt } from '../../core/url/at.tsx';
-import { pagePath } from '../../core/url/base-path.ts';
-import { usePaths } from '../../core/url/paths.ts';
-import { type ShortcutAction, type PendingSequence, matchKeystroke } from '../../lib/keys.ts';
-import { KeptAtContext } from '../../lib/time/kept-at.ts';
-import { urlOf } from '../../lib/url.ts';
-import { stepRow } from '../../ui/row-focus.ts';
-import { Loading, Toast } from '../../ui/Toast.tsx';
+import { preloadIcons } from '#web/core/components/frame/useLevelIcon.ts';
+import { useNavItems } from '#web/core/components/frame/useNavItems.ts';
+import { useNotifications } from '#web/core/components/frame/useNotifications.ts';
+import { withAt } from '#web/core/url/at.tsx';
+import { pagePath } from '#web/core/url/base-path.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { type ShortcutAction, type PendingSequence, matchKeystroke } from '#web/lib/keys.ts';
+import { KeptAtContext } from '#web/lib/time/kept-at.ts';
+import { urlOf } from '#web/lib/url.ts';
+import { stepRow } from '#web/ui/row-focus.ts';
+import { Loading, Toast } from '#web/ui/Toast.tsx';
 
 type DialogName = 'palette' | 'help' | 'moment' | 'zones';
 /** `which` is null while a loading or error notice is shown instead of a dialog. */
@@ -49,14 +49,14 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
         return () => <CommandPalette initialQuery={request.typed} onClose={close} onCommand={runShortcut} />;
       }
       if (which === 'moment') {
-        const { GoToTimeDialog } = await import('../../core/components/moment/GoToTimeDialog.tsx');
+        const { GoToTimeDialog } = await import('#web/core/components/moment/GoToTimeDialog.tsx');
         return () => <GoToTimeDialog onClose={close} />;
       }
       if (which === 'zones') {
-        const { ZoneDialog } = await import('../../core/components/time/ZoneDialog.tsx');
+        const { ZoneDialog } = await import('#web/core/components/time/ZoneDialog.tsx');
         return () => <ZoneDialog initialQuery={request.typed} onClose={close} />;
       }
-      const { ShortcutsHelp } = await import('../../core/components/keyboard/ShortcutsHelp.tsx');
+      const { ShortcutsHelp } = await import('#web/core/components/keyboard/ShortcutsHelp.tsx');
       return () => <ShortcutsHelp onClose={close} />;
     };
     const onLoaded = (shown: () => ReactNode): void => {

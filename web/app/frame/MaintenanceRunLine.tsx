@@ -1,10 +1,10 @@
 import { useParams } from 'react-router';
 import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
-import { StatusShape, TONES } from '../../core/components/StatusShape.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { TextLink } from '../../ui/TextLink.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** Links to the active maintenance run. */
 export function MaintenanceRunLine({ run, stale }: { run: MaintenanceSummary; stale: boolean }) {

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation } from 'react-router';
-import { useConnection } from '../../core/api/live-context.tsx';
-import { clustersQuery } from '../../core/api/queries.ts';
-import { type NavItemName, useNavItems } from '../../core/components/frame/useNavItems.ts';
-import { currentNavItem } from '../../lib/current-nav-item.ts';
-import { Button, ButtonLink } from '../../ui/Button.tsx';
-import { Icon } from '../../ui/Icon.tsx';
-import { Popover, closePopover } from '../../ui/Popover.tsx';
+import { useConnection } from '#web/core/api/live-context.tsx';
+import { clustersQuery } from '#web/core/api/queries.ts';
+import { type NavItemName, useNavItems } from '#web/core/components/frame/useNavItems.ts';
+import { currentNavItem } from '#web/lib/current-nav-item.ts';
+import { Button, ButtonLink } from '#web/ui/Button.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
+import { Popover, closePopover } from '#web/ui/Popover.tsx';
 
 /** The items of the bottom bar. All other items are under "More". */
 const IN_BOTTOM_BAR: ReadonlySet<NavItemName> = new Set(['overview', 'instances', 'timeline', 'incidents']);

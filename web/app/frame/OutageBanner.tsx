@@ -1,11 +1,11 @@
 import { rankedFaults } from '~domain/verdict/attention.ts';
-import { LastRunning } from '../../core/components/band/LastRunning.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../core/components/time/Timestamp.tsx';
-import type { ClusterDashboard } from '../../core/components/useDashboard.ts';
-import { usePaths } from '../../core/url/paths.ts';
-import { TextLink } from '../../ui/TextLink.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { LastRunning } from '#web/core/components/band/LastRunning.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** States the outage of a whole cluster on the pages that have no band. */
 export function OutageBanner({ board: { view, briefing, nowMs } }: { board: ClusterDashboard }) {

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
-import { settingsQuery } from '../../core/api/settings.ts';
-import { ReloadNote } from '../../core/components/frame/ReloadNote.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { TextLink } from '../../ui/TextLink.tsx';
+import { settingsQuery } from '#web/core/api/settings.ts';
+import { ReloadNote } from '#web/core/components/frame/ReloadNote.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
 
 /** Shows operators the reload problem that the stream has announced. */
 export function ReloadBanner() {

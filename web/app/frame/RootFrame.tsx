@@ -1,23 +1,23 @@
 import { type ReactNode, lazy, useLayoutEffect, useMemo } from 'react';
 import { Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
-import { useReloadProblemAtMs, useStream, useViewer } from '../../core/api/live-context.tsx';
-import { LoginNotice } from '../../core/components/frame/LoginNotice.tsx';
-import { ClusterProvider } from '../../core/components/useCluster.tsx';
-import { AtProvider, useAt } from '../../core/url/at.tsx';
-import { DisplayProvider, useDisplay } from '../../core/url/display.tsx';
-import { focusMain } from '../../lib/focus-main.ts';
-import { formatFull } from '../../lib/time/instant.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Suspense, useHydrating } from '../../ui/Suspense.tsx';
-import { Loading } from '../../ui/Toast.tsx';
-import { TitleContext } from '../../ui/usePageTitle.ts';
+import { useReloadProblemAtMs, useStream, useViewer } from '#web/core/api/live-context.tsx';
+import { LoginNotice } from '#web/core/components/frame/LoginNotice.tsx';
+import { ClusterProvider } from '#web/core/components/useCluster.tsx';
+import { AtProvider, useAt } from '#web/core/url/at.tsx';
+import { DisplayProvider, useDisplay } from '#web/core/url/display.tsx';
+import { focusMain } from '#web/lib/focus-main.ts';
+import { formatFull } from '#web/lib/time/instant.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Suspense, useHydrating } from '#web/ui/Suspense.tsx';
+import { Loading } from '#web/ui/Toast.tsx';
+import { TitleContext } from '#web/ui/usePageTitle.ts';
 import { AppHeader } from './AppHeader.tsx';
 import { Menu } from './Menu.tsx';
 import { Shortcuts } from './Shortcuts.tsx';
 
 /** Loaded lazily because live pages do not need it. */
 const MomentBanner = lazy(async () => ({
-  default: (await import('../../core/components/moment/HistoryBanner.tsx')).HistoryBanner,
+  default: (await import('#web/core/components/moment/HistoryBanner.tsx')).HistoryBanner,
 }));
 
 const ReloadBanner = lazy(async () => ({

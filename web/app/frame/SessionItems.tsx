@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import type { SessionViewer } from '~wire/session.ts';
-import { logOut } from '../../core/api/login.ts';
-import { usePaths } from '../../core/url/paths.ts';
-import { canLogOut } from '../../lib/access/can-log-out.ts';
-import { Button, ButtonLink } from '../../ui/Button.tsx';
-import { closePopover } from '../../ui/Popover.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { logOut } from '#web/core/api/login.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { canLogOut } from '#web/lib/access/can-log-out.ts';
+import { Button, ButtonLink } from '#web/ui/Button.tsx';
+import { closePopover } from '#web/ui/Popover.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** The part of the user menu that requires a login. */
 export function SessionItems({ viewer }: { viewer: SessionViewer }) {

@@ -1,11 +1,11 @@
 import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { useConnection } from '../../core/api/live-context.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../core/components/time/Timestamp.tsx';
-import type { ClusterDashboard } from '../../core/components/useDashboard.ts';
-import { cannotReach } from '../../lib/status/page-assessment.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useConnection } from '#web/core/api/live-context.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { cannotReach } from '#web/lib/status/page-assessment.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** Warns that the data is stale, with the time of the last update and the connection that failed. */
 export function StaleBanner({ board, hasBand }: { board: ClusterDashboard; hasBand: boolean }) {

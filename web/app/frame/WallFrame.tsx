@@ -1,22 +1,22 @@
 import { useEffect, useMemo } from 'react';
 import { Link, Outlet, useParams, useSearchParams } from 'react-router';
-import { captureDisplayToken } from '../../core/api/display-token.ts';
-import { useConnection, useStream, useViewer } from '../../core/api/live-context.tsx';
-import { LOAD_RETRY_MS, useReloadAfter } from '../../core/api/reload.ts';
-import { LoginNotice } from '../../core/components/frame/LoginNotice.tsx';
-import { ClusterProvider } from '../../core/components/useCluster.tsx';
-import { DisplayOverride } from '../../core/url/display.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { type SettingProblem, parseWallSettings } from '../../core/url/wall-settings.ts';
-import { useRenewSession } from '../../features/wall/api/renew-session.ts';
-import { WallUpdate } from '../../features/wall/recovery/WallUpdate.tsx';
-import { useIdle } from '../../features/wall/screen/useIdle.ts';
-import { WallScreen } from '../../features/wall/screen/WallScreen.tsx';
-import { WallSound } from '../../features/wall/sound/WallSound.tsx';
+import { captureDisplayToken } from '#web/core/api/display-token.ts';
+import { useConnection, useStream, useViewer } from '#web/core/api/live-context.tsx';
+import { LOAD_RETRY_MS, useReloadAfter } from '#web/core/api/reload.ts';
+import { LoginNotice } from '#web/core/components/frame/LoginNotice.tsx';
+import { ClusterProvider } from '#web/core/components/useCluster.tsx';
+import { DisplayOverride } from '#web/core/url/display.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { type SettingProblem, parseWallSettings } from '#web/core/url/wall-settings.ts';
+import { useRenewSession } from '#web/features/wall/api/renew-session.ts';
+import { WallUpdate } from '#web/features/wall/recovery/WallUpdate.tsx';
+import { useIdle } from '#web/features/wall/screen/useIdle.ts';
+import { WallScreen } from '#web/features/wall/screen/WallScreen.tsx';
+import { WallSound } from '#web/features/wall/sound/WallSound.tsx';
 import { Shortcuts } from './Shortcuts.tsx';
-import '../../features/wall/wall.css';
+import '#web/features/wall/wall.css';
 
-export { WallFailed } from '../../features/wall/recovery/WallFailed.tsx';
+export { WallFailed } from '#web/features/wall/recovery/WallFailed.tsx';
 
 /** Full-screen layout without controls, configured by URL parameters. Keyboard shortcuts still work. */
 export function WallFrame() {

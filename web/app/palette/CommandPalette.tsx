@@ -1,15 +1,15 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useState } from 'react';
-import { useReadClock } from '../../core/api/live-context.tsx';
-import { logOut } from '../../core/api/login.ts';
-import { useDisplay } from '../../core/url/display.tsx';
-import { permalinkAt } from '../../core/url/permalink.ts';
-import { LazyActionDialog } from '../../features/actions/LazyActionDialog.tsx';
-import type { Offer } from '../../features/actions/offers.ts';
-import { copyText } from '../../lib/clipboard.ts';
-import { Icon } from '../../ui/Icon.tsx';
-import { Keys } from '../../ui/Keys.tsx';
-import { Modal, ModalClose } from '../../ui/Modal.tsx';
+import { useReadClock } from '#web/core/api/live-context.tsx';
+import { logOut } from '#web/core/api/login.ts';
+import { useDisplay } from '#web/core/url/display.tsx';
+import { permalinkAt } from '#web/core/url/permalink.ts';
+import { LazyActionDialog } from '#web/features/actions/LazyActionDialog.tsx';
+import type { Offer } from '#web/features/actions/offers.ts';
+import { copyText } from '#web/lib/clipboard.ts';
+import { Icon } from '#web/ui/Icon.tsx';
+import { Keys } from '#web/ui/Keys.tsx';
+import { Modal, ModalClose } from '#web/ui/Modal.tsx';
 import {
   type PaletteCommand,
   type PaletteEntry,

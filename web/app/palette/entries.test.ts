@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pagePaths } from '../../core/url/paths.ts';
+import { pagePaths } from '#web/core/url/paths.ts';
 import { MAX_RESULTS, allEntries, find, toIndex } from './entries.ts';
 import type { PaletteAction } from './palette-actions.ts';
 

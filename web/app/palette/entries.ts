@@ -1,12 +1,12 @@
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceMatch } from '~wire/search.ts';
-import { chosenRange } from '../../core/url/chart-range.ts';
-import type { Theme } from '../../core/url/display.tsx';
-import { MEMBER_TABS, type PagePaths } from '../../core/url/paths.ts';
-import type { Offer } from '../../features/actions/offers.ts';
-import { compareNatural } from '../../lib/text/natural.ts';
-import type { Zone } from '../../lib/time/instant.ts';
+import { chosenRange } from '#web/core/url/chart-range.ts';
+import type { Theme } from '#web/core/url/display.tsx';
+import { MEMBER_TABS, type PagePaths } from '#web/core/url/paths.ts';
+import type { Offer } from '#web/features/actions/offers.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
+import type { Zone } from '#web/lib/time/instant.ts';
 import type { PaletteAction } from './palette-actions.ts';
 
 /** Commands that also have a keyboard shortcut. */

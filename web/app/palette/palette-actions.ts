@@ -11,7 +11,7 @@ import {
   instanceOffers,
   memberOffers,
   warningOffers,
-} from '../../features/actions/offers.ts';
+} from '#web/features/actions/offers.ts';
 
 /**
  * An action in the command palette. `context` is secondary text, such as "group" or an instance's member.

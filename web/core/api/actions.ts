@@ -1,7 +1,7 @@
 import { type QueryClient, mutationOptions } from '@tanstack/react-query';
 import type { Note } from '~wire/history.ts';
 import type { NoteDraft, NoteEdit } from '~wire/note-draft.ts';
-import { urlOf } from '../../lib/url.ts';
+import { urlOf } from '#web/lib/url.ts';
 import { reviewApiPaths } from '../url/review-paths.ts';
 import { request } from './client.ts';
 import { notesKey } from './notes.ts';

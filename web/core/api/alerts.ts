@@ -1,6 +1,6 @@
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '~wire/alerts.ts';
-import { urlOf } from '../../lib/url.ts';
+import { urlOf } from '#web/lib/url.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ClusterThresholds, MemberConfigResponse } from '~wire/cluster-details.ts';
-import { timeParam } from '../../lib/url.ts';
+import { timeParam } from '#web/lib/url.ts';
 import type { At } from '../url/at.tsx';
 import { apiPaths } from '../url/paths.ts';
 import { get, request } from './client.ts';

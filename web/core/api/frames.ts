@@ -3,7 +3,7 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { applyDelta } from '~domain/delta.ts';
 import type { ClusterResponse, StreamEvents } from '~wire/api.ts';
-import type { ProxyClock } from '../../lib/time/clock.ts';
+import type { ProxyClock } from '#web/lib/time/clock.ts';
 import { markOutdated } from './outdated.ts';
 import { cachedView, clusterQuery, clustersQuery } from './queries.ts';
 

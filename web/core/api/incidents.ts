@@ -1,7 +1,7 @@
 import { type QueryClient, infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { AlertsResponse } from '~wire/alerts.ts';
 import type { IncidentResponse, IncidentsResponse, IncidentSummary, Severity } from '~wire/incident.ts';
-import { urlOf, rangeParams, type Query } from '../../lib/url.ts';
+import { urlOf, rangeParams, type Query } from '#web/lib/url.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { send } from './actions.ts';
 import { get, request } from './client.ts';

@@ -2,7 +2,7 @@
 
 import { createContext, use, useEffect, useSyncExternalStore } from 'react';
 import type { SessionViewer } from '~wire/session.ts';
-import type { ProxyClock } from '../../lib/time/clock.ts';
+import type { ProxyClock } from '#web/lib/time/clock.ts';
 import { type At, useAt } from '../url/at.tsx';
 import type { Connection, Live } from './live.ts';
 import type { Updates } from './updates.ts';

@@ -4,7 +4,7 @@ import { deltaOf } from '~domain/delta.ts';
 import { responseOf } from '~domain/testing/assessed.ts';
 import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { StreamEventName, StreamEvents } from '~wire/api.ts';
-import { type ProxyClock, createProxyClock } from '../../lib/time/clock.ts';
+import { type ProxyClock, createProxyClock } from '#web/lib/time/clock.ts';
 import { type Live, type StreamTransport, createLive } from './live.ts';
 import { cachedView, clusterQuery, clustersQuery } from './queries.ts';
 

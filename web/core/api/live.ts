@@ -6,7 +6,7 @@
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { StreamEventName, StreamEvents } from '~wire/api.ts';
 import type { SessionViewer } from '~wire/session.ts';
-import type { ProxyClock } from '../../lib/time/clock.ts';
+import type { ProxyClock } from '#web/lib/time/clock.ts';
 import { apiPaths } from '../url/paths.ts';
 import { backOffMs } from './back-off.ts';
 import { type FrameSinks, applyClustersFrame, applyDeltaFrame, applyViewFrame } from './frames.ts';

@@ -5,7 +5,7 @@ import { MINUTE_MS } from '~domain/time.ts';
 import type { TrendRange } from '~domain/trend-ranges.ts';
 import type { IncidentsResponse } from '~wire/incident.ts';
 import type { Trends } from '~wire/trends.ts';
-import { urlOf, timeParam } from '../../lib/url.ts';
+import { urlOf, timeParam } from '#web/lib/url.ts';
 import type { At } from '../url/at.tsx';
 import { withBasePath } from '../url/base-path.ts';
 import { apiPaths } from '../url/paths.ts';

@@ -1,6 +1,6 @@
 /** Polls for stream messages when the page cannot keep an SSE connection open. */
 
-import { urlOf } from '../../lib/url.ts';
+import { urlOf } from '#web/lib/url.ts';
 
 const POLL_INTERVAL_MS = 2000;
 const TIMEOUT_MS = 10_000;

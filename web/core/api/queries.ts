@@ -6,7 +6,7 @@
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
 import type { ClusterResponse, ClustersResponse } from '~wire/api.ts';
 import type { IncidentsResponse } from '~wire/incident.ts';
-import { rangeParams, urlOf } from '../../lib/url.ts';
+import { rangeParams, urlOf } from '#web/lib/url.ts';
 import type { At } from '../url/at.tsx';
 import { withBasePath } from '../url/base-path.ts';
 import { apiPaths } from '../url/paths.ts';

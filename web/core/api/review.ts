@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ReviewResponse } from '~wire/review.ts';
-import type { Zone } from '../../lib/time/instant.ts';
+import type { Zone } from '#web/lib/time/instant.ts';
 import { type ReviewScope, reviewApiPaths } from '../url/review-paths.ts';
 import { get } from './client.ts';
 

@@ -2,7 +2,7 @@
 
 import { queryOptions } from '@tanstack/react-query';
 import type { SearchResponse } from '~wire/search.ts';
-import { urlOf } from '../../lib/url.ts';
+import { urlOf } from '#web/lib/url.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';
 

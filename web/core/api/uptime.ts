@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { DAY_MS } from '~domain/time.ts';
 import type { Uptime } from '~wire/uptime.ts';
-import { timeParam } from '../../lib/url.ts';
+import { timeParam } from '#web/lib/url.ts';
 import type { At } from '../url/at.tsx';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';

@@ -1,4 +1,4 @@
-import type { ProxyClock } from '../../lib/time/clock.ts';
+import type { ProxyClock } from '#web/lib/time/clock.ts';
 import type { Live } from './live.ts';
 
 /**

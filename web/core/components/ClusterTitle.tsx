@@ -1,6 +1,6 @@
 import { useParams } from 'react-router';
-import { TextLink } from '../../ui/TextLink.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 
 /** A page heading with a link back to the cluster overview. `cluster` is the display name. */

@@ -1,4 +1,4 @@
-import { CopyButton } from '../../ui/CopyButton.tsx';
+import { CopyButton } from '#web/ui/CopyButton.tsx';
 
 type CommandLineProps = {
   description: string;

@@ -1,7 +1,7 @@
 /** A list of labeled values. Unknown values appear as a dash, never as zero. */
 
 import type { ReactNode } from 'react';
-import { LongText } from '../../ui/LongText.tsx';
+import { LongText } from '#web/ui/LongText.tsx';
 
 export function FactList({ isNarrow = false, children }: { isNarrow?: boolean; children: ReactNode }) {
   return (

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { clustersQuery } from '../api/queries.ts';
 import { usePaths } from '../url/paths.ts';
 

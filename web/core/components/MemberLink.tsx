@@ -1,6 +1,6 @@
 import { useParams } from 'react-router';
-import { TextLink, type LinkLook } from '../../ui/TextLink.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { TextLink, type LinkLook } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 
 /** `cluster` defaults to the cluster of the current page. */

@@ -1,8 +1,8 @@
 import { QueryClient } from '@tanstack/react-query';
 import { expect, it } from 'vitest';
 import { NOW_MS } from '~domain/testing/snapshots.ts';
-import { incidentOf } from '../../testing/incidents.ts';
-import { renderLinks } from '../../testing/render-component.tsx';
+import { incidentOf } from '#web/testing/incidents.ts';
+import { renderLinks } from '#web/testing/render-component.tsx';
 import { rangeIncidentsQuery } from '../api/incidents.ts';
 import { OutageTable } from './OutageTable.tsx';
 

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { HOUR_MS } from '~domain/time.ts';
-import { keepUnits } from '../../lib/text/keep-units.ts';
-import { formatCount } from '../../lib/text/units.ts';
-import type { Bounds } from '../../lib/time/intervals.ts';
-import { Button } from '../../ui/Button.tsx';
-import { TextLink } from '../../ui/TextLink.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { keepUnits } from '#web/lib/text/keep-units.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { rangeIncidentsQuery } from '../api/incidents.ts';
 import { usePaths } from '../url/paths.ts';
 import { StackedTable } from './StackedTable.tsx';

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
-import { explainingOutage } from '../../lib/status/explaining-outage.ts';
-import { type PollTopic, outageMessage, pollStatusMessage } from '../../lib/status/poll-messages.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
+import { explainingOutage } from '#web/lib/status/explaining-outage.ts';
+import { type PollTopic, outageMessage, pollStatusMessage } from '#web/lib/status/poll-messages.ts';
+import { DocLink } from '#web/ui/DocLink.tsx';
 import { useInvocation } from '../api/installation.ts';
 import { clusterQuery } from '../api/queries.ts';
 import { useAt } from '../url/at.tsx';

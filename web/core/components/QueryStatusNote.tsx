@@ -1,6 +1,6 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
-import type { PollTopic } from '../../lib/status/poll-messages.ts';
+import type { PollTopic } from '#web/lib/status/poll-messages.ts';
 import { PollStatusNote } from './PollStatusNote.tsx';
 
 export type QueryStatusNoteProps = {

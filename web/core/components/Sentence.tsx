@@ -1,9 +1,9 @@
 import { useParams } from 'react-router';
 import type { ReasonSubject } from '~wire/verdict.ts';
-import { keepUnits } from '../../lib/text/keep-units.ts';
-import { splitAtNames } from '../../lib/text/untrusted-text.ts';
-import { TextLink } from '../../ui/TextLink.tsx';
-import { isolateOverrides } from '../../ui/UntrustedText.tsx';
+import { keepUnits } from '#web/lib/text/keep-units.ts';
+import { splitAtNames } from '#web/lib/text/untrusted-text.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { isolateOverrides } from '#web/ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 
 type SentenceProps = {

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef } from 'react';
-import { Input } from '../../ui/Field.tsx';
-import { Icon } from '../../ui/Icon.tsx';
+import { Input } from '#web/ui/Field.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
 
 type TextFilterProps = {
   label: string;

@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { useRevalidator } from 'react-router';
-import { Button } from '../../ui/Button.tsx';
-import { Message } from '../../ui/Message.tsx';
-import { Prose } from '../../ui/Prose.tsx';
+import { Button } from '#web/ui/Button.tsx';
+import { Message } from '#web/ui/Message.tsx';
+import { Prose } from '#web/ui/Prose.tsx';
 import { redirectToLogin, isNotLoggedIn } from '../api/session.ts';
 import { KnownClusters } from '../components/KnownClusters.tsx';
 import { usePageFailure } from './usePageFailure.ts';

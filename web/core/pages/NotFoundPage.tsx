@@ -1,7 +1,7 @@
 import { useLocation } from 'react-router';
-import { Prose } from '../../ui/Prose.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { Prose } from '#web/ui/Prose.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { usePageTitle } from '#web/ui/usePageTitle.ts';
 import { KnownClusters } from '../components/KnownClusters.tsx';
 
 export function NotFoundPage() {

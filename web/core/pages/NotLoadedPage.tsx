@@ -1,5 +1,5 @@
-import { Prose } from '../../ui/Prose.tsx';
-import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { Prose } from '#web/ui/Prose.tsx';
+import { usePageTitle } from '#web/ui/usePageTitle.ts';
 import { LOAD_RETRY_MS, useReloadAfter } from '../api/reload.ts';
 
 const TITLE = 'This page could not be loaded';

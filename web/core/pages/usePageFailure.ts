@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { useRevalidator, useRouteError } from 'react-router';
-import { cannotReach } from '../../lib/status/page-assessment.ts';
-import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { cannotReach } from '#web/lib/status/page-assessment.ts';
+import { usePageTitle } from '#web/ui/usePageTitle.ts';
 import { ProxyFailure } from '../api/client.ts';
 import { useConnection } from '../api/live-context.tsx';
 import { clustersQuery } from '../api/queries.ts';

@@ -5,7 +5,7 @@
 import { type ReactNode, createContext, use } from 'react';
 import { useLocation } from 'react-router';
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
-import { KeptAtContext } from '../../lib/time/kept-at.ts';
+import { KeptAtContext } from '#web/lib/time/kept-at.ts';
 import { type Param, withParam } from './param.ts';
 
 /** The time that a page shows: `live`, or a timestamp in Unix milliseconds. */

@@ -1,6 +1,6 @@
 /** A display link is a wall URL with a token in the fragment, which browsers do not send to servers. */
 
-import { urlOf } from '../../lib/url.ts';
+import { urlOf } from '#web/lib/url.ts';
 
 const TOKEN_PREFIX = '#display=';
 

@@ -5,7 +5,7 @@
 
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
 import { appearanceCookieName } from '~domain/access/appearance-cookie.ts';
-import { type Zone, toZone } from '../../lib/time/instant.ts';
+import { type Zone, toZone } from '#web/lib/time/instant.ts';
 import { BASE_PATH, pagePath } from './base-path.ts';
 import { type Param, withParam } from './param.ts';
 

@@ -3,7 +3,7 @@
  * probe states in `?status=`.
  */
 
-import type { Filter } from '../../lib/rows.ts';
+import type { Filter } from '#web/lib/rows.ts';
 import { formatList, parseList } from './lists.ts';
 import type { Param } from './param.ts';
 

@@ -1,6 +1,6 @@
 /** History API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 
-import { urlOf, rangeParams, type Query } from '../../lib/url.ts';
+import { urlOf, rangeParams, type Query } from '#web/lib/url.ts';
 import { withBasePath } from './base-path.ts';
 import { apiPaths } from './paths.ts';
 

@@ -2,7 +2,7 @@
 
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { SeriesRange } from '~wire/series.ts';
-import { urlOf, timeParam, rangeParams } from '../../lib/url.ts';
+import { urlOf, timeParam, rangeParams } from '#web/lib/url.ts';
 import { type At } from './at.tsx';
 import { apiPaths } from './paths.ts';
 

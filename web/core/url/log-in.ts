@@ -1,5 +1,5 @@
 import { safeRedirectPath } from '~domain/access/login-redirect.ts';
-import { urlOf } from '../../lib/url.ts';
+import { urlOf } from '#web/lib/url.ts';
 
 export const LOG_IN_PATH = '/login';
 

@@ -1,7 +1,7 @@
 /** Member API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 
 import type { SeriesRange } from '~wire/series.ts';
-import { urlOf, timeParam } from '../../lib/url.ts';
+import { urlOf, timeParam } from '#web/lib/url.ts';
 import { type At } from './at.tsx';
 import { withBasePath } from './base-path.ts';
 import { apiPaths } from './paths.ts';

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { type NavigateOptions, useNavigate, useSearchParams } from 'react-router';
-import type { Sort } from '../../lib/rows.ts';
+import type { Sort } from '#web/lib/rows.ts';
 
 /** Maps a value to one query parameter, or to several related ones. */
 export type Param<T> = {

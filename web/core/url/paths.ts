@@ -1,9 +1,9 @@
 /** Page and API URLs needed in the initial bundle. The others are in the `*-paths.ts` files. */
 
 import { use, useMemo } from 'react';
-import { type Bounds } from '../../lib/time/intervals.ts';
-import { KeptAtContext } from '../../lib/time/kept-at.ts';
-import { urlOf, timeParam, rangeParams, type Query } from '../../lib/url.ts';
+import { type Bounds } from '#web/lib/time/intervals.ts';
+import { KeptAtContext } from '#web/lib/time/kept-at.ts';
+import { urlOf, timeParam, rangeParams, type Query } from '#web/lib/url.ts';
 import type { AffectedScope } from './affected.ts';
 import { type At } from './at.tsx';
 import { withBasePath } from './base-path.ts';

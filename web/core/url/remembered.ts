@@ -2,7 +2,7 @@
 
 import { useLayoutEffect, useMemo } from 'react';
 import { useLocation } from 'react-router';
-import type { Sort } from '../../lib/rows.ts';
+import type { Sort } from '#web/lib/rows.ts';
 import { type TableKey, useDisplay } from './display.tsx';
 import { type Param, useParam } from './param.ts';
 

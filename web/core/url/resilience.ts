@@ -1,6 +1,6 @@
 /** The parameters and API URLs of the resilience and maintenance pages. */
 
-import { timeParam } from '../../lib/url.ts';
+import { timeParam } from '#web/lib/url.ts';
 import { type At } from './at.tsx';
 import { formatList, parseList } from './lists.ts';
 import type { Param } from './param.ts';

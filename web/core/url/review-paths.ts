@@ -1,7 +1,7 @@
 /** The API URLs of incident reviews. Separate from `paths.ts` to keep them out of the initial bundle. */
 
-import type { Zone } from '../../lib/time/instant.ts';
-import { urlOf, rangeParams, type Query } from '../../lib/url.ts';
+import type { Zone } from '#web/lib/time/instant.ts';
+import { urlOf, rangeParams, type Query } from '#web/lib/url.ts';
 import { apiPaths } from './paths.ts';
 
 /** Times are in ms since the epoch. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseWallLink, wallPath, withWallLink } from '../../features/wall/url/wall-link.ts';
+import { parseWallLink, wallPath, withWallLink } from '#web/features/wall/url/wall-link.ts';
 import {
   WALL_DEFAULTS,
   WALL_PARTS,

@@ -1,7 +1,7 @@
 /** Wall display settings. They are stored only in the URL, because the screen is unattended. */
 
 import { suggest } from '~domain/text/suggest.ts';
-import { type Zone, toZone } from '../../lib/time/instant.ts';
+import { type Zone, toZone } from '#web/lib/time/instant.ts';
 import { THEMES, type Theme, defaultZone } from './display.tsx';
 import { parseList } from './lists.ts';
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { GatedButton } from '../../ui/GatedButton.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { GatedButton } from '#web/ui/GatedButton.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { LazyActionDialog } from './LazyActionDialog.tsx';
 import type { Offer } from './offers.ts';
 

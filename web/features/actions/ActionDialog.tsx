@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ActionStarted } from '~wire/action.ts';
-import { Modal } from '../../ui/Modal.tsx';
+import { Modal } from '#web/ui/Modal.tsx';
 import { ActionForm } from './dialog/ActionForm.tsx';
 import { EditForm } from './dialog/EditForm.tsx';
 import { isEdit } from './dialog/form-values.ts';

@@ -2,14 +2,14 @@ import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
 import { memberOfAction } from '~domain/activity/action.ts';
 import { productName } from '~domain/members/member-status.ts';
-import { actionsQuery } from '../../core/api/cluster-actions.ts';
-import { useNow } from '../../core/api/live-context.tsx';
-import type { RowProps } from '../../core/components/slots.tsx';
-import { RelativeTime } from '../../core/components/time/RelativeTime.tsx';
-import { useDashboard } from '../../core/components/useDashboard.ts';
-import { runPieces } from '../../lib/activity/action-run.ts';
-import { Button } from '../../ui/Button.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { actionsQuery } from '#web/core/api/cluster-actions.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import type { RowProps } from '#web/core/components/slots.tsx';
+import { RelativeTime } from '#web/core/components/time/RelativeTime.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { runPieces } from '#web/lib/activity/action-run.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import {
   type Offer,
   type OfferContext,

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { ActionRun } from '~wire/action.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { useDashboard } from '../../core/components/useDashboard.ts';
-import { runPieces } from '../../lib/activity/action-run.ts';
-import { Button } from '../../ui/Button.tsx';
-import { ToastPanel } from '../../ui/ToastPanel.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { runPieces } from '#web/lib/activity/action-run.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { ToastPanel } from '#web/ui/ToastPanel.tsx';
 import { separateActions } from './runs/maintenance-actions.ts';
 import { RunFailure } from './runs/RunFailure.tsx';
 import { RunSummary } from './runs/RunSummary.tsx';

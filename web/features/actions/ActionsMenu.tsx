@@ -1,9 +1,9 @@
 import { type ReactNode, lazy, useId, useRef, useState } from 'react';
 import { useParams } from 'react-router';
-import { useDashboard } from '../../core/components/useDashboard.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Popover } from '../../ui/Popover.tsx';
-import { Suspense } from '../../ui/Suspense.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Popover } from '#web/ui/Popover.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
 import type { MenuSubject } from './ActionItems.tsx';
 import { LazyActionDialog } from './LazyActionDialog.tsx';
 import type { Offer } from './offers.ts';

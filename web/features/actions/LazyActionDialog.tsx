@@ -1,7 +1,7 @@
 import { lazy } from 'react';
-import { usePageCluster } from '../../core/components/incidents/useIncidentCluster.ts';
-import { Suspense } from '../../ui/Suspense.tsx';
-import { Loading } from '../../ui/Toast.tsx';
+import { usePageCluster } from '#web/core/components/incidents/useIncidentCluster.ts';
+import { Suspense } from '#web/ui/Suspense.tsx';
+import { Loading } from '#web/ui/Toast.tsx';
 import type { Offer } from './offers.ts';
 
 const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));

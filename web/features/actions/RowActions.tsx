@@ -1,6 +1,6 @@
 import { useParams } from 'react-router';
-import { useCanAct } from '../../core/api/useCanAct.ts';
-import type { RowProps } from '../../core/components/slots.tsx';
+import { useCanAct } from '#web/core/api/useCanAct.ts';
+import type { RowProps } from '#web/core/components/slots.tsx';
 import { ActionButton } from './ActionButton.tsx';
 import { ActionsMenu } from './ActionsMenu.tsx';
 import { cancelOffer, warningOffers } from './offers/cluster.ts';

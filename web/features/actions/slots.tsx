@@ -1,8 +1,8 @@
 /** The buttons and menus that actions add to the core's pages. */
 
-import { useCanAct } from '../../core/api/useCanAct.ts';
-import type { HeaderProps, StepProps } from '../../core/components/slots.tsx';
-import { useDashboard } from '../../core/components/useDashboard.ts';
+import { useCanAct } from '#web/core/api/useCanAct.ts';
+import type { HeaderProps, StepProps } from '#web/core/components/slots.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
 import { ActionButton } from './ActionButton.tsx';
 import { ActionsMenu } from './ActionsMenu.tsx';
 import { instanceOffers, startOffer } from './offers/instances.ts';

@@ -1,7 +1,7 @@
 /** The buttons that alerts add to the core's pages. */
 
 import type { IncidentSummary } from '~wire/incident.ts';
-import type { HeaderProps } from '../../core/components/slots.tsx';
+import type { HeaderProps } from '#web/core/components/slots.tsx';
 import { AcknowledgeButton } from './components/AcknowledgeButton.tsx';
 import { SilenceButton } from './components/SilenceButton.tsx';
 

@@ -1,7 +1,7 @@
 import type { Gate } from '~wire/maintenance-run.ts';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { Message } from '../../ui/Message.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Message } from '#web/ui/Message.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 const STATES = {
   passed: { label: 'Passed', shape: 'online' },

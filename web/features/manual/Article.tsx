@@ -1,7 +1,7 @@
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { Fragment, type ReactNode } from 'react';
-import { CopyButton } from '../../ui/CopyButton.tsx';
-import { MarkdownTokens } from '../../ui/MarkdownTokens.tsx';
+import { CopyButton } from '#web/ui/CopyButton.tsx';
+import { MarkdownTokens } from '#web/ui/MarkdownTokens.tsx';
 import { ManualLink } from './components/ManualLink.tsx';
 import { type ParsedPage, plainText } from './parse-page.ts';
 

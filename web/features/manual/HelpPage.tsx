@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import { useInvocation } from '../../core/api/installation.ts';
-import { type NavItem, type NavItemName, useNavItems } from '../../core/components/frame/useNavItems.ts';
-import { ShortcutList } from '../../core/components/keyboard/ShortcutList.tsx';
-import { useCluster } from '../../core/components/useCluster.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { Panel } from '../../ui/Panel.tsx';
-import { TextLink } from '../../ui/TextLink.tsx';
-import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { useInvocation } from '#web/core/api/installation.ts';
+import { type NavItem, type NavItemName, useNavItems } from '#web/core/components/frame/useNavItems.ts';
+import { ShortcutList } from '#web/core/components/keyboard/ShortcutList.tsx';
+import { useCluster } from '#web/core/components/useCluster.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { usePageTitle } from '#web/ui/usePageTitle.ts';
 import { ManualIndex } from './components/ManualIndex.tsx';
 
 const PAGE_DESCRIPTIONS: Readonly<Partial<Record<NavItemName, string>>> = {

@@ -2,7 +2,7 @@
 
 import { type Token, type Tokens, lexer, walkTokens } from 'marked';
 import { anchorGenerator } from '~domain/text/heading-anchors.ts';
-import { type ManualPage, isManualPage } from '../../lib/manual.ts';
+import { type ManualPage, isManualPage } from '#web/lib/manual.ts';
 import { readSource } from './sources.ts';
 
 export type ParsedPage = {

@@ -1,7 +1,7 @@
 import { type MarkedToken, type Token, type Tokens, lexer } from 'marked';
 import { type ReactNode, useMemo } from 'react';
-import { type MarkdownRules, MarkdownTokens } from '../../ui/MarkdownTokens.tsx';
-import { TextAnchor } from '../../ui/TextLink.tsx';
+import { type MarkdownRules, MarkdownTokens } from '#web/ui/MarkdownTokens.tsx';
+import { TextAnchor } from '#web/ui/TextLink.tsx';
 
 /**
  * Renders Markdown, preserving line breaks. Raw HTML is shown as text, and only HTTP and HTTPS links are

@@ -1,8 +1,8 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { MAX_NOTE_LENGTH } from '~wire/history.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Choice } from '../../ui/Choice.tsx';
-import { Textarea } from '../../ui/Field.tsx';
+import { Button } from '#web/ui/Button.tsx';
+import { Choice } from '#web/ui/Choice.tsx';
+import { Textarea } from '#web/ui/Field.tsx';
 import { useDraft } from './draft.ts';
 import { Markdown } from './Markdown.tsx';
 import { PinnedTo } from './PinnedTo.tsx';

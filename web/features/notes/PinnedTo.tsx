@@ -1,4 +1,4 @@
-import { Timestamp } from '../../core/components/time/Timestamp.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import type { NotePin } from './pins.ts';
 
 export function PinnedTo({ pin: { fromMs, toMs }, nowMs }: { pin: NotePin; nowMs: number }) {

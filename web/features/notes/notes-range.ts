@@ -1,6 +1,6 @@
 import { DAY_MS, HOUR_MS, MAX_RANGE_MS } from '~domain/time.ts';
 import type { Note } from '~wire/history.ts';
-import type { Bounds } from '../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 
 /** Rounds the range to whole hours or days, so that the query key stays stable as time advances. */
 export function notesRangeOf({ fromMs, toMs }: Bounds): Bounds {

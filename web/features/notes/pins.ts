@@ -1,5 +1,5 @@
 import type { Note } from '~wire/history.ts';
-import type { Bounds } from '../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 
 /** The time range that a note refers to. `toMs` is null for a single point in time. */
 export type NotePin = Pick<Note, 'fromMs' | 'toMs'>;

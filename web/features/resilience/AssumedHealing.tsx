@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { useAt } from '../../core/url/at.tsx';
+import { useAt } from '#web/core/url/at.tsx';
 import { resilienceQuery } from './api/resilience.ts';
 
 /** What the predictions assume if healing is neither readable nor configured. */

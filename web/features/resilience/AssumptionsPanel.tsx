@@ -1,7 +1,7 @@
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { Healing } from '~features/resilience/wire/resilience.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
-import { Message } from '../../ui/Message.tsx';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { Message } from '#web/ui/Message.tsx';
 
 const SOURCES = {
   server: 'Read from the server.',

@@ -1,9 +1,9 @@
 import { memo, useState } from 'react';
 import type { MemberCapacity } from '~features/resilience/wire/resilience.ts';
-import { MemberLink } from '../../core/components/MemberLink.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { formatBytes, formatCount, formatShare } from '../../lib/text/units.ts';
-import { Button } from '../../ui/Button.tsx';
+import { MemberLink } from '#web/core/components/MemberLink.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { formatBytes, formatCount, formatShare } from '#web/lib/text/units.ts';
+import { Button } from '#web/ui/Button.tsx';
 import { type Block, blocksOf, scaleOf } from './capacity-blocks.ts';
 
 const INITIAL_ROWS = 20;

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { MemberCapacity } from '~features/resilience/wire/resilience.ts';
-import { Choice } from '../../ui/Choice.tsx';
-import { Panel } from '../../ui/Panel.tsx';
+import { Choice } from '#web/ui/Choice.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 import { CapacityChart } from './CapacityChart.tsx';
 import { CapacityTable } from './CapacityTable.tsx';
 

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import type { MemberCapacity } from '~features/resilience/wire/resilience.ts';
-import { MemberLink } from '../../core/components/MemberLink.tsx';
-import { formatBytes } from '../../lib/text/units.ts';
-import { type DataColumn, DataTable } from '../../ui/DataTable.tsx';
-import { LongTable } from '../../ui/LongTable.tsx';
-import type { TableColumn } from '../../ui/TableRow.tsx';
+import { MemberLink } from '#web/core/components/MemberLink.tsx';
+import { formatBytes } from '#web/lib/text/units.ts';
+import { type DataColumn, DataTable } from '#web/ui/DataTable.tsx';
+import { LongTable } from '#web/ui/LongTable.tsx';
+import type { TableColumn } from '#web/ui/TableRow.tsx';
 import { INSTANCE_NAME_COLUMNS } from './ScenarioImpact.tsx';
 
 type Row = MemberCapacity['instances'][number] & { member: string };

@@ -1,11 +1,11 @@
 import type { ResilienceFinding } from '~features/resilience/wire/resilience.ts';
-import { CommandLine } from '../../core/components/CommandLine.tsx';
-import { Sentence } from '../../core/components/Sentence.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { DocLink } from '../../ui/DocLink.tsx';
-import { EmptyState } from '../../ui/EmptyState.tsx';
-import { Message } from '../../ui/Message.tsx';
-import { Panel } from '../../ui/Panel.tsx';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import { Sentence } from '#web/core/components/Sentence.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { Message } from '#web/ui/Message.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 
 export function FindingsPanel({ findings }: { findings: readonly ResilienceFinding[] }) {
   return (

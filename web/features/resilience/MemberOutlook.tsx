@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import { Sentence } from '../../core/components/Sentence.tsx';
-import { useAt } from '../../core/url/at.tsx';
+import { Sentence } from '#web/core/components/Sentence.tsx';
+import { useAt } from '#web/core/url/at.tsx';
 import { outlookQuery } from './api/resilience.ts';
 
 /** Names the instances that would stay down if the member failed. */

@@ -1,8 +1,8 @@
 import type { UseQueryResult } from '@tanstack/react-query';
-import { ProxyFailure } from '../../core/api/client.ts';
-import { Button } from '../../ui/Button.tsx';
-import { EmptyState } from '../../ui/EmptyState.tsx';
-import { Message } from '../../ui/Message.tsx';
+import { ProxyFailure } from '#web/core/api/client.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { Message } from '#web/ui/Message.tsx';
 
 type PendingProps = { query: Pick<UseQueryResult, 'error' | 'refetch'>; subject: string };
 

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { useParams } from 'react-router';
-import { ClusterTitle } from '../../core/components/ClusterTitle.tsx';
-import { useLevelTitle } from '../../core/components/frame/useLevelIcon.ts';
-import { useDashboard } from '../../core/components/useDashboard.ts';
+import { ClusterTitle } from '#web/core/components/ClusterTitle.tsx';
+import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
 
 type ResilienceFrameProps = { title: string; namesCluster?: boolean; children: ReactNode };
 

@@ -3,12 +3,12 @@ import { memo } from 'react';
 import { useParams } from 'react-router';
 import { nameList } from '~domain/problems/phrases.ts';
 import type { FailureScenario, InstanceImpact } from '~features/resilience/wire/resilience.ts';
-import { InstanceLink } from '../../core/components/instances/InstanceLink.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { useAt } from '../../core/url/at.tsx';
-import { LongTable } from '../../ui/LongTable.tsx';
-import type { TableColumn } from '../../ui/TableRow.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { InstanceLink } from '#web/core/components/instances/InstanceLink.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { LongTable } from '#web/ui/LongTable.tsx';
+import type { TableColumn } from '#web/ui/TableRow.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { scenarioQuery } from './api/resilience.ts';
 import { Pending } from './Pending.tsx';
 

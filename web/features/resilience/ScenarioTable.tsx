@@ -2,10 +2,10 @@ import { type ReactNode, useState } from 'react';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { FailureOutcome, FailureScenario } from '~features/resilience/wire/resilience.ts';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { Button } from '../../ui/Button.tsx';
-import { Icon } from '../../ui/Icon.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Button } from '#web/ui/Button.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { ScenarioImpact } from './ScenarioImpact.tsx';
 import { downCountOf } from './severity.ts';
 

@@ -1,5 +1,5 @@
-import { useParam } from '../../core/url/param.ts';
-import { SELECTED_MEMBERS } from '../../core/url/resilience.ts';
+import { useParam } from '#web/core/url/param.ts';
+import { SELECTED_MEMBERS } from '#web/core/url/resilience.ts';
 
 export type MemberSelection = {
   /** In the order of the available members. */

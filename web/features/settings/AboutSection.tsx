@@ -1,9 +1,9 @@
 import { formatDuration } from '~domain/text/duration.ts';
-import { useInvocation } from '../../core/api/installation.ts';
-import { CommandLine } from '../../core/components/CommandLine.tsx';
-import { Timestamp } from '../../core/components/time/Timestamp.tsx';
-import { LongText } from '../../ui/LongText.tsx';
-import { Panel } from '../../ui/Panel.tsx';
+import { useInvocation } from '#web/core/api/installation.ts';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { LongText } from '#web/ui/LongText.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 import { Setting, SettingList } from './parts.tsx';
 import type { SectionProps } from './sections.ts';
 

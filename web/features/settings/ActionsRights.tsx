@@ -1,9 +1,9 @@
 import type { Grant } from '~wire/grant.ts';
 import type { ActionsSettings } from '~wire/settings.ts';
-import { Timestamp } from '../../core/components/time/Timestamp.tsx';
-import { describeGrant } from '../../lib/access/certificate-labels.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { describeGrant } from '#web/lib/access/certificate-labels.ts';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { NameList } from './NameList.tsx';
 import { Note, StatusLine } from './parts.tsx';
 

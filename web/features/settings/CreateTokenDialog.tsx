@@ -4,8 +4,8 @@ import { DAY_MS } from '~domain/time.ts';
 import { MAX_DISPLAY_NAME } from '~wire/display.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import type { CreateTokenResponse } from '~wire/token.ts';
-import { Field, Input, Select } from '../../ui/Field.tsx';
-import { FormDialog } from '../../ui/FormDialog.tsx';
+import { Field, Input, Select } from '#web/ui/Field.tsx';
+import { FormDialog } from '#web/ui/FormDialog.tsx';
 import { createToken } from './api/tokens.ts';
 
 type CreateTokenDialogProps = {

@@ -1,4 +1,4 @@
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** A list with more names than this gets a scrollbar. */
 const MAX_VISIBLE = 6;

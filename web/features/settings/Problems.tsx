@@ -1,7 +1,7 @@
 import type { SettingsResponse } from '~wire/settings.ts';
-import { ReloadNote } from '../../core/components/frame/ReloadNote.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { TextLink } from '../../ui/TextLink.tsx';
+import { ReloadNote } from '#web/core/components/frame/ReloadNote.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { concernsOf } from './concerns.ts';
 import { StatusLine } from './parts.tsx';
 import { SECTION_LABELS } from './sections.ts';

@@ -1,9 +1,9 @@
 import { useState } from 'react';
-import { CommandLine } from '../../core/components/CommandLine.tsx';
-import type { CommandStep } from '../../lib/access/read-only-certificate.ts';
-import { Button } from '../../ui/Button.tsx';
-import { DocLink } from '../../ui/DocLink.tsx';
-import { Modal } from '../../ui/Modal.tsx';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import type { CommandStep } from '#web/lib/access/read-only-certificate.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { Modal } from '#web/ui/Modal.tsx';
 
 /** `page` is the part of the manual that explains the steps. */
 type StepsButtonProps = { label: string; steps: readonly CommandStep[]; page: string };

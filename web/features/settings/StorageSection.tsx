@@ -1,13 +1,13 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
-import { StackedTable } from '../../core/components/StackedTable.tsx';
-import { SinceWhen, Timestamp } from '../../core/components/time/Timestamp.tsx';
-import { formatBytes } from '../../lib/text/units.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
-import { LongText } from '../../ui/LongText.tsx';
-import { Meter } from '../../ui/Meter.tsx';
-import { Panel } from '../../ui/Panel.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { StackedTable } from '#web/core/components/StackedTable.tsx';
+import { SinceWhen, Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { formatBytes } from '#web/lib/text/units.ts';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { LongText } from '#web/ui/LongText.tsx';
+import { Meter } from '#web/ui/Meter.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { Setting, SettingList, StatusLine } from './parts.tsx';
 import type { SectionProps } from './sections.ts';
 

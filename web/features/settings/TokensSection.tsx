@@ -1,9 +1,9 @@
-import { DisplayList } from '../../core/components/access/DisplayList.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { ButtonLink } from '../../ui/Button.tsx';
-import { DocLink } from '../../ui/DocLink.tsx';
-import { EmptyState } from '../../ui/EmptyState.tsx';
-import { Panel } from '../../ui/Panel.tsx';
+import { DisplayList } from '#web/core/components/access/DisplayList.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { ButtonLink } from '#web/ui/Button.tsx';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 import type { SectionProps } from './sections.ts';
 import { TokensPanel } from './TokensPanel.tsx';
 

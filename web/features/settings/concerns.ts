@@ -3,8 +3,8 @@
 import { describeLimitShare, isNearSizeLimit } from '~domain/history-limit.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import type { ClusterSettings, SettingsResponse } from '~wire/settings.ts';
-import type { SettingsSection } from '../../core/url/settings-paths.ts';
-import { expiryWarning, describeGrant } from '../../lib/access/certificate-labels.ts';
+import type { SettingsSection } from '#web/core/url/settings-paths.ts';
+import { expiryWarning, describeGrant } from '#web/lib/access/certificate-labels.ts';
 
 export type Concern = {
   /** `unknown` if Rollcall cannot determine whether there is a problem. */

@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import { shortFingerprint } from '~domain/access/trust.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { CopyButton } from '../../ui/CopyButton.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { CopyButton } from '#web/ui/CopyButton.tsx';
 
 export const StatusLine = ({ shape, children }: { shape: StatusShapeKind; children: ReactNode }) => (
   <p className="flex items-baseline gap-2">

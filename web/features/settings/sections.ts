@@ -1,5 +1,5 @@
 import type { SettingsResponse } from '~wire/settings.ts';
-import type { SettingsSection } from '../../core/url/settings-paths.ts';
+import type { SettingsSection } from '#web/core/url/settings-paths.ts';
 
 export const SECTION_LABELS: Readonly<Record<SettingsSection, string>> = {
   clusters: 'Clusters',

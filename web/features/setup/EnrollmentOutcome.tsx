@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
 import type { Enrollment } from '~wire/enrollment.ts';
-import { Fact, FactList } from '../../core/components/FactList.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { describeGrant } from '../../lib/access/certificate-labels.ts';
-import { Message } from '../../ui/Message.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Fact, FactList } from '#web/core/components/FactList.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { describeGrant } from '#web/lib/access/certificate-labels.ts';
+import { Message } from '#web/ui/Message.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { OverviewRedirect } from './OverviewRedirect.tsx';
 import { RestartInstructions } from './RestartInstructions.tsx';
 

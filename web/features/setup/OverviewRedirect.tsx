@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { suspendLoginRedirect } from '../../core/api/session.ts';
-import { withBasePath } from '../../core/url/base-path.ts';
-import { usePaths } from '../../core/url/paths.ts';
-import { ButtonAnchor } from '../../ui/Button.tsx';
+import { suspendLoginRedirect } from '#web/core/api/session.ts';
+import { withBasePath } from '#web/core/url/base-path.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { ButtonAnchor } from '#web/ui/Button.tsx';
 import { servedQuery } from './api/enrollment.ts';
 import { RestartInstructions } from './RestartInstructions.tsx';
 

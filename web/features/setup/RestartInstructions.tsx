@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { useInstallation } from '../../core/api/installation.ts';
-import { CommandLine } from '../../core/components/CommandLine.tsx';
+import { useInstallation } from '#web/core/api/installation.ts';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
 
 export function RestartInstructions({ title, children }: { title: string; children: ReactNode }) {
   const { supervisor, command } = useInstallation();

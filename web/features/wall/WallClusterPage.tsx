@@ -1,5 +1,5 @@
 import { useParams } from 'react-router';
-import { useFollow } from '../../core/api/live-context.tsx';
+import { useFollow } from '#web/core/api/live-context.tsx';
 import { WallDashboard } from './dashboard/WallDashboard.tsx';
 
 export function WallClusterPage() {

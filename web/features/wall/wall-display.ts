@@ -1,6 +1,6 @@
 import { createContext, use } from 'react';
-import { WALL_DEFAULTS, type WallSettings } from '../../core/url/wall-settings.ts';
-import type { Size } from '../../ui/useSize.ts';
+import { WALL_DEFAULTS, type WallSettings } from '#web/core/url/wall-settings.ts';
+import type { Size } from '#web/ui/useSize.ts';
 
 export type WallDisplay = WallSettings & {
   /** The space available for dashboards. */

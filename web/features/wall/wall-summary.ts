@@ -3,9 +3,9 @@
 import { staleAfterMs } from '~domain/freshness.ts';
 import { clustersByAttention } from '~domain/verdict/attention.ts';
 import type { ClusterSummary, ClustersResponse } from '~wire/api.ts';
-import { styleOfCluster } from '../../lib/status/cluster-style.ts';
-import { LEVEL_STYLES } from '../../lib/status/levels.ts';
-import { pageSummary } from '../../lib/status/page-assessment.ts';
+import { styleOfCluster } from '#web/lib/status/cluster-style.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { pageSummary } from '#web/lib/status/page-assessment.ts';
 import type { MemberShape } from './members/wall-members.ts';
 
 /** `reported` is the proxy's last report, regardless of its age. It determines the order and the rotation. */

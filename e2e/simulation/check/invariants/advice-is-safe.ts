@@ -1,4 +1,4 @@
-import type { MemberTruth } from '../../truth.ts';
+import type { MemberTruth } from '#e2e/simulation/truth.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { framesShowing } from '../lapse.ts';
 import { type Frame, isInService, memberIn } from '../observability.ts';

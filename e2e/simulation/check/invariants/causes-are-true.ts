@@ -1,5 +1,5 @@
-import type { ProblemRecord } from '../../../../proxy/core/wire/problem.ts';
-import type { InstanceTruth, StopCause } from '../../truth.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { InstanceTruth, StopCause } from '#e2e/simulation/truth.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { framesShowing } from '../lapse.ts';
 import { type Frame, canReadMember, idOf, instanceIn, isHostDown, memberIn } from '../observability.ts';

@@ -1,4 +1,4 @@
-import { isCutOff } from '../../truth.ts';
+import { isCutOff } from '#e2e/simulation/truth.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { type Frame, canReadCluster, isHealthy, isInService, memberIn, responds } from '../observability.ts';
 import { countedTime, spanOf } from '../records.ts';

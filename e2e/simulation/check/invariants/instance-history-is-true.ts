@@ -1,4 +1,4 @@
-import type { InstanceHistory, InstanceSpan } from '../../../../proxy/core/wire/instance-history.ts';
+import type { InstanceHistory, InstanceSpan } from '#core/wire/instance-history.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { type Frame, instanceIn, isHostDown } from '../observability.ts';
 import type { Outage } from '../outages.ts';

@@ -1,4 +1,4 @@
-import type { InstanceHistory, InstanceSpan } from '../../../../proxy/core/wire/instance-history.ts';
+import type { InstanceHistory, InstanceSpan } from '#core/wire/instance-history.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { spanOf } from '../records.ts';
 import { overlaps, seconds } from '../spans.ts';

@@ -1,5 +1,5 @@
-import type { Delivery, IncidentResponse } from '../../../../proxy/core/wire/incident.ts';
-import { CHAT_CHANNEL } from '../../checker.ts';
+import type { Delivery, IncidentResponse } from '#core/wire/incident.ts';
+import { CHAT_CHANNEL } from '#e2e/simulation/checker.ts';
 import { type Assert, type Evidence, describes } from '../evidence.ts';
 import { canReadInstance, instanceIn, isVisible, isWatched } from '../observability.ts';
 import type { Outage } from '../outages.ts';

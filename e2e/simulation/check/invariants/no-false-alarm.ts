@@ -1,5 +1,5 @@
-import type { Problem } from '../../../../proxy/core/wire/incident.ts';
-import type { ReasonCode } from '../../../../proxy/core/wire/verdict.ts';
+import type { Problem } from '#core/wire/incident.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { hasFault, mayBeCalledDown } from '../faults.ts';
 import { isHealthy, memberIn, responds } from '../observability.ts';

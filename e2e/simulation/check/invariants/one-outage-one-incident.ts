@@ -1,4 +1,4 @@
-import type { Incident, Problem } from '../../../../proxy/core/wire/incident.ts';
+import type { Incident, Problem } from '#core/wire/incident.ts';
 import {
   type Assert,
   type Evidence,

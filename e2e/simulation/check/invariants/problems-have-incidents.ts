@@ -1,4 +1,4 @@
-import type { ProblemRecord } from '../../../../proxy/core/wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { framesShowing } from '../lapse.ts';
 import { between, seconds, spansWhere } from '../spans.ts';

@@ -1,4 +1,4 @@
-import { QUIET_FAULTS } from '../../quiet/faults.ts';
+import { QUIET_FAULTS } from '#e2e/simulation/quiet/faults.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { type Frame, canReadMember, hasPromptLists, instanceIn, isHealthy } from '../observability.ts';
 import { between, endOfWait } from '../spans.ts';

@@ -1,4 +1,4 @@
-import type { Problem } from '../../../../proxy/core/wire/incident.ts';
+import type { Problem } from '#core/wire/incident.ts';
 import { type Assert, type Evidence, admitsNoContact, isSilenced } from '../evidence.ts';
 import { type Frame, canReadMember, isHealthy, isHostDown, isVisible, memberIn } from '../observability.ts';
 import { countedTime, spanOf } from '../records.ts';

@@ -1,7 +1,7 @@
-import type { AccountProblem } from '../../../../proxy/core/wire/account.ts';
-import type { AlertMessage } from '../../../../proxy/core/wire/alerts.ts';
-import type { Delivery } from '../../../../proxy/core/wire/incident.ts';
-import type { MemberTruth } from '../../truth.ts';
+import type { AccountProblem } from '#core/wire/account.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import type { Delivery } from '#core/wire/incident.ts';
+import type { MemberTruth } from '#e2e/simulation/truth.ts';
 import { type Assert, type Evidence, admitsNoContact, causeOf, isSilenced } from '../evidence.ts';
 import { untilTold } from '../lapse.ts';
 import { type Frame, memberIn } from '../observability.ts';

@@ -1,5 +1,5 @@
-import type { Problem } from '../../../../proxy/core/wire/incident.ts';
-import { hasNoEvent } from '../../truth.ts';
+import type { Problem } from '#core/wire/incident.ts';
+import { hasNoEvent } from '#e2e/simulation/truth.ts';
 import { type Assert, type Evidence, isFlapping } from '../evidence.ts';
 import { receivesEvents } from '../observability.ts';
 import { spanOf } from '../records.ts';

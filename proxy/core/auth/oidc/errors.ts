@@ -1,5 +1,5 @@
 import { AuthorizationResponseError, ResponseBodyError, WWWAuthenticateChallengeError } from 'openid-client';
-import type { LoginProblem } from '../../wire/login.ts';
+import type { LoginProblem } from '#core/wire/login.ts';
 
 /**
  * `reason` is logged, so it contains only fixed text and error codes. Provider responses may contain secrets.

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { randomNonce, randomPKCECodeVerifier, randomState } from 'openid-client';
 import * as z from 'zod/mini';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { Role } from '../../wire/session.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Role } from '#core/wire/session.ts';
 import { unseal, seal } from '../seal.ts';
 import type { SessionKeys } from '../session-keys.ts';
 import type { SessionLimits } from '../session.ts';

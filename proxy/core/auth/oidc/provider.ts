@@ -14,7 +14,7 @@ import {
   enableNonRepudiationChecks,
   fetchUserInfo,
 } from 'openid-client';
-import { type Result, err, ok } from '../../util/result.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import type { UserClaims } from './claim.ts';
 import { chooseClientAuth, isClientRejected } from './client-auth.ts';
 import { IssuerMismatchError, type OidcFailure, toOidcFailure } from './errors.ts';

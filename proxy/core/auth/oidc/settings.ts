@@ -1,4 +1,4 @@
-import type { Role } from '../../wire/session.ts';
+import type { Role } from '#core/wire/session.ts';
 
 export const CLIENT_AUTH_METHODS = ['client_secret_basic', 'client_secret_post', 'none'] as const;
 export type ClientAuthMethod = (typeof CLIENT_AUTH_METHODS)[number];

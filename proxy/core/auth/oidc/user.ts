@@ -1,6 +1,6 @@
-import { readName } from '../../domain/access/user-name.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { Role } from '../../wire/session.ts';
+import { readName } from '#core/domain/access/user-name.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Role } from '#core/wire/session.ts';
 import { type UserClaims, getClaim } from './claim.ts';
 import type { OidcSettings } from './settings.ts';
 

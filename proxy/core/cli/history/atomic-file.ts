@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { chmod, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { inheritOwner } from '../../util/ownership.ts';
+import { inheritOwner } from '#core/util/ownership.ts';
 import { EXIT, type Output, failureOutput, errorOutput } from '../output.ts';
 
 /**

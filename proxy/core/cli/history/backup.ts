@@ -11,13 +11,13 @@ import {
   stat,
 } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { formatBytes } from '../../config/values.ts';
-import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import { RESTORE_ADVICE } from '../../history/remedy.ts';
-import { backUp, isIntactBackup, whyKeepBackup } from '../../history/transfer/backup.ts';
-import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
-import { INVOCATION } from '../../util/invocation.ts';
-import { inheritOwner } from '../../util/ownership.ts';
+import { formatBytes } from '#core/config/values.ts';
+import { type StoreLocation, formatLocation } from '#core/history/location/location.ts';
+import { RESTORE_ADVICE } from '#core/history/remedy.ts';
+import { backUp, isIntactBackup, whyKeepBackup } from '#core/history/transfer/backup.ts';
+import { escapeControlCharacters } from '#core/util/escape-control-characters.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { inheritOwner } from '#core/util/ownership.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';
 import { writeFileAtomically } from './atomic-file.ts';
 

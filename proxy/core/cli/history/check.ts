@@ -1,7 +1,7 @@
-import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import { RESTORE_ADVICE, isDamage } from '../../history/remedy.ts';
-import { checkHistory } from '../../history/upkeep/check.ts';
-import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
+import { type StoreLocation, formatLocation } from '#core/history/location/location.ts';
+import { RESTORE_ADVICE, isDamage } from '#core/history/remedy.ts';
+import { checkHistory } from '#core/history/upkeep/check.ts';
+import { escapeControlCharacters } from '#core/util/escape-control-characters.ts';
 import { EXIT, type Output, successOutput, failureOutput } from '../output.ts';
 
 const REMEDY =

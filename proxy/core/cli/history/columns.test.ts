@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { formatBytes } from '../../config/values.ts';
-import { formatUtcTimestamp } from '../../domain/text/utc.ts';
+import { formatBytes } from '#core/config/values.ts';
+import { formatUtcTimestamp } from '#core/domain/text/utc.ts';
 import { formatCount, toColumns } from './columns.ts';
 
 test.each([

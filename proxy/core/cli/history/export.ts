@@ -1,11 +1,11 @@
 import { createWriteStream } from 'node:fs';
 import type { Writable } from 'node:stream';
 import { finished } from 'node:stream/promises';
-import { quote } from '../../config/problems.ts';
-import { suggest } from '../../domain/text/suggest.ts';
-import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import { type ExportScope, exportHistory } from '../../history/transfer/export.ts';
-import { readSize } from '../../history/upkeep/size.ts';
+import { quote } from '#core/config/problems.ts';
+import { suggest } from '#core/domain/text/suggest.ts';
+import { type StoreLocation, formatLocation } from '#core/history/location/location.ts';
+import { type ExportScope, exportHistory } from '#core/history/transfer/export.ts';
+import { readSize } from '#core/history/upkeep/size.ts';
 import { EXIT, type Output, successOutput, failureOutput, errorOutput } from '../output.ts';
 import { writeFileAtomically } from './atomic-file.ts';
 import { formatCount } from './columns.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { Writable } from 'node:stream';
-import type { Config } from '../../config/config.ts';
-import { type StoreLocation, historyFile } from '../../history/location/location.ts';
+import type { Config } from '#core/config/config.ts';
+import { type StoreLocation, historyFile } from '#core/history/location/location.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { type CommandName, COMMANDS } from '../commands.ts';
 import { commandHelp } from '../help.ts';

@@ -1,7 +1,7 @@
-import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import { acquireLock } from '../../history/location/lock.ts';
-import { type ImportOptions, type ImportResult, importHistory } from '../../history/transfer/import.ts';
-import { INVOCATION } from '../../util/invocation.ts';
+import { type StoreLocation, formatLocation } from '#core/history/location/location.ts';
+import { acquireLock } from '#core/history/location/lock.ts';
+import { type ImportOptions, type ImportResult, importHistory } from '#core/history/transfer/import.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { type Output, dataInUse, successOutput, failureOutput } from '../output.ts';
 import { formatCount } from './columns.ts';
 import { readLines } from './lines.ts';

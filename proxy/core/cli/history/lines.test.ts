@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { readReleased } from '../../../testing/released.ts';
+import { readReleased } from '#testing/released.ts';
 import { readLines } from './lines.ts';
 
 test.each([

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { systemFiles } from '../../config/files.ts';
-import { readPostgresUrl, withPassword } from '../../config/options/store.ts';
-import { ConfigDiagnostics } from '../../config/problems.ts';
-import { formatUtcTimestamp } from '../../domain/text/utc.ts';
-import { formatLocation } from '../../history/location/location.ts';
-import { moveHistory } from '../../history/transfer/move.ts';
+import { systemFiles } from '#core/config/files.ts';
+import { readPostgresUrl, withPassword } from '#core/config/options/store.ts';
+import { ConfigDiagnostics } from '#core/config/problems.ts';
+import { formatUtcTimestamp } from '#core/domain/text/utc.ts';
+import { formatLocation } from '#core/history/location/location.ts';
+import { moveHistory } from '#core/history/transfer/move.ts';
 import { formatWarnings, configErrorOutput } from '../check.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { type Output, successOutput, failureOutput, noHistory } from '../output.ts';

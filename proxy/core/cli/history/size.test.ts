@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { StoreSize } from '../../history/store.ts';
-import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
+import type { StoreSize } from '#core/history/store.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
 import { reportSize, sizeAsJson, sizeAsText } from './size.ts';
 
 const SIZE: StoreSize = {

@@ -1,9 +1,9 @@
-import { formatBytes, formatSize } from '../../config/values.ts';
-import { formatUtcTimestamp } from '../../domain/text/utc.ts';
-import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import type { Retention, StoreSize } from '../../history/store.ts';
-import { type Forecast, forecast } from '../../history/upkeep/forecast.ts';
-import { readSize } from '../../history/upkeep/size.ts';
+import { formatBytes, formatSize } from '#core/config/values.ts';
+import { formatUtcTimestamp } from '#core/domain/text/utc.ts';
+import { type StoreLocation, formatLocation } from '#core/history/location/location.ts';
+import type { Retention, StoreSize } from '#core/history/store.ts';
+import { type Forecast, forecast } from '#core/history/upkeep/forecast.ts';
+import { readSize } from '#core/history/upkeep/size.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';
 import { formatCount, toColumns } from './columns.ts';
 

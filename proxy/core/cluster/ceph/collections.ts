@@ -4,10 +4,10 @@
  */
 
 import * as z from 'zod/mini';
-import { worstOf } from '../../domain/resources/ceph.ts';
-import { CEPH_INTERVAL_MS } from '../../domain/server-timings.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import { CephReading } from '../../wire/ceph-reading.ts';
+import { worstOf } from '#core/domain/resources/ceph.ts';
+import { CEPH_INTERVAL_MS } from '#core/domain/server-timings.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { CephReading } from '#core/wire/ceph-reading.ts';
 import type { CephRound, ManagerResponse } from './managers.ts';
 
 /** Applies until the interval has been measured. It is the longest that is in common use. */

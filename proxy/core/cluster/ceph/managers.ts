@@ -1,8 +1,8 @@
 /** Requests the metrics of Ceph's managers. Errors never contain a URL's path, credentials or a response. */
 
-import type { CephConfig } from '../../config/options/ceph.ts';
-import { isPassingStatus, requestTarget } from '../../outbound/check.ts';
-import { type Result, err, ok } from '../../util/result.ts';
+import type { CephConfig } from '#core/config/options/ceph.ts';
+import { isPassingStatus, requestTarget } from '#core/outbound/check.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { type CephMetrics, parseCephMetrics } from './metrics.ts';
 
 /** Releases up to 17 include the counters of every daemon, which take about 30 kB for each OSD. */

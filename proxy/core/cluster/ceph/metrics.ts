@@ -1,6 +1,6 @@
 /** Reads the health of Ceph from the response of a manager's `prometheus` module. */
 
-import type { CephPool, CephReading } from '../../wire/ceph-reading.ts';
+import type { CephPool, CephReading } from '#core/wire/ceph-reading.ts';
 
 const SAMPLE =
   /^ceph_(health_\w+|pg_\w+|pool_\w+|osd_(?:up|in|metadata)|mgr_status|prometheus_collect_\w+)(?:\{(.*)\})? (\S+)/gm;

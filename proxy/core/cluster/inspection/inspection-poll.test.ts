@@ -1,11 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { NOW_MS, instance, operation, snapshotOf, threeHealthy } from '../../domain/testing/snapshots.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
-import { systemClock } from '../../util/clock.ts';
-import { err, ok } from '../../util/result.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { MonitoredInstance, SnapshotPolicy } from '../../wire/placement.ts';
+import { NOW_MS, instance, operation, snapshotOf, threeHealthy } from '#core/domain/testing/snapshots.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { systemClock } from '#core/util/clock.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { MonitoredInstance, SnapshotPolicy } from '#core/wire/placement.ts';
 import { createPollFailures } from '../polling/poll-failures.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
 import { createMemberDetails } from '../state/member-details.ts';

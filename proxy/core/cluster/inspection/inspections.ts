@@ -1,10 +1,10 @@
 /** The latest addresses and snapshot times of the instances. */
 
-import { instanceId } from '../../domain/instances/instance.ts';
-import type { Inspection } from '../../wire/inspection.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import { type MonitoredInstance, withoutPlacement } from '../../wire/placement.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import type { Inspection } from '#core/wire/inspection.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import { type MonitoredInstance, withoutPlacement } from '#core/wire/placement.ts';
 import { isStarted } from './snapshot-policy.ts';
 
 export type SharedInspections = { kind: 'inspections'; value: [id: string, inspection: Inspection][] };

@@ -1,11 +1,11 @@
 /** What an instance's `snapshots.*` options imply. */
 
-import type { CronParser } from '../../domain/cron.ts';
-import { parseSnapshotSchedule } from '../../domain/schedule.ts';
-import { SCHEDULE_SLACK_MS } from '../../domain/server-timings.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
-import type { Inspection, SnapshotSummary } from '../../wire/inspection.ts';
-import type { MonitoredInstance, SnapshotPolicy } from '../../wire/placement.ts';
+import type { CronParser } from '#core/domain/cron.ts';
+import { parseSnapshotSchedule } from '#core/domain/schedule.ts';
+import { SCHEDULE_SLACK_MS } from '#core/domain/server-timings.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { Inspection, SnapshotSummary } from '#core/wire/inspection.ts';
+import type { MonitoredInstance, SnapshotPolicy } from '#core/wire/placement.ts';
 
 /** Months and years have their shortest length. */
 const UNITS_MS: Readonly<Record<string, number>> = {

@@ -1,11 +1,11 @@
 /** Tracks what has been read about one instance, and when to read it again. */
 
-import type { CronParser } from '../../domain/cron.ts';
-import { SCHEDULE_SLACK_MS } from '../../domain/server-timings.ts';
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
-import type { AddressReading } from '../../lxd/read/inspection.ts';
-import type { Inspection } from '../../wire/inspection.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { CronParser } from '#core/domain/cron.ts';
+import { SCHEDULE_SLACK_MS } from '#core/domain/server-timings.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { AddressReading } from '#core/lxd/read/inspection.ts';
+import type { Inspection } from '#core/wire/inspection.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { allowedAgeMs, expiryMsOf, gapMsOf, isScheduleActive, isStarted } from './snapshot-policy.ts';
 
 /** Leaves time for a DHCP lease or a quick snapshot. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { instance, snapshotOf } from '../../domain/testing/snapshots.ts';
-import type { PartState } from '../../wire/snapshot.ts';
+import { instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import type { PartState } from '#core/wire/snapshot.ts';
 import { detectAccessChange, detectSilentProject } from './access-change.ts';
 
 it.each<[PartState['status'][], number]>([

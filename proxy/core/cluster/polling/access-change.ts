@@ -3,9 +3,9 @@
  * socket opens, so an open socket would keep filtering events by the old permissions.
  */
 
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /** Returns a function to call with each snapshot. */
 export function detectAccessChange(onChange: () => void): (snapshot: ClusterSnapshot) => void {

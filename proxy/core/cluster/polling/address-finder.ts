@@ -4,13 +4,13 @@
  * has shown holds until there is evidence against it, because searches fail when the cluster is in trouble.
  */
 
-import { hasNoRoute } from '../../domain/members/member-status.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import { type Endpoints, type ListedMember, originOf } from '../../lxd/endpoints.ts';
-import { findMember, leadsOnlyTo } from '../../lxd/find-member.ts';
-import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import type { Failure, Member } from '../../wire/snapshot.ts';
+import { hasNoRoute } from '#core/domain/members/member-status.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { type Endpoints, type ListedMember, originOf } from '#core/lxd/endpoints.ts';
+import { findMember, leadsOnlyTo } from '#core/lxd/find-member.ts';
+import { type ServerInfo, fetchServer } from '#core/lxd/read/cluster.ts';
+import { type Clock, isWithin } from '#core/util/clock.ts';
+import type { Failure, Member } from '#core/wire/snapshot.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 import type { RespondingServer } from './prober.ts';
 

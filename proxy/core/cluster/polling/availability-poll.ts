@@ -4,20 +4,20 @@
  * because the server lists every instance that uses the resource to build each response.
  */
 
-import { runningMaintenance } from '../../domain/maintenance/maintenance.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import type { Endpoints } from '../../lxd/endpoints.ts';
+import { runningMaintenance } from '#core/domain/maintenance/maintenance.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import type { Endpoints } from '#core/lxd/endpoints.ts';
 import {
   type ResourceRef,
   fetchIsUnavailable,
   fetchManagedNetworks,
   networkPath,
-} from '../../lxd/read/availability.ts';
-import { withOmitted } from '../../lxd/read/omissions.ts';
-import { type Clock, sleep } from '../../util/clock.ts';
-import { type Result, ok } from '../../util/result.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { ClusterSnapshot, Failure, Member } from '../../wire/snapshot.ts';
+} from '#core/lxd/read/availability.ts';
+import { withOmitted } from '#core/lxd/read/omissions.ts';
+import { type Clock, sleep } from '#core/util/clock.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { ClusterSnapshot, Failure, Member } from '#core/wire/snapshot.ts';
 import type { AvailabilityResult } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import type { PollFailures } from './poll-failures.ts';

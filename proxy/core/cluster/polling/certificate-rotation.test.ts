@@ -1,9 +1,9 @@
 // Rotation of the cluster certificate, as ACME does every two months.
 
 import { describe, expect, it } from 'vitest';
-import { type Watching, type WatchOptions, startCluster } from '../../../testing/watch.ts';
-import { diff } from '../../domain/activity/diff.ts';
-import { assess } from '../../domain/verdict/assess.ts';
+import { diff } from '#core/domain/activity/diff.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { type Watching, type WatchOptions, startCluster } from '#testing/watch.ts';
 
 async function begin(options: Partial<WatchOptions> = {}) {
   const cluster = await startCluster({ instances: 0 });

@@ -4,9 +4,9 @@
  * all reachable members must present it, because a removed member has its own certificate.
  */
 
-import type { Authority } from '../../lxd/authority.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import { fetchServer } from '../../lxd/read/cluster.ts';
+import type { Authority } from '#core/lxd/authority.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { fetchServer } from '#core/lxd/read/cluster.ts';
 
 /** `by` records whether the cluster announced the certificate or the configured CA issued it. */
 export type RotatedCertificate = { fingerprint: string; by: 'cluster' | 'authority' };

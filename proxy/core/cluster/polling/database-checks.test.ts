@@ -7,9 +7,9 @@ import {
   online,
   operation,
   snapshotOf,
-} from '../../domain/testing/snapshots.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import type { Operation } from '../../wire/operation.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { checkDatabaseAccess } from './database-checks.ts';
 
 const LIST = { type: 'sync', status_code: 200, metadata: [] };

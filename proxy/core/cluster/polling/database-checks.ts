@@ -3,15 +3,15 @@
  * member still responds to probes.
  */
 
-import { maintenanceOf } from '../../domain/activity/operation.ts';
-import { usesVoterRole } from '../../domain/database/roles.ts';
-import { shapeOf } from '../../domain/members/member-status.ts';
-import { DATABASE_DEADLINE_MS, HEARTBEAT_INTERVAL_MS } from '../../domain/server-timings.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import type { Endpoints } from '../../lxd/endpoints.ts';
-import { fetchMembers } from '../../lxd/read/cluster.ts';
-import type { Clock } from '../../util/clock.ts';
-import type { ClusterSnapshot, DatabaseReading, Member } from '../../wire/snapshot.ts';
+import { maintenanceOf } from '#core/domain/activity/operation.ts';
+import { usesVoterRole } from '#core/domain/database/roles.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import { DATABASE_DEADLINE_MS, HEARTBEAT_INTERVAL_MS } from '#core/domain/server-timings.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import type { Endpoints } from '#core/lxd/endpoints.ts';
+import { fetchMembers } from '#core/lxd/read/cluster.ts';
+import type { Clock } from '#core/util/clock.ts';
+import type { ClusterSnapshot, DatabaseReading, Member } from '#core/wire/snapshot.ts';
 
 /** A member that can reach the database returns the list within milliseconds. */
 const FAILED_AFTER_MS = 5000;

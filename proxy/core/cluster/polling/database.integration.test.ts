@@ -1,9 +1,9 @@
 /** Polling during leader elections and quorum loss, with the timings of real clusters. */
 
 import { expect, it } from 'vitest';
-import { startCluster } from '../../../testing/watch.ts';
-import { allReportedOffline } from '../../domain/conditions.ts';
-import type { ClusterSnapshot, PartState } from '../../wire/snapshot.ts';
+import { allReportedOffline } from '#core/domain/conditions.ts';
+import type { ClusterSnapshot, PartState } from '#core/wire/snapshot.ts';
+import { startCluster } from '#testing/watch.ts';
 
 const answers = ({ probe }: ClusterSnapshot['members'][number]): boolean => probe.state === 'answering';
 

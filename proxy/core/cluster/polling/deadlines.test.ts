@@ -1,7 +1,7 @@
 /** How long a change on the server takes to appear. Tests on real clusters check only the order. */
 
 import { expect, it } from 'vitest';
-import { startCluster } from '../../../testing/watch.ts';
+import { startCluster } from '#testing/watch.ts';
 
 const DEADLINE_MS = 3000;
 

@@ -1,15 +1,15 @@
 /** Subscribes to a cluster's events, applies them to the snapshot and triggers the affected polls. */
 
-import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
-import { shapeOf } from '../../domain/members/member-status.ts';
-import { withLocation } from '../../domain/members/standalone.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import type { ListedMember } from '../../lxd/endpoints.ts';
-import { toEvent } from '../../lxd/read/events.ts';
-import type { Clock } from '../../util/clock.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
+import { isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import { withLocation } from '#core/domain/members/standalone.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import type { ListedMember } from '#core/lxd/endpoints.ts';
+import { toEvent } from '#core/lxd/read/events.ts';
+import type { Clock } from '#core/util/clock.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
 import type { Operations } from '../state/operations.ts';
 import { failedAt, succeededAt } from '../state/part.ts';
 import { withSlowPollState } from '../state/snapshot.ts';

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { startSim } from '../../../sim/sim.ts';
-import { startTime } from '../../../testing/time.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import { toEvent } from '../../lxd/read/events.ts';
-import { connectAs, identityFor } from '../../lxd/testing/connect.ts';
-import { startSilentServer, startTlsServer } from '../../lxd/testing/servers.ts';
-import { type CertifiedKey, selfSigned } from '../../util/self-signed.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { toEvent } from '#core/lxd/read/events.ts';
+import { connectAs, identityFor } from '#core/lxd/testing/connect.ts';
+import { startSilentServer, startTlsServer } from '#core/lxd/testing/servers.ts';
+import { type CertifiedKey, selfSigned } from '#core/util/self-signed.ts';
+import { startSim } from '#sim/sim.ts';
+import { startTime } from '#testing/time.ts';
 import { type EventScope, type EventStream, listenToEvents } from './event-socket.ts';
 import { frame, upgradeResponse } from './testing/websocket.ts';
 

@@ -4,11 +4,11 @@
  * a member going offline and no replay after a disconnect.
  */
 
-import type { LxdClient } from '../../lxd/client.ts';
-import { atDeadline } from '../../lxd/deadline.ts';
-import type { EventSocket } from '../../lxd/event-socket.ts';
-import { mayBeCutShort } from '../../lxd/read/omissions.ts';
-import type { Clock } from '../../util/clock.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { atDeadline } from '#core/lxd/deadline.ts';
+import type { EventSocket } from '#core/lxd/event-socket.ts';
+import { mayBeCutShort } from '#core/lxd/read/omissions.ts';
+import type { Clock } from '#core/util/clock.ts';
 
 /** A timeout is needed because a frozen member never completes the TLS handshake or the WebSocket upgrade. */
 const OPEN_TIMEOUT_MS = 5000;

@@ -1,9 +1,9 @@
 /** OK has to be earned: whichever request keeps failing, the verdict says so. */
 
 import { expect, it } from 'vitest';
-import { type WatchOptions, type Watching, startCluster } from '../../../testing/watch.ts';
-import { assess } from '../../domain/verdict/assess.ts';
-import type { Verdict } from '../../wire/verdict.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
+import { type WatchOptions, type Watching, startCluster } from '#testing/watch.ts';
 import { trackProblems } from '../problems/tracker.ts';
 
 const MINUTE_MS = 60_000;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { err } from '../../util/result.ts';
+import { err } from '#core/util/result.ts';
 import { type RotationContext, findRotatedCertificate } from './certificate-rotation.ts';
 
 const [PINNED, NEXT] = ['a'.repeat(64), 'b'.repeat(64)];

@@ -1,7 +1,7 @@
 // Resources that clusters share when one proxy polls many of them.
 
 import { expect, it } from 'vitest';
-import { type Watching, startCluster } from '../../../testing/watch.ts';
+import { type Watching, startCluster } from '#testing/watch.ts';
 import { createSpacing } from './spacing.ts';
 
 /** The time of the first request to each server. */

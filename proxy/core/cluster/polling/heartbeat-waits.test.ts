@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { heartbeatTimings } from '../../../sim/timings.ts';
-import { startCluster } from '../../../testing/watch.ts';
-import { assess } from '../../domain/verdict/assess.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { heartbeatTimings } from '#sim/timings.ts';
+import { startCluster } from '#testing/watch.ts';
 import { trackProblems } from '../problems/tracker.ts';
 
 it(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type WatchOptions, startCluster } from '../../../testing/watch.ts';
-import { MINUTE, SECOND } from '../../domain/testing/snapshots.ts';
+import { MINUTE, SECOND } from '#core/domain/testing/snapshots.ts';
+import { type WatchOptions, startCluster } from '#testing/watch.ts';
 
 const EMPTY = JSON.stringify({ type: 'sync', metadata: [] });
 

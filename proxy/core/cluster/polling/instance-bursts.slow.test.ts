@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startCluster } from '../../../testing/watch.ts';
+import { startCluster } from '#testing/watch.ts';
 
 const isList = (path: string): boolean => path.startsWith('/1.0/instances?');
 

@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest';
-import { waitFor } from '../../../testing/wait-for.ts';
-import { instance, lifecycle } from '../../domain/testing/snapshots.ts';
-import { systemClock } from '../../util/clock.ts';
-import { err, ok } from '../../util/result.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { FailureKind } from '../../wire/snapshot.ts';
+import { instance, lifecycle } from '#core/domain/testing/snapshots.ts';
+import { systemClock } from '#core/util/clock.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { FailureKind } from '#core/wire/snapshot.ts';
+import { waitFor } from '#testing/wait-for.ts';
 import { createInstances } from '../state/instances.ts';
 import { createInstanceFollower } from './instance-follower.ts';
 

@@ -1,11 +1,11 @@
 /** Keeps the instance list current between polls by fetching the instances named in events. */
 
-import type { Fetched } from '../../lxd/read/read.ts';
-import type { Clock } from '../../util/clock.ts';
-import type { Result } from '../../util/result.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import type { Fetched } from '#core/lxd/read/read.ts';
+import type { Clock } from '#core/util/clock.ts';
+import type { Result } from '#core/util/result.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 
 type InstanceName = Pick<Instance, 'project' | 'name'>;

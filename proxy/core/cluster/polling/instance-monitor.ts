@@ -1,12 +1,12 @@
 /** Connects the states of the instances to the polls and the publisher. */
 
-import type { MonitoringConfig } from '../../config/config.ts';
-import { isWatched } from '../../domain/instances/instance-watch.ts';
-import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { MonitoringConfig } from '#core/config/config.ts';
+import { isWatched } from '#core/domain/instances/instance-watch.ts';
+import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { type Clock, isWithin } from '#core/util/clock.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import type { Operations } from '../state/operations.ts';
 import {

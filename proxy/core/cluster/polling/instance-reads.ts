@@ -1,23 +1,23 @@
 /** Reads instances in a way that survives a hung one, which blocks every list that includes its state. */
 
-import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
-import { asUnknown, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
-import { hasNoRoute } from '../../domain/members/member-status.ts';
-import { withLocation } from '../../domain/members/standalone.ts';
-import { waitsUnprobed } from '../../domain/members/upgrade.ts';
-import type { GetOptions, LxdClient } from '../../lxd/client.ts';
-import type { Endpoints } from '../../lxd/endpoints.ts';
-import { fetchNewestSnapshotName } from '../../lxd/read/inspection.ts';
-import { fetchAllInstances, fetchInstance, fetchInstanceNames } from '../../lxd/read/instances.ts';
-import { isGone } from '../../lxd/read/omissions.ts';
-import { NO_PROJECTS } from '../../lxd/read/projects.ts';
-import type { ReadResult } from '../../lxd/read/read.ts';
-import type { UserKeys } from '../../lxd/user-keys.ts';
-import type { Clock } from '../../util/clock.ts';
-import { err, ok } from '../../util/result.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
+import { UNKNOWN, instanceId, isRunningStatus } from '#core/domain/instances/instance.ts';
+import { asUnknown, unreachableSinceMs } from '#core/domain/instances/unknown-instances.ts';
+import { hasNoRoute } from '#core/domain/members/member-status.ts';
+import { withLocation } from '#core/domain/members/standalone.ts';
+import { waitsUnprobed } from '#core/domain/members/upgrade.ts';
+import type { GetOptions, LxdClient } from '#core/lxd/client.ts';
+import type { Endpoints } from '#core/lxd/endpoints.ts';
+import { fetchNewestSnapshotName } from '#core/lxd/read/inspection.ts';
+import { fetchAllInstances, fetchInstance, fetchInstanceNames } from '#core/lxd/read/instances.ts';
+import { isGone } from '#core/lxd/read/omissions.ts';
+import { NO_PROJECTS } from '#core/lxd/read/projects.ts';
+import type { ReadResult } from '#core/lxd/read/read.ts';
+import type { UserKeys } from '#core/lxd/user-keys.ts';
+import type { Clock } from '#core/util/clock.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 import { type CheckedList, type Omissions, trackOmissions } from './omitted-instances.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startCluster } from '../../../testing/watch.ts';
+import { startCluster } from '#testing/watch.ts';
 
 it('monitors the members, metrics and events of an IPv6 cluster', async () => {
   const { urlOf, watch, until } = await startCluster({ host: '::1' });

@@ -1,7 +1,7 @@
 /** Defines how often the cluster-wide lists are polled, and which response times count as their cost. */
 
-import { isInService } from '../../domain/members/member-status.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { isInService } from '#core/domain/members/member-status.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /**
  * The default interval of each poll, and the fraction of one server CPU core that it may use. Together, these

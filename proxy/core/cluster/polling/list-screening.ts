@@ -1,11 +1,11 @@
 /** Decides whether to accept a member list that looks stale. */
 
-import { STALE_VIEW_LIMIT_MS } from '../../domain/server-timings.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import type { Endpoints } from '../../lxd/endpoints.ts';
-import { fetchMembers } from '../../lxd/read/cluster.ts';
-import type { Clock } from '../../util/clock.ts';
-import type { Failure, LxdMember } from '../../wire/snapshot.ts';
+import { STALE_VIEW_LIMIT_MS } from '#core/domain/server-timings.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import type { Endpoints } from '#core/lxd/endpoints.ts';
+import { fetchMembers } from '#core/lxd/read/cluster.ts';
+import type { Clock } from '#core/util/clock.ts';
+import type { Failure, LxdMember } from '#core/wire/snapshot.ts';
 import { type StaleViewContext, detectStaleView, newlyOffline } from './stale-view.ts';
 
 /** A member that can reach the database returns the member list within milliseconds. */

@@ -1,14 +1,14 @@
 /** Rollcall's status messages for LXD 6 incidents, both live and in history. */
 
 import { describe, expect, it } from 'vitest';
-import type { SimControl } from '../../../sim/control.ts';
-import { record } from '../../../testing/record.ts';
-import { startCluster } from '../../../testing/watch.ts';
-import { describeChange } from '../../domain/activity/change.ts';
-import { intervalsOf } from '../../domain/summary/intervals.ts';
-import { summarize } from '../../domain/summary/summary.ts';
-import { assess } from '../../domain/verdict/assess.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { describeChange } from '#core/domain/activity/change.ts';
+import { intervalsOf } from '#core/domain/summary/intervals.ts';
+import { summarize } from '#core/domain/summary/summary.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { SimControl } from '#sim/control.ts';
+import { record } from '#testing/record.ts';
+import { startCluster } from '#testing/watch.ts';
 import { trackProblems } from '../problems/tracker.ts';
 
 const SECOND = 1000;

@@ -1,16 +1,16 @@
 /** Runs one poll of the member list: chooses the servers to query and discards stale responses. */
 
-import { GROUPS_INTERVAL_MS, isFresh } from '../../domain/freshness.ts';
-import { isStandalone } from '../../domain/members/standalone.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import { type Endpoints, type ListedMember, originOf, silentOrigins } from '../../lxd/endpoints.ts';
-import { type HedgeOptions, hedge } from '../../lxd/hedge.ts';
-import { type ServerInfo, fetchCluster, fetchGroups, fetchMembers } from '../../lxd/read/cluster.ts';
-import { fetchServerWithLiveness } from '../../lxd/read/liveness.ts';
-import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
-import type { Clock } from '../../util/clock.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { ClusterSnapshot, Failure, LxdMember } from '../../wire/snapshot.ts';
+import { GROUPS_INTERVAL_MS, isFresh } from '#core/domain/freshness.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { type Endpoints, type ListedMember, originOf, silentOrigins } from '#core/lxd/endpoints.ts';
+import { type HedgeOptions, hedge } from '#core/lxd/hedge.ts';
+import { type ServerInfo, fetchCluster, fetchGroups, fetchMembers } from '#core/lxd/read/cluster.ts';
+import { fetchServerWithLiveness } from '#core/lxd/read/liveness.ts';
+import type { Fetched, ReadResult } from '#core/lxd/read/read.ts';
+import type { Clock } from '#core/util/clock.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { ClusterSnapshot, Failure, LxdMember } from '#core/wire/snapshot.ts';
 import {
   withFailure,
   withGroups,

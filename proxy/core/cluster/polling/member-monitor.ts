@@ -1,12 +1,12 @@
 /** Probes a cluster's members, and triggers refreshes when a probe result or the member list changes. */
 
-import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
-import { isStandalone } from '../../domain/members/standalone.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import type { CostlyRequests } from '../../lxd/costly-requests.ts';
-import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
-import type { Clock } from '../../util/clock.ts';
-import type { Member, Probe } from '../../wire/snapshot.ts';
+import { isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import type { CostlyRequests } from '#core/lxd/costly-requests.ts';
+import type { Endpoints, ListedMember } from '#core/lxd/endpoints.ts';
+import type { Clock } from '#core/util/clock.ts';
+import type { Member, Probe } from '#core/wire/snapshot.ts';
 import type { DateHeader } from '../sensors/clock-sensor.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';

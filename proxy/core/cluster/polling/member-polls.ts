@@ -1,17 +1,17 @@
 /** Polls each member directly, at low frequency, for its state, resources and pools. */
 
-import { hasNoRoute } from '../../domain/members/member-status.ts';
-import { NO_LOCATION, isStandalone } from '../../domain/members/standalone.ts';
-import type { GetOptions, LxdClient } from '../../lxd/client.ts';
-import type { CostlyKind, CostlyRequests } from '../../lxd/costly-requests.ts';
-import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
-import { fetchCluster } from '../../lxd/read/cluster.ts';
-import { type PoolUsage, fetchPoolUsage } from '../../lxd/read/pools.ts';
-import { fetchResources } from '../../lxd/read/resources.ts';
-import { fetchMemberState } from '../../lxd/read/state.ts';
-import type { Clock } from '../../util/clock.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { ClusterSnapshot, Failure, SlowPollState } from '../../wire/snapshot.ts';
+import { hasNoRoute } from '#core/domain/members/member-status.ts';
+import { NO_LOCATION, isStandalone } from '#core/domain/members/standalone.ts';
+import type { GetOptions, LxdClient } from '#core/lxd/client.ts';
+import type { CostlyKind, CostlyRequests } from '#core/lxd/costly-requests.ts';
+import type { Endpoints, ListedMember } from '#core/lxd/endpoints.ts';
+import { fetchCluster } from '#core/lxd/read/cluster.ts';
+import { type PoolUsage, fetchPoolUsage } from '#core/lxd/read/pools.ts';
+import { fetchResources } from '#core/lxd/read/resources.ts';
+import { fetchMemberState } from '#core/lxd/read/state.ts';
+import type { Clock } from '#core/util/clock.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { ClusterSnapshot, Failure, SlowPollState } from '#core/wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import {
   PENDING,

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { Grant } from '../../wire/grant.ts';
+import type { Grant } from '#core/wire/grant.ts';
 import { coversAllProjects } from './metrics-coverage.ts';
 
 const RESTRICTED: Grant = { kind: 'restricted', projects: [], groups: [] };

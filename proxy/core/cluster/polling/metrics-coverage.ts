@@ -1,8 +1,8 @@
 /** Decides whether a member's metrics account for all of its instances. A restricted certificate gets only some. */
 
-import { isLimitedToProjects } from '../../domain/access/grant.ts';
-import type { Server } from '../../domain/server-behavior.ts';
-import type { Grant } from '../../wire/grant.ts';
+import { isLimitedToProjects } from '#core/domain/access/grant.ts';
+import type { Server } from '#core/domain/server-behavior.ts';
+import type { Grant } from '#core/wire/grant.ts';
 
 export type CoverageEvidence = {
   product: Server['product'];

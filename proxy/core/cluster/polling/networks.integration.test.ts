@@ -3,11 +3,11 @@
 import { once } from 'node:events';
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { SimOptions } from '../../../sim/sim.ts';
-import { type Watching, type WatchOptions, startCluster } from '../../../testing/watch.ts';
-import { assess } from '../../domain/verdict/assess.ts';
-import { NO_ADDRESSES } from '../../lxd/endpoints.ts';
-import type { Verdict } from '../../wire/verdict.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { NO_ADDRESSES } from '#core/lxd/endpoints.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
+import type { SimOptions } from '#sim/sim.ts';
+import { type Watching, type WatchOptions, startCluster } from '#testing/watch.ts';
 
 async function begin(simulated: SimOptions = {}) {
   const cluster = await startCluster({ version: 'lxd-6', clusterNetwork: true, ...simulated });

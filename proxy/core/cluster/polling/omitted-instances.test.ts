@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { instance } from '../../domain/testing/snapshots.ts';
-import { toEvent } from '../../lxd/read/events.ts';
-import { systemClock } from '../../util/clock.ts';
-import { err, ok } from '../../util/result.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { FailureKind } from '../../wire/snapshot.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { instance } from '#core/domain/testing/snapshots.ts';
+import { toEvent } from '#core/lxd/read/events.ts';
+import { systemClock } from '#core/util/clock.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { FailureKind } from '#core/wire/snapshot.ts';
 import { createInstances } from '../state/instances.ts';
 import { trackOmissions } from './omitted-instances.ts';
 

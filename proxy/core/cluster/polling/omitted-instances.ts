@@ -3,16 +3,16 @@
  * needs an event, or a request for the instance itself.
  */
 
-import { instanceOf } from '../../domain/instances/instance-events.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { isFinished } from '../../domain/instances/interruption.ts';
-import { isGone, mayBeCutShort } from '../../lxd/read/omissions.ts';
-import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { instanceOf } from '#core/domain/instances/instance-events.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { isFinished } from '#core/domain/instances/interruption.ts';
+import { isGone, mayBeCutShort } from '#core/lxd/read/omissions.ts';
+import type { Fetched, ReadResult } from '#core/lxd/read/read.ts';
+import { type Clock, isWithin } from '#core/util/clock.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 
 /**

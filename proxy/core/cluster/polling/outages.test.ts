@@ -1,9 +1,9 @@
 /** Polling of servers that are down, hang or return invalid data. */
 
 import { describe, expect, it } from 'vitest';
-import { type Watching, startCluster } from '../../../testing/watch.ts';
-import { CLOSED_ORIGIN } from '../../lxd/testing/servers.ts';
-import type { ClusterSnapshot, FailureKind, PartState, Probe } from '../../wire/snapshot.ts';
+import { CLOSED_ORIGIN } from '#core/lxd/testing/servers.ts';
+import type { ClusterSnapshot, FailureKind, PartState, Probe } from '#core/wire/snapshot.ts';
+import { type Watching, startCluster } from '#testing/watch.ts';
 
 const NODES = ['node-1', 'node-2', 'node-3'];
 const INTERVAL_MS = 2000;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { startCluster } from '../../../testing/watch.ts';
-import { assess } from '../../domain/verdict/assess.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { startCluster } from '#testing/watch.ts';
 
 const NO_LEADER = JSON.stringify({ type: 'error', error_code: 500, error: 'no available dqlite leader' });
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { startTime } from '../../../testing/time.ts';
-import { startCluster } from '../../../testing/watch.ts';
-import { isJoining } from '../../domain/members/member-status.ts';
-import { startStandaloneServer } from '../../lxd/testing/servers.ts';
-import { selfSigned } from '../../util/self-signed.ts';
+import { isJoining } from '#core/domain/members/member-status.ts';
+import { startStandaloneServer } from '#core/lxd/testing/servers.ts';
+import { selfSigned } from '#core/util/self-signed.ts';
+import { startTime } from '#testing/time.ts';
+import { startCluster } from '#testing/watch.ts';
 
 const certificateOf = (commonName: string) =>
   selfSigned({ commonName, usage: 'server', fromMs: Date.now(), years: 1 });

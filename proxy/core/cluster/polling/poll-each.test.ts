@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { sleep, systemClock } from '../../util/clock.ts';
+import { sleep, systemClock } from '#core/util/clock.ts';
 import { createPollEach } from './poll-each.ts';
 
 const EVERY_MS = 10_000;

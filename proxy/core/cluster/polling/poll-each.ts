@@ -3,8 +3,8 @@
  * the idle connection and avoids scanning all members for due queries.
  */
 
-import { createSemaphore } from '../../lxd/semaphore.ts';
-import { type Clock, isWithin, sleep } from '../../util/clock.ts';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
+import { type Clock, isWithin, sleep } from '#core/util/clock.ts';
 
 const RETRY_MS = 5000;
 /** If probes are less frequent than this, a timer also checks for due queries. */

@@ -1,8 +1,8 @@
 /** Remembers since when each poll that has no problem of its own has been without a usable response. */
 
-import type { QuietPoll } from '../../domain/problems/kinds/not-monitored.ts';
-import type { Result } from '../../util/result.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import type { QuietPoll } from '#core/domain/problems/kinds/not-monitored.ts';
+import type { Result } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 
 /** The certificate has no access, the server lacks the feature, or the subject was deleted. None is a fault. */
 const EXPECTED: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'not-implemented', 'not-found']);

@@ -1,8 +1,8 @@
 /** Decides when to poll the member list and probe the members, and backs off while the cluster is unreachable. */
 
-import { anyServerResponds } from '../../domain/database/reachability.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { anyServerResponds } from '#core/domain/database/reachability.ts';
+import { type Clock, isWithin } from '#core/util/clock.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { pollDelayMs, alignDelay, probeDelayMs } from './backoff.ts';
 import type { Spacing } from './spacing.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { startCluster } from '../../../testing/watch.ts';
-import { assess } from '../../domain/verdict/assess.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { startCluster } from '#testing/watch.ts';
 
 it('never reports a member as back if it turns Offline before its probe times out', async () => {
   const { sim, watch, until, pass } = await startCluster({ speed: 20 });

@@ -3,9 +3,9 @@
  * election, a lost quorum or the end of an upgrade.
  */
 
-import { isInService } from '../../domain/members/member-status.ts';
-import type { Clock } from '../../util/clock.ts';
-import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
+import { isInService } from '#core/domain/members/member-status.ts';
+import type { Clock } from '#core/util/clock.ts';
+import type { ClusterSnapshot, Member, Probe } from '#core/wire/snapshot.ts';
 
 /** The delay must exceed the one second that it takes to detect that LXD 6 is blocking requests. */
 const MAX_DELAY_MS = 1600;

@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { type Sim, startSim } from '../../../sim/sim.ts';
-import { type TestTime, startTime } from '../../../testing/time.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import { createEndpoints } from '../../lxd/endpoints.ts';
-import { connectAs, identityFor } from '../../lxd/testing/connect.ts';
-import { CLOSED_ORIGIN, startSilentServer, startStandaloneServer } from '../../lxd/testing/servers.ts';
-import { selfSigned } from '../../util/self-signed.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { createEndpoints } from '#core/lxd/endpoints.ts';
+import { connectAs, identityFor } from '#core/lxd/testing/connect.ts';
+import { CLOSED_ORIGIN, startSilentServer, startStandaloneServer } from '#core/lxd/testing/servers.ts';
+import { selfSigned } from '#core/util/self-signed.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
+import { type TestTime, startTime } from '#testing/time.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 import { type Prober, createProber } from './prober.ts';
 import { createSpacing } from './spacing.ts';

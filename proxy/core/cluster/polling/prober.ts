@@ -3,14 +3,14 @@
  * flight.
  */
 
-import type { LxdClient } from '../../lxd/client.ts';
-import type { Endpoints } from '../../lxd/endpoints.ts';
-import type { ServerInfo } from '../../lxd/read/cluster.ts';
-import { fetchServerWithLiveness } from '../../lxd/read/liveness.ts';
-import type { ReadResult } from '../../lxd/read/read.ts';
-import { createSemaphore } from '../../lxd/semaphore.ts';
-import { type Clock, sleep } from '../../util/clock.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import type { Endpoints } from '#core/lxd/endpoints.ts';
+import type { ServerInfo } from '#core/lxd/read/cluster.ts';
+import { fetchServerWithLiveness } from '#core/lxd/read/liveness.ts';
+import type { ReadResult } from '#core/lxd/read/read.ts';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
+import { type Clock, sleep } from '#core/util/clock.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 import type { Spacing } from './spacing.ts';
 

@@ -1,8 +1,8 @@
 /** The verdicts that Rollcall publishes while a simulated cluster recovers. */
 
 import { expect, it } from 'vitest';
-import { type Watching, startCluster } from '../../../testing/watch.ts';
-import { assess } from '../../domain/verdict/assess.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { type Watching, startCluster } from '#testing/watch.ts';
 
 const SECOND = 1000;
 

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { systemClock } from '../../util/clock.ts';
+import { systemClock } from '#core/util/clock.ts';
 import { type SlowPoll, type SlowPollDeps, startSlowPoll } from './slow-poll.ts';
 
 const EVERY_MS = 10_000;

@@ -3,7 +3,7 @@
  * up to a limit.
  */
 
-import type { Clock } from '../../util/clock.ts';
+import type { Clock } from '#core/util/clock.ts';
 import type { Spacing } from './spacing.ts';
 
 /** Minimum time between two requests, even if `refreshSoon` is called. */

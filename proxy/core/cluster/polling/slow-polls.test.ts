@@ -1,10 +1,10 @@
 import { Agent, request } from 'undici';
 import { describe, expect, it } from 'vitest';
-import type { PemPair, Sim } from '../../../sim/sim.ts';
-import { startCluster } from '../../../testing/watch.ts';
-import { moveTarget } from '../../domain/activity/operation.ts';
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
-import type { ClusterSnapshot, SlowPolls } from '../../wire/snapshot.ts';
+import { moveTarget } from '#core/domain/activity/operation.ts';
+import type { MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { ClusterSnapshot, SlowPolls } from '#core/wire/snapshot.ts';
+import type { PemPair, Sim } from '#sim/sim.ts';
+import { startCluster } from '#testing/watch.ts';
 
 type Options = Parameters<typeof startCluster>[0] & { alter?: (path: string, body: string) => string };
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { fakeClock } from '../../../sim/testing/fake-clock.ts';
-import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { NOW_MS, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { fakeClock } from '#sim/testing/fake-clock.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createMemberDetails } from '../state/member-details.ts';
 import { createSnapshotPublisher } from './snapshot-publisher.ts';

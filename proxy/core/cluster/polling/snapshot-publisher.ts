@@ -1,14 +1,14 @@
 /** Batches updates to a cluster's unpublished snapshot, adds the derived data and publishes the result. */
 
-import { MAX_EVENTS } from '../../domain/activity/limits.ts';
-import { isFinal } from '../../domain/activity/operation.ts';
-import { isEdit } from '../../domain/edits/attribution.ts';
-import { staleAfterMs } from '../../domain/freshness.ts';
-import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
-import { indexOperations, mayStop } from '../../domain/instances/instance-requests.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
+import { MAX_EVENTS } from '#core/domain/activity/limits.ts';
+import { isFinal } from '#core/domain/activity/operation.ts';
+import { isEdit } from '#core/domain/edits/attribution.ts';
+import { staleAfterMs } from '#core/domain/freshness.ts';
+import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
+import { indexOperations, mayStop } from '#core/domain/instances/instance-requests.ts';
+import { type Clock, isWithin } from '#core/util/clock.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { ClusterSnapshot, Member, Probe } from '#core/wire/snapshot.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import { createEditBuffer } from '../state/edit-buffer.ts';
 import type { MemberDetails } from '../state/member-details.ts';

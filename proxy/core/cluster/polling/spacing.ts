@@ -4,8 +4,8 @@
  * the rate also drops when the process is overloaded.
  */
 
-import { createSemaphore } from '../../lxd/semaphore.ts';
-import type { Clock } from '../../util/clock.ts';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
+import type { Clock } from '#core/util/clock.ts';
 
 const GAP_MS = 4;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { NOW_MS, member, offline, online, silent } from '../../domain/testing/snapshots.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import { NOW_MS, member, offline, online, silent } from '#core/domain/testing/snapshots.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { detectStaleView } from './stale-view.ts';
 
 const LEADER = ['database-leader', 'database'];

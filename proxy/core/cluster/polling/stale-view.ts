@@ -3,10 +3,10 @@
  * list healthy members as Offline, because heartbeats stopped with the old leader.
  */
 
-import { allReportedOffline } from '../../domain/conditions.ts';
-import { isLeader, isVoter, quorumOf } from '../../domain/database/roles.ts';
-import { hasNoRoute } from '../../domain/members/member-status.ts';
-import type { Failure, LxdMember, Member } from '../../wire/snapshot.ts';
+import { allReportedOffline } from '#core/domain/conditions.ts';
+import { isLeader, isVoter, quorumOf } from '#core/domain/database/roles.ts';
+import { hasNoRoute } from '#core/domain/members/member-status.ts';
+import type { Failure, LxdMember, Member } from '#core/wire/snapshot.ts';
 
 /** For this long after a member list request blocked or failed, the following lists may be stale. */
 export const UNSETTLED_MS = 20_000;

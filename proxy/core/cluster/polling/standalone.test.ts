@@ -1,12 +1,12 @@
 import { once } from 'node:events';
 import { type Socket, connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type Watching, startCluster } from '../../../testing/watch.ts';
-import { diff } from '../../domain/activity/diff.ts';
-import { isStandalone } from '../../domain/members/standalone.ts';
-import { assess } from '../../domain/verdict/assess.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { Verdict } from '../../wire/verdict.ts';
+import { diff } from '#core/domain/activity/diff.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
+import { type Watching, startCluster } from '#testing/watch.ts';
 
 const startServer = () => startCluster({ standalone: true, members: 1, who: 'admin' });
 const verdictOf = (snapshot: ClusterSnapshot): Verdict => assess(snapshot, snapshot.observedAtMs);

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
-import { startSim } from '../../../sim/sim.ts';
-import { identityFor } from '../../lxd/testing/connect.ts';
-import { startSilentServer } from '../../lxd/testing/servers.ts';
+import { identityFor } from '#core/lxd/testing/connect.ts';
+import { startSilentServer } from '#core/lxd/testing/servers.ts';
+import { startSim } from '#sim/sim.ts';
 
 /** Shorter than every timer and deadline that could keep the process alive. */
 const AT_ONCE_MS = 1000;

@@ -1,10 +1,10 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { startSim } from '../../../sim/sim.ts';
-import { type Watching, startCluster } from '../../../testing/watch.ts';
-import { changedCertificate } from '../../domain/access/trust.ts';
-import { assess } from '../../domain/verdict/assess.ts';
-import { createLxdClient } from '../../lxd/client.ts';
-import { identityFor } from '../../lxd/testing/connect.ts';
+import { changedCertificate } from '#core/domain/access/trust.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import { identityFor } from '#core/lxd/testing/connect.ts';
+import { startSim } from '#sim/sim.ts';
+import { type Watching, startCluster } from '#testing/watch.ts';
 
 async function begin(options: Parameters<typeof startCluster>[0] = {}) {
   const cluster = await startCluster({ instances: 0, ...options });

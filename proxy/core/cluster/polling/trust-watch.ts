@@ -3,16 +3,16 @@
  * demand.
  */
 
-import { hasNoRoute } from '../../domain/members/member-status.ts';
-import type { Authority } from '../../lxd/authority.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import type { Endpoints } from '../../lxd/endpoints.ts';
-import { fetchGrant } from '../../lxd/read/grant.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Grant } from '../../wire/grant.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { OtherCertificate, Trust } from '../../wire/trust.ts';
+import { hasNoRoute } from '#core/domain/members/member-status.ts';
+import type { Authority } from '#core/lxd/authority.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import type { Endpoints } from '#core/lxd/endpoints.ts';
+import { fetchGrant } from '#core/lxd/read/grant.ts';
+import { type Clock, isWithin } from '#core/util/clock.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Grant } from '#core/wire/grant.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { OtherCertificate, Trust } from '#core/wire/trust.ts';
 import { type RotatedCertificate, findRotatedCertificate } from './certificate-rotation.ts';
 import type { PollFailures } from './poll-failures.ts';
 import { type SlowPoll, startSlowPoll } from './slow-poll.ts';

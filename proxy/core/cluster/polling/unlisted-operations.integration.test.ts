@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { startCluster } from '../../../testing/watch.ts';
-import { MINUTE, SECOND } from '../../domain/testing/snapshots.ts';
+import { MINUTE, SECOND } from '#core/domain/testing/snapshots.ts';
+import { startCluster } from '#testing/watch.ts';
 
 async function begin(fails: (path: string) => boolean = () => false) {
   const cluster = await startCluster({ version: 'lxd-5.21', who: 'viewer', instances: 1 });

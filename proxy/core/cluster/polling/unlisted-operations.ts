@@ -4,16 +4,16 @@
  * lxd/operations.go.
  */
 
-import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { instanceNamesOf } from '../../domain/instances/instance-requests.ts';
-import { unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
-import { isInService } from '../../domain/members/member-status.ts';
-import type { ReadResult } from '../../lxd/read/read.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { instanceNamesOf } from '#core/domain/instances/instance-requests.ts';
+import { unreachableSinceMs } from '#core/domain/instances/unknown-instances.ts';
+import { isInService } from '#core/domain/members/member-status.ts';
+import type { ReadResult } from '#core/lxd/read/read.ts';
+import { type Clock, isWithin } from '#core/util/clock.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 type UnlistedDeps = {
   known(): readonly Operation[];

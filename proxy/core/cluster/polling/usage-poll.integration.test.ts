@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type Watching, startCluster } from '../../../testing/watch.ts';
-import { identityFor } from '../../lxd/testing/connect.ts';
+import { identityFor } from '#core/lxd/testing/connect.ts';
+import { type Watching, startCluster } from '#testing/watch.ts';
 
 const countRequests = ({ asked }: Watching): number =>
   asked.filter(({ path }) => path === '/1.0/metrics').length;

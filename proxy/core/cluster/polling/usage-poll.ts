@@ -1,17 +1,17 @@
 /** Polls each member for the CPU and memory usage of its instances. */
 
-import { metricsMeasurePools } from '../../domain/server-behavior.ts';
-import { FIRST_METRICS_MS } from '../../domain/server-timings.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import { type CostlyRequests, MAX_OPEN_MS } from '../../lxd/costly-requests.ts';
-import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
-import { fetchTrustEntry } from '../../lxd/read/grant.ts';
-import { type MetricsResponse, fetchInstanceCounters } from '../../lxd/read/metrics.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import { err, ok } from '../../util/result.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
+import { metricsMeasurePools } from '#core/domain/server-behavior.ts';
+import { FIRST_METRICS_MS } from '#core/domain/server-timings.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { type CostlyRequests, MAX_OPEN_MS } from '#core/lxd/costly-requests.ts';
+import type { Endpoints, ListedMember } from '#core/lxd/endpoints.ts';
+import { fetchTrustEntry } from '#core/lxd/read/grant.ts';
+import { type MetricsResponse, fetchInstanceCounters } from '#core/lxd/read/metrics.ts';
+import { type Clock, isWithin } from '#core/util/clock.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { missingExtension } from '../state/part.ts';
 import { hungPoolOf } from '../state/unread-pools.ts';

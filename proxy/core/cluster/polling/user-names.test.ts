@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { lifecycle } from '../../domain/testing/snapshots.ts';
-import { systemClock } from '../../util/clock.ts';
-import { err, ok } from '../../util/result.ts';
+import { lifecycle } from '#core/domain/testing/snapshots.ts';
+import { systemClock } from '#core/util/clock.ts';
+import { err, ok } from '#core/util/result.ts';
 import { type UserNamesDeps, createUserNames } from './user-names.ts';
 
 const FINGERPRINT = '3e'.repeat(32);

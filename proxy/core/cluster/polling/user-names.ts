@@ -1,11 +1,11 @@
 /** Remembers the names of the users behind events and operations. Nothing waits for a lookup. */
 
-import { isFingerprint } from '../../domain/activity/operator.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import type { Result } from '../../util/result.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { isFingerprint } from '#core/domain/activity/operator.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { type Clock, isWithin } from '#core/util/clock.ts';
+import type { Result } from '#core/util/result.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 
 const RETRY_MS = MINUTE_MS;
 const MAX_USERS = 1000;

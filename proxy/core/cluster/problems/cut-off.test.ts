@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { isOpenProblem, isWithdrawn } from '../../domain/problems/record.ts';
-import { availability } from '../../domain/summary/availability.ts';
+import { isOpenProblem, isWithdrawn } from '#core/domain/problems/record.ts';
+import { availability } from '#core/domain/summary/availability.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -11,10 +11,10 @@ import {
   online,
   silent,
   snapshotOf,
-} from '../../domain/testing/snapshots.ts';
-import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
-import { assess } from '../../domain/verdict/assess.ts';
-import type { ClusterSnapshot, Probe } from '../../wire/snapshot.ts';
+} from '#core/domain/testing/snapshots.ts';
+import { span, statusHistoryOf } from '#core/domain/testing/status-history.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { ClusterSnapshot, Probe } from '#core/wire/snapshot.ts';
 import { trackProblems } from './tracker.ts';
 
 const dark = silent({ forMs: MINUTE });

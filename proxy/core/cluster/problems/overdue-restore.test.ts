@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { InstanceEvidence } from '../../domain/instances/instance-evidence.ts';
-import { asUnobserved } from '../../domain/problems/record.ts';
-import { third, three } from '../../domain/testing/reasons.ts';
+import type { InstanceEvidence } from '#core/domain/instances/instance-evidence.ts';
+import { asUnobserved } from '#core/domain/problems/record.ts';
+import { third, three } from '#core/domain/testing/reasons.ts';
 import {
   DAY,
   MINUTE,
@@ -11,12 +11,12 @@ import {
   failed,
   silent,
   snapshotOf,
-} from '../../domain/testing/snapshots.ts';
-import type { Disruption, Outage } from '../../wire/disruption.ts';
-import type { MaintenanceSummary } from '../../wire/maintenance-summary.ts';
-import type { Maintenance } from '../../wire/maintenance.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { Disruption, Outage } from '#core/wire/disruption.ts';
+import type { MaintenanceSummary } from '#core/wire/maintenance-summary.ts';
+import type { Maintenance } from '#core/wire/maintenance.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot, Member, Since } from '#core/wire/snapshot.ts';
 import { trackProblems } from './tracker.ts';
 
 const ago = (minutes: number): number => NOW_MS - minutes * MINUTE;

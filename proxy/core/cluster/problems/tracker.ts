@@ -1,10 +1,10 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { areInstancesLive, isFresh } from '../../domain/freshness.ts';
-import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
-import { detectPastProblems, detectProblems } from '../../domain/problems/detect.ts';
-import type { Detected } from '../../domain/problems/finding.ts';
+import { areInstancesLive, isFresh } from '#core/domain/freshness.ts';
+import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
+import { detectPastProblems, detectProblems } from '#core/domain/problems/detect.ts';
+import type { Detected } from '#core/domain/problems/finding.ts';
 import {
   isRetrospective,
   LEVEL_RANK,
@@ -16,14 +16,14 @@ import {
   isMemberOutage,
   isOpenProblem,
   isWithdrawn,
-} from '../../domain/problems/record.ts';
-import { isListReadable } from '../../domain/problems/recovery.ts';
-import { KINDS } from '../../domain/problems/registry.ts';
-import { type Situation, situationOf } from '../../domain/problems/situation.ts';
-import { detectUnrecorded, startKeysOf } from '../../domain/problems/unrecorded.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Since } from '../../wire/since.ts';
-import type { ClusterSnapshot, ProblemStartTimes } from '../../wire/snapshot.ts';
+} from '#core/domain/problems/record.ts';
+import { isListReadable } from '#core/domain/problems/recovery.ts';
+import { KINDS } from '#core/domain/problems/registry.ts';
+import { type Situation, situationOf } from '#core/domain/problems/situation.ts';
+import { detectUnrecorded, startKeysOf } from '#core/domain/problems/unrecorded.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { ClusterSnapshot, ProblemStartTimes } from '#core/wire/snapshot.ts';
 
 /** The evidence of planned work can arrive this much later than its effect. */
 const LATE_PLAN_MS = 15_000;

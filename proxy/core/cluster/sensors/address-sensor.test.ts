@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { MINUTE, NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { MINUTE, NOW_MS, instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { applyAddresses, applyInstance, createTarget } from '../inspection/target.ts';
 import { trackProblems } from '../problems/tracker.ts';
 import { createInstances } from '../state/instances.ts';

@@ -1,16 +1,16 @@
 /** Finds the watched instances that run without the address that they had, from the addresses read for search. */
 
-import type { MonitoringConfig } from '../../config/options/monitoring.ts';
-import { areInstancesLive } from '../../domain/freshness.ts';
-import { isWatched } from '../../domain/instances/instance-watch.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import { isOpenProblem } from '../../domain/problems/record.ts';
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensor-reading.ts';
-import type { AddressesFact } from '../../history/stored/instance.ts';
-import type { ProblemSubject } from '../../wire/incident.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { MonitoringConfig } from '#core/config/options/monitoring.ts';
+import { areInstancesLive } from '#core/domain/freshness.ts';
+import { isWatched } from '#core/domain/instances/instance-watch.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import { isOpenProblem } from '#core/domain/problems/record.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
+import type { AddressesFact } from '#core/history/stored/instance.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { InspectionPoll } from '../inspection/inspection-poll.ts';
 import { isStarted } from '../inspection/snapshot-policy.ts';
 import { type Target, isBooting } from '../inspection/target.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { OperationSchema } from '../../lxd/read/operations.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import { NOW_MS, instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { OperationSchema } from '#core/lxd/read/operations.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { trackProblems } from '../problems/tracker.ts';
 import { createBackupSensor } from './backup-sensor.ts';
 import { readSensors } from './sensor.ts';

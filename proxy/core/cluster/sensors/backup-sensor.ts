@@ -1,20 +1,20 @@
 /** Finds the watched instances whose latest known backup or export has failed. */
 
-import { hasFailed, isBackup, isFinal } from '../../domain/activity/operation.ts';
-import { areInstancesLive } from '../../domain/freshness.ts';
-import { type Identity, indexByIdentity } from '../../domain/instances/identity.ts';
-import { hasSucceeded, instanceNamesOf } from '../../domain/instances/instance-requests.ts';
-import { isWatched } from '../../domain/instances/instance-watch.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import type { Recovery } from '../../domain/problems/finding.ts';
-import { isOpenProblem } from '../../domain/problems/record.ts';
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensor-reading.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { hasFailed, isBackup, isFinal } from '#core/domain/activity/operation.ts';
+import { areInstancesLive } from '#core/domain/freshness.ts';
+import { type Identity, indexByIdentity } from '#core/domain/instances/identity.ts';
+import { hasSucceeded, instanceNamesOf } from '#core/domain/instances/instance-requests.ts';
+import { isWatched } from '#core/domain/instances/instance-watch.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import type { Recovery } from '#core/domain/problems/finding.ts';
+import { isOpenProblem } from '#core/domain/problems/record.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 import type { Sensor } from './sensor.ts';
 

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
-import { type CephScene as Scene, DEGRADED, cephResponses } from '../../../testing/ceph-metrics.ts';
-import { currentAccount } from '../../domain/account/recorded.ts';
-import { isFault } from '../../domain/problems/interval.ts';
-import { reasonsOf } from '../../domain/problems/reasons.ts';
-import { situationOf } from '../../domain/problems/situation.ts';
+import { currentAccount } from '#core/domain/account/recorded.ts';
+import { isFault } from '#core/domain/problems/interval.ts';
+import { reasonsOf } from '#core/domain/problems/reasons.ts';
+import { situationOf } from '#core/domain/problems/situation.ts';
 import {
   MINUTE,
   SECOND,
@@ -11,7 +10,8 @@ import {
   evacuated,
   offline,
   threeHealthy,
-} from '../../domain/testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
+import { type CephScene as Scene, DEGRADED, cephResponses } from '#testing/ceph-metrics.ts';
 import { createCephSensor } from './ceph-sensor.ts';
 import { TrackedSensor } from './testing/tracked-sensor.ts';
 

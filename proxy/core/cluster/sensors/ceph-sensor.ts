@@ -1,18 +1,18 @@
 /** Reads the health of Ceph, if the cluster has a `ceph` section. */
 
-import type { CephConfig } from '../../config/options/ceph.ts';
-import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../config/options/maintenance-checks.ts';
-import { isEvacuatedByOperator } from '../../domain/maintenance/maintenance.ts';
-import { CLUSTER } from '../../domain/problems/kind.ts';
-import { isOpenProblem } from '../../domain/problems/record.ts';
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';
-import { type CephFault, cephFaultsOf, isBlocking, poolsAffectedBy } from '../../domain/resources/ceph.ts';
-import { poolUserParams } from '../../domain/resources/pool-users.ts';
-import { CEPH_INTERVAL_MS } from '../../domain/server-timings.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { CephConfig } from '#core/config/options/ceph.ts';
+import { DEFAULT_MAINTENANCE_WAIT_MS } from '#core/config/options/maintenance-checks.ts';
+import { isEvacuatedByOperator } from '#core/domain/maintenance/maintenance.ts';
+import { CLUSTER } from '#core/domain/problems/kind.ts';
+import { isOpenProblem } from '#core/domain/problems/record.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import type { SensorReading, Symptom } from '#core/domain/problems/sensor-reading.ts';
+import { type CephFault, cephFaultsOf, isBlocking, poolsAffectedBy } from '#core/domain/resources/ceph.ts';
+import { poolUserParams } from '#core/domain/resources/pool-users.ts';
+import { CEPH_INTERVAL_MS } from '#core/domain/server-timings.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { type CephState, type Collection, isOverdue, nextCephState } from '../ceph/collections.ts';
 import type { CephRound } from '../ceph/managers.ts';
 import type { Sensor } from './sensor.ts';

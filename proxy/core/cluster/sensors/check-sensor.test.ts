@@ -7,8 +7,8 @@ import {
   evacuated,
   failed,
   threeHealthy,
-} from '../../domain/testing/snapshots.ts';
-import { type Result, err, ok } from '../../util/result.ts';
+} from '#core/domain/testing/snapshots.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { createCheckSensor } from './check-sensor.ts';
 import { TrackedSensor } from './testing/tracked-sensor.ts';
 

@@ -1,16 +1,16 @@
 /** Runs the HTTP checks that have an interval. Only the status is recorded, because anything else can be secret. */
 
-import type { MaintenanceCheck } from '../../config/config.ts';
-import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../config/options/maintenance-checks.ts';
-import { isEvacuatedByOperator } from '../../domain/maintenance/maintenance.ts';
-import { CLUSTER, subjectOf } from '../../domain/problems/kind.ts';
-import { isOpenProblem } from '../../domain/problems/record.ts';
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensor-reading.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import { isPassingStatus } from '../../outbound/check.ts';
-import type { Result } from '../../util/result.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { MaintenanceCheck } from '#core/config/config.ts';
+import { DEFAULT_MAINTENANCE_WAIT_MS } from '#core/config/options/maintenance-checks.ts';
+import { isEvacuatedByOperator } from '#core/domain/maintenance/maintenance.ts';
+import { CLUSTER, subjectOf } from '#core/domain/problems/kind.ts';
+import { isOpenProblem } from '#core/domain/problems/record.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { isPassingStatus } from '#core/outbound/check.ts';
+import type { Result } from '#core/util/result.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Sensor } from './sensor.ts';
 import { type Streak, extendStreak, hasLasted } from './streak.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MINUTE, SECOND } from '../../domain/testing/snapshots.ts';
+import { MINUTE, SECOND } from '#core/domain/testing/snapshots.ts';
 import { createClockSensor } from './clock-sensor.ts';
 import { TrackedSensor } from './testing/tracked-sensor.ts';
 

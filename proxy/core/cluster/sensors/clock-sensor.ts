@@ -1,11 +1,11 @@
 /** Compares the members' clocks with each other, using the `Date` header of the probe responses. */
 
-import { subjectOf } from '../../domain/problems/kind.ts';
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';
-import { SKEW_WARNING_MS } from '../../domain/server-timings.ts';
-import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { subjectOf } from '#core/domain/problems/kind.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import type { SensorReading, Symptom } from '#core/domain/problems/sensor-reading.ts';
+import { SKEW_WARNING_MS } from '#core/domain/server-timings.ts';
+import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Sensor } from './sensor.ts';
 import { type Streak, extendStreak, hasLasted } from './streak.ts';
 

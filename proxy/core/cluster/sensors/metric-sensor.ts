@@ -1,16 +1,16 @@
 /** Applies a rule to the metrics of every running instance. */
 
-import type { MonitoringConfig } from '../../config/config.ts';
-import { MAX_UNWATCHED_PROBLEMS } from '../../domain/instances/instance-problems.ts';
-import { isWatched } from '../../domain/instances/instance-watch.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import type { Recovery } from '../../domain/problems/finding.ts';
-import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { InstanceCounters } from '../../lxd/read/metrics.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { Since } from '../../wire/since.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { MonitoringConfig } from '#core/config/config.ts';
+import { MAX_UNWATCHED_PROBLEMS } from '#core/domain/instances/instance-problems.ts';
+import { isWatched } from '#core/domain/instances/instance-watch.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import type { Recovery } from '#core/domain/problems/finding.ts';
+import type { SensorReading, Symptom } from '#core/domain/problems/sensor-reading.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { MemberCounters } from '../state/instance-usage.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import type { Sensor } from './sensor.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { instance } from '../../domain/testing/snapshots.ts';
+import { instance } from '#core/domain/testing/snapshots.ts';
 import { type Group, mergeAlike } from './mount-groups.ts';
 import { type Attachment, looksAlike } from './mount-identity.ts';
 

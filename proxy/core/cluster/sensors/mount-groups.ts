@@ -1,6 +1,6 @@
 /** Groups the mounts that look alike, without comparing every pair of them. */
 
-import { classOf } from '../../domain/resources/file-systems.ts';
+import { classOf } from '#core/domain/resources/file-systems.ts';
 import { type Attachment, hasRealDevice, isHostPath, looksAlike } from './mount-identity.ts';
 
 export type Group<T> = [T, ...T[]];

@@ -1,11 +1,11 @@
 /** Decides which mounts are one file system. The metrics have no ID for that. */
 
 import { createHash } from 'node:crypto';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { type Mount, classOf, isClose, isLimitedBy } from '../../domain/resources/file-systems.ts';
-import type { PoolSpace } from '../../wire/member-metrics.ts';
-import type { DiskDevice, MonitoredInstance } from '../../wire/placement.ts';
-import type { PoolTotal } from '../../wire/snapshot.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { type Mount, classOf, isClose, isLimitedBy } from '#core/domain/resources/file-systems.ts';
+import type { PoolSpace } from '#core/wire/member-metrics.ts';
+import type { DiskDevice, MonitoredInstance } from '#core/wire/placement.ts';
+import type { PoolTotal } from '#core/wire/snapshot.ts';
 
 /** `device` is undefined for a file system that a VM has mounted itself. */
 export type Attachment = { instance: MonitoredInstance; mount: Mount; device: DiskDevice | undefined };

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Disk, Mount } from '../../domain/resources/file-systems.ts';
-import { MINUTE, instance, member, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { ok } from '../../util/result.ts';
-import type { DiskDevice, MonitoredInstance } from '../../wire/placement.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { Disk, Mount } from '#core/domain/resources/file-systems.ts';
+import { MINUTE, instance, member, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { ok } from '#core/util/result.ts';
+import type { DiskDevice, MonitoredInstance } from '#core/wire/placement.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { trackProblems } from '../problems/tracker.ts';
 import { createInstanceUsage } from '../state/instance-usage.ts';
 import { createInstances } from '../state/instances.ts';

@@ -3,21 +3,21 @@
  * system. It names one instance, and passes to another only when that one no longer reports it.
  */
 
-import type { MonitoringConfig } from '../../config/config.ts';
-import { qualifiedName } from '../../domain/instances/instance-name.ts';
-import { isWatched } from '../../domain/instances/instance-watch.ts';
-import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
-import type { Described, Recovery } from '../../domain/problems/finding.ts';
-import { isOpenProblem } from '../../domain/problems/record.ts';
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensor-reading.ts';
-import { classOf } from '../../domain/resources/file-systems.ts';
-import { poolSpacesOf } from '../../domain/resources/pools.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Since } from '../../wire/since.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { MonitoringConfig } from '#core/config/config.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { isWatched } from '#core/domain/instances/instance-watch.ts';
+import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import type { Described, Recovery } from '#core/domain/problems/finding.ts';
+import { isOpenProblem } from '#core/domain/problems/record.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
+import { classOf } from '#core/domain/resources/file-systems.ts';
+import { poolSpacesOf } from '#core/domain/resources/pools.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { deviceAt } from '../state/instance-disks.ts';
 import { type MemberCounters, diskShare } from '../state/instance-usage.ts';
 import { type MetricSources, isRecovery, scanMetrics, whenUnlisted } from './metric-sensor.ts';

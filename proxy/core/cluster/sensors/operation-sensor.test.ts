@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DAY, MINUTE, NOW_MS, operation } from '../../domain/testing/snapshots.ts';
+import { DAY, MINUTE, NOW_MS, operation } from '#core/domain/testing/snapshots.ts';
 import { createOperationSensor } from './operation-sensor.ts';
 import { TrackedSensor } from './testing/tracked-sensor.ts';
 

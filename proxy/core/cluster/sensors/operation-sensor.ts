@@ -1,13 +1,13 @@
 /** Finds operations that report no progress. */
 
-import { isFinal } from '../../domain/activity/operation.ts';
-import { isReadingFresh } from '../../domain/freshness.ts';
-import { CLUSTER } from '../../domain/problems/kind.ts';
-import { STALLED_AFTER_MS } from '../../domain/problems/kinds/operation-stuck.ts';
-import { byReading } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensor-reading.ts';
-import type { ProblemSubject } from '../../wire/incident.ts';
-import type { Operation } from '../../wire/operation.ts';
+import { isFinal } from '#core/domain/activity/operation.ts';
+import { isReadingFresh } from '#core/domain/freshness.ts';
+import { CLUSTER } from '#core/domain/problems/kind.ts';
+import { STALLED_AFTER_MS } from '#core/domain/problems/kinds/operation-stuck.ts';
+import { byReading } from '#core/domain/problems/recovery.ts';
+import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import type { Sensor } from './sensor.ts';
 
 /** Consoles, sessions and tokens last as long as their user wants. A command without WebSockets is a task. */

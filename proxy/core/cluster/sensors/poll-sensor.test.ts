@@ -7,7 +7,7 @@ import {
   shuttingDownFor,
   snapshotOf,
   threeHealthy,
-} from '../../domain/testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
 import { createPollSensor } from './poll-sensor.ts';
 
 it.each([

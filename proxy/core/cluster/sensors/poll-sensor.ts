@@ -1,13 +1,13 @@
 /** Reports the polls that keep failing while the cluster responds. */
 
-import { listParams, namesIn } from '../../domain/instances/instance-lists.ts';
-import { CLUSTER } from '../../domain/problems/kind.ts';
-import { QUIET_POLLS, type QuietPoll, isQuietPoll } from '../../domain/problems/kinds/not-monitored.ts';
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensor-reading.ts';
-import { metricsMeasurePools } from '../../domain/server-behavior.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { listParams, namesIn } from '#core/domain/instances/instance-lists.ts';
+import { CLUSTER } from '#core/domain/problems/kind.ts';
+import { QUIET_POLLS, type QuietPoll, isQuietPoll } from '#core/domain/problems/kinds/not-monitored.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
+import { metricsMeasurePools } from '#core/domain/server-behavior.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { PollFailures } from '../polling/poll-failures.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { hungPoolOf } from '../state/unread-pools.ts';

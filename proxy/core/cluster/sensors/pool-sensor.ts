@@ -1,11 +1,11 @@
 /** Reports the pools that cannot be read on members that respond. */
 
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensor-reading.ts';
-import { poolUserParams } from '../../domain/resources/pool-users.ts';
-import { poolSpacesOf } from '../../domain/resources/pools.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
+import { poolUserParams } from '#core/domain/resources/pool-users.ts';
+import { poolSpacesOf } from '#core/domain/resources/pools.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import type { UnreadPool } from '../state/unread-pools.ts';
 import { type ReadableSince, trackReadable } from './readable.ts';

@@ -1,6 +1,6 @@
-import { isDatabaseFailing, isMemberListCurrent } from '../../domain/database/reachability.ts';
-import { isInService } from '../../domain/members/member-status.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { isDatabaseFailing, isMemberListCurrent } from '#core/domain/database/reachability.ts';
+import { isInService } from '#core/domain/members/member-status.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /** The time since which requests should have worked, by member. The empty name stands for the whole cluster. */
 export type ReadableSince = ReadonlyMap<string, number>;

@@ -1,11 +1,11 @@
-import type { MonitoringConfig } from '../../config/config.ts';
+import type { MonitoringConfig } from '#core/config/config.ts';
 import {
   SENSOR_CODES,
   type SensorCode,
   type SensorReading,
   type SensorReadings,
-} from '../../domain/problems/sensor-reading.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+} from '#core/domain/problems/sensor-reading.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /** Runs before every snapshot is published, so it must reuse its result while its input is unchanged. */
 export type Sensor = (snapshot: ClusterSnapshot, config: MonitoringConfig) => SensorReading;

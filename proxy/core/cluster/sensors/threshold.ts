@@ -1,6 +1,6 @@
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import { percentOf } from '../../domain/resources/usage.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import { percentOf } from '#core/domain/resources/usage.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
 import type { MetricInput, MetricResult } from './metric-sensor.ts';
 
 const DEFAULT_THRESHOLD = 0.95;

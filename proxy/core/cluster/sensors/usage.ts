@@ -1,11 +1,11 @@
 /** The rules for OOM kills, and for the memory and the file systems of an instance. */
 
-import { qualifiedName } from '../../domain/instances/instance-name.ts';
-import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensor-reading.ts';
-import { isLimitedBy } from '../../domain/resources/file-systems.ts';
-import { poolSpacesOf } from '../../domain/resources/pools.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { RECOVERED } from '#core/domain/problems/recovery.ts';
+import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
+import { isLimitedBy } from '#core/domain/resources/file-systems.ts';
+import { poolSpacesOf } from '#core/domain/resources/pools.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { OOM_RETENTION_MS, diskShare, guestMemoryShare } from '../state/instance-usage.ts';
 import {
   type MetricInput,

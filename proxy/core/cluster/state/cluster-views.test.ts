@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { MAX_CHANGES } from '../../domain/activity/limits.ts';
-import { applyDelta } from '../../domain/delta.ts';
+import { MAX_CHANGES } from '#core/domain/activity/limits.ts';
+import { applyDelta } from '#core/domain/delta.ts';
 import {
   POLL_INTERVAL_MS,
   NOW_MS,
@@ -10,9 +10,9 @@ import {
   pendingPart,
   snapshotOf,
   threeHealthy,
-} from '../../domain/testing/snapshots.ts';
-import type { ClusterView, Delta } from '../../wire/delta.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { ClusterView, Delta } from '#core/wire/delta.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { type ClusterViews, type RestoredViewState, createClusterViews } from './cluster-views.ts';
 import { shiftTimestamps } from './shift-timestamps.ts';
 

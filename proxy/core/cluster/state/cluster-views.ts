@@ -2,13 +2,13 @@
  * Stores the current view of every cluster, computes the changes between snapshots and notifies listeners.
  */
 
-import { type TimedVerdict, timedVerdictOf } from '../../domain/activity/diff.ts';
-import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
-import { deltaOf } from '../../domain/delta.ts';
-import { flappingOf } from '../../domain/problems/flapping.ts';
-import type { ClusterView, Delta } from '../../wire/delta.ts';
-import type { LifecycleEvent, RecordedEvent } from '../../wire/event.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { type TimedVerdict, timedVerdictOf } from '#core/domain/activity/diff.ts';
+import { MAX_CHANGES, MAX_EVENTS } from '#core/domain/activity/limits.ts';
+import { deltaOf } from '#core/domain/delta.ts';
+import { flappingOf } from '#core/domain/problems/flapping.ts';
+import type { ClusterView, Delta } from '#core/wire/delta.ts';
+import type { LifecycleEvent, RecordedEvent } from '#core/wire/event.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { judge } from '../conclude.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NOW_MS, SECOND, online, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { NOW_MS, SECOND, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { createCurrentSnapshot } from './current-snapshot.ts';
 
 const [one, two] = [online('node-1'), online('node-2')];

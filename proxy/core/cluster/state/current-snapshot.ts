@@ -3,8 +3,8 @@
  * copying a list of 1,000 members for each of 500 probes per second would cost more than the probes.
  */
 
-import type { ListedMember } from '../../lxd/endpoints.ts';
-import type { ClusterSnapshot, Member, SlowPollState, SlowPolls } from '../../wire/snapshot.ts';
+import type { ListedMember } from '#core/lxd/endpoints.ts';
+import type { ClusterSnapshot, Member, SlowPollState, SlowPolls } from '#core/wire/snapshot.ts';
 import { type TimedProbeFinding, type ProbeFinding, withProbes, withSlowPollState } from './snapshot.ts';
 
 export type CurrentSnapshot = {

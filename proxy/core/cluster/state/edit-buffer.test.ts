@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { actorOf } from '../../domain/activity/operator.ts';
-import { describeEdit } from '../../domain/edits/differences.ts';
-import { withoutEchoes } from '../../domain/edits/echoes.ts';
-import { instance, lifecycle } from '../../domain/testing/snapshots.ts';
-import { reduceSettings, withSettings } from '../../lxd/read/instance-settings.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
+import { actorOf } from '#core/domain/activity/operator.ts';
+import { describeEdit } from '#core/domain/edits/differences.ts';
+import { withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { instance, lifecycle } from '#core/domain/testing/snapshots.ts';
+import { reduceSettings, withSettings } from '#core/lxd/read/instance-settings.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
 import { createEditBuffer } from './edit-buffer.ts';
 import { createInstances } from './instances.ts';
 

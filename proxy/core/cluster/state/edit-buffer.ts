@@ -3,7 +3,7 @@
  * Detection does not wait for them.
  */
 
-import { MAX_EVENTS } from '../../domain/activity/limits.ts';
+import { MAX_EVENTS } from '#core/domain/activity/limits.ts';
 import {
   EVENT_LAG_MS,
   type ReadingPair,
@@ -11,14 +11,14 @@ import {
   attributeEdits,
   hasOnlyOwnDifferences,
   usesProfile,
-} from '../../domain/edits/attribution.ts';
-import type { Settings } from '../../domain/edits/differences.ts';
-import { instanceOf } from '../../domain/instances/instance-events.ts';
-import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
-import { SECOND_MS } from '../../domain/time.ts';
-import { settingsOf } from '../../lxd/read/instance-settings.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
+} from '#core/domain/edits/attribution.ts';
+import type { Settings } from '#core/domain/edits/differences.ts';
+import { instanceOf } from '#core/domain/instances/instance-events.ts';
+import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import { settingsOf } from '#core/lxd/read/instance-settings.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import type { Instances } from './instances.ts';
 
 /** The group of the profiles' edits, and of the events that they can have caused. */

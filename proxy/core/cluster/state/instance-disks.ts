@@ -1,11 +1,11 @@
 /** Matches the file systems in an instance's metrics with its disk devices. */
 
 import { posix } from 'node:path';
-import { type Disk, type Mount, usableBytesOf } from '../../domain/resources/file-systems.ts';
-import type { InstanceCounters } from '../../lxd/read/metrics.ts';
-import type { StoragePool } from '../../wire/detail.ts';
-import type { InstanceUsage } from '../../wire/instance-usage.ts';
-import type { DiskDevice, MonitoredInstance } from '../../wire/placement.ts';
+import { type Disk, type Mount, usableBytesOf } from '#core/domain/resources/file-systems.ts';
+import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
+import type { StoragePool } from '#core/wire/detail.ts';
+import type { InstanceUsage } from '#core/wire/instance-usage.ts';
+import type { DiskDevice, MonitoredInstance } from '#core/wire/placement.ts';
 
 /** Returns undefined for a file system that a VM has mounted itself. A container reports the path as it was typed. */
 export function deviceAt({ disks }: MonitoredInstance, path: string): DiskDevice | undefined {

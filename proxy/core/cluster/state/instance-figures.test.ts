@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { NOW_MS, instance, vitals } from '../../domain/testing/snapshots.ts';
-import type { InstanceCounters } from '../../lxd/read/metrics.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { NOW_MS, instance, vitals } from '#core/domain/testing/snapshots.ts';
+import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { withInstanceFigures } from './instance-figures.ts';
 
 // What LXD 6.9 reports for a `dir` pool on ext4 once writes fail.

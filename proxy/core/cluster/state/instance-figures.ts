@@ -1,12 +1,12 @@
 /** Adds to a member's metrics what only the metrics of its instances show. */
 
-import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
-import { reservedBytesOf } from '../../domain/resources/file-systems.ts';
-import { poolMetricsOf, poolSpacesOf } from '../../domain/resources/pools.ts';
-import type { InstanceCounters } from '../../lxd/read/metrics.ts';
-import type { StoragePool } from '../../wire/detail.ts';
-import type { MemberMetrics, PoolSpace } from '../../wire/member-metrics.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { reservedBytesOf } from '#core/domain/resources/file-systems.ts';
+import { poolMetricsOf, poolSpacesOf } from '#core/domain/resources/pools.ts';
+import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
+import type { StoragePool } from '#core/wire/detail.ts';
+import type { MemberMetrics, PoolSpace } from '#core/wire/member-metrics.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { volumesOn } from './instance-disks.ts';
 import { type MemberCounters, WITH_PROCESSES, usedBytes } from './instance-usage.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { InstanceCounters } from '../../lxd/read/metrics.ts';
-import { err, ok } from '../../util/result.ts';
+import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
+import { err, ok } from '#core/util/result.ts';
 import { createInstanceUsage } from './instance-usage.ts';
 
 const MINUTE = 60_000;

@@ -1,15 +1,15 @@
 /** The latest CPU and memory readings of instances, by member. */
 
-import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
-import { type Disk, usableBytesOf } from '../../domain/resources/file-systems.ts';
-import { DISTINCT_METRICS_MS } from '../../domain/server-timings.ts';
-import type { InstanceCounters } from '../../lxd/read/metrics.ts';
-import type { Result } from '../../util/result.ts';
-import type { StoragePool } from '../../wire/detail.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '../../wire/instance-usage.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { Failure, PartState } from '../../wire/snapshot.ts';
+import { compareInstances, instanceId } from '#core/domain/instances/instance.ts';
+import { type Disk, usableBytesOf } from '#core/domain/resources/file-systems.ts';
+import { DISTINCT_METRICS_MS } from '#core/domain/server-timings.ts';
+import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
+import type { Result } from '#core/util/result.ts';
+import type { StoragePool } from '#core/wire/detail.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '#core/wire/instance-usage.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { Failure, PartState } from '#core/wire/snapshot.ts';
 import { disksOf, withWritableDisks } from './instance-disks.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';

@@ -1,6 +1,6 @@
-import { countByMember } from '../../domain/instances/instance.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { InstanceCounts } from '../../wire/member-metrics.ts';
+import { countByMember } from '#core/domain/instances/instance.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { InstanceCounts } from '#core/wire/member-metrics.ts';
 
 type MemberIndex = { instances: Map<string, readonly Instance[]>; counts: Map<string, InstanceCounts> };
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MINUTE, NOW_MS, instance, offline } from '../../domain/testing/snapshots.ts';
+import { MINUTE, NOW_MS, instance, offline } from '#core/domain/testing/snapshots.ts';
 import { openRecord } from '../transitions/open-interruptions.ts';
 import { createInstances } from './instances.ts';
 

@@ -1,18 +1,18 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
 
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { NO_INSTANCES, UNKNOWN, compareInstances, instanceId } from '../../domain/instances/instance.ts';
-import type { InstanceRecord } from '../../domain/instances/interruption.ts';
-import { restartOf } from '../../domain/instances/stop-evidence.ts';
-import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import type { SavedInstances } from '../../history/resume/saved-instances.ts';
-import type { AddressesFact } from '../../history/stored/instance.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { InstanceCounts } from '../../wire/member-metrics.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { NO_INSTANCES, UNKNOWN, compareInstances, instanceId } from '#core/domain/instances/instance.ts';
+import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
+import { restartOf } from '#core/domain/instances/stop-evidence.ts';
+import { asUnknown, isPlaceholder, unreachableSinceMs } from '#core/domain/instances/unknown-instances.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import type { SavedInstances } from '#core/history/resume/saved-instances.ts';
+import type { AddressesFact } from '#core/history/stored/instance.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { InstanceCounts } from '#core/wire/member-metrics.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
 
 type InstanceNote = Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { NOW_MS, answering, silent } from '../../domain/testing/snapshots.ts';
-import type { Probe } from '../../wire/snapshot.ts';
+import { NOW_MS, answering, silent } from '#core/domain/testing/snapshots.ts';
+import type { Probe } from '#core/wire/snapshot.ts';
 import { createLatencyTracker } from './latency-tracker.ts';
 
 /** Adds one latency every 2 s and returns the slow flag after each. */

@@ -1,6 +1,6 @@
 /** Tracks a member's baseline latency and detects when it is unusually slow. */
 
-import type { Probe } from '../../wire/snapshot.ts';
+import type { Probe } from '#core/wire/snapshot.ts';
 
 /**
  * A response is slow if it exceeds the baseline by both this factor and this margin. The margin absorbs

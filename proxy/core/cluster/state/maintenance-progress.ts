@@ -1,9 +1,9 @@
 /** Counts the instances that an evacuation or restore has moved or stopped so far. */
 
-import type { MaintenanceKind } from '../../domain/activity/operation.ts';
-import { instanceKey, isMoveCopy } from '../../domain/instances/instance-events.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { MaintenanceProgress } from '../../wire/maintenance.ts';
+import type { MaintenanceKind } from '#core/domain/activity/operation.ts';
+import { instanceKey, isMoveCopy } from '#core/domain/instances/instance-events.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { MaintenanceProgress } from '#core/wire/maintenance.ts';
 
 /**
  * The instances that an evacuation or restore will move, in their state at its start. Keyed by `instanceKey`.

@@ -3,14 +3,14 @@
  * and the member status on Incus 7.
  */
 
-import { shortFingerprint } from '../../domain/access/trust.ts';
-import { type MaintenanceKind, isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
-import { isFingerprint } from '../../domain/activity/operator.ts';
-import { isInService } from '../../domain/members/member-status.ts';
-import type { ActionRun } from '../../wire/action.ts';
-import type { Maintenance } from '../../wire/maintenance.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import { shortFingerprint } from '#core/domain/access/trust.ts';
+import { type MaintenanceKind, isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
+import { isFingerprint } from '#core/domain/activity/operator.ts';
+import { isInService } from '#core/domain/members/member-status.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import type { Maintenance } from '#core/wire/maintenance.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 
 /** An evacuation or restore as reported by one source. `id` is unique among all sources. */
 export type MaintenanceReport = Omit<Maintenance, 'progress'> & { member: string };

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { diff } from '../../domain/activity/diff.ts';
+import { diff } from '#core/domain/activity/diff.ts';
 import {
   NOW_MS,
   SECOND,
@@ -13,11 +13,11 @@ import {
   pollState,
   snapshotOf,
   threeHealthy,
-} from '../../domain/testing/snapshots.ts';
-import type { ActionRun } from '../../wire/action.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { ClusterSnapshot, Member, SlowPolls } from '../../wire/snapshot.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { ClusterSnapshot, Member, SlowPolls } from '#core/wire/snapshot.ts';
 import { createMaintenanceTracker } from './maintenance-tracker.ts';
 
 const running = operation('op', {

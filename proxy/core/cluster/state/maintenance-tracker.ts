@@ -3,18 +3,18 @@
  * Rollcall show the same state as the live view did.
  */
 
-import { actorOf } from '../../domain/activity/operator.ts';
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { instanceKey, instanceOf } from '../../domain/instances/instance-events.ts';
-import { UNKNOWN } from '../../domain/instances/instance.ts';
-import { isInService } from '../../domain/members/member-status.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import { CLOCK_SKEW_MS } from '../../domain/server-timings.ts';
-import type { ActionRun } from '../../wire/action.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Maintenance } from '../../wire/maintenance.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { actorOf } from '#core/domain/activity/operator.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
+import { UNKNOWN } from '#core/domain/instances/instance.ts';
+import { isInService } from '#core/domain/members/member-status.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import { CLOCK_SKEW_MS } from '#core/domain/server-timings.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Maintenance } from '#core/wire/maintenance.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { type Baseline, baselineOf, isActive, progressOf } from './maintenance-progress.ts';
 import {
   type MaintenanceReport,

@@ -3,13 +3,13 @@
  * so these fields appear at `?at=` and survive a restart.
  */
 
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import { resourceKey } from '../../domain/resources/unavailable.ts';
-import type { ResourceRef } from '../../lxd/read/availability.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import { MAX_DEPENDENT_INSTANCES, type UnavailableResource } from '../../wire/unavailable.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import { resourceKey } from '#core/domain/resources/unavailable.ts';
+import type { ResourceRef } from '#core/lxd/read/availability.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import { MAX_DEPENDENT_INSTANCES, type UnavailableResource } from '#core/wire/unavailable.ts';
 import type { MemberDetails } from './member-details.ts';
 
 /** A daemon that evacuates itself at shutdown exits right after the evacuation. */

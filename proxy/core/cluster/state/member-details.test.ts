@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { serverFacts } from '../../../testing/server-facts.ts';
-import { GIB, NOW_MS, SECOND, instance, member, online, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { err, ok } from '../../util/result.ts';
-import type { MemberState } from '../../wire/detail.ts';
-import { Hardware } from '../../wire/hardware.ts';
+import { GIB, NOW_MS, SECOND, instance, member, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { MemberState } from '#core/wire/detail.ts';
+import { Hardware } from '#core/wire/hardware.ts';
+import { serverFacts } from '#testing/server-facts.ts';
 import { type MemberDetails, createMemberDetails } from './member-details.ts';
 
 const URL_OF = (name: string): string => `https://${name}.example:8443`;

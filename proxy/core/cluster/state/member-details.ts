@@ -4,13 +4,13 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { compareInstances } from '../../domain/instances/instance.ts';
-import { isSameList } from '../../domain/members/predecessors.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import { poolSpacesOf, poolTotals } from '../../domain/resources/pools.ts';
-import type { ListedMember } from '../../lxd/endpoints.ts';
-import type { PoolUsage } from '../../lxd/read/pools.ts';
-import { err } from '../../util/result.ts';
+import { compareInstances } from '#core/domain/instances/instance.ts';
+import { isSameList } from '#core/domain/members/predecessors.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import { poolSpacesOf, poolTotals } from '#core/domain/resources/pools.ts';
+import type { ListedMember } from '#core/lxd/endpoints.ts';
+import type { PoolUsage } from '#core/lxd/read/pools.ts';
+import { err } from '#core/util/result.ts';
 import type {
   HardwareResponse,
   InstancesResponse,
@@ -19,13 +19,13 @@ import type {
   MemberState,
   ServerFacts,
   StoragePool,
-} from '../../wire/detail.ts';
-import type { Hardware } from '../../wire/hardware.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { InstanceCounts, MemberMetrics } from '../../wire/member-metrics.ts';
-import type { PlacementSettings } from '../../wire/placement.ts';
-import type { Series } from '../../wire/series.ts';
-import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
+} from '#core/wire/detail.ts';
+import type { Hardware } from '#core/wire/hardware.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { InstanceCounts, MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { PlacementSettings } from '#core/wire/placement.ts';
+import type { Series } from '#core/wire/series.ts';
+import type { ClusterSnapshot, Member, PartState } from '#core/wire/snapshot.ts';
 import { type Inspections, type SharedInspections, createInspections } from '../inspection/inspections.ts';
 import { withInstanceFigures } from './instance-figures.ts';
 import {

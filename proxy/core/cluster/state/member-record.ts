@@ -1,16 +1,16 @@
 /** The data reported by one member, and pure functions that derive metrics from it. */
 
-import { memoryConfigOf } from '../../domain/placement/memory.ts';
-import { memberMemoryOf } from '../../domain/resources/member-memory.ts';
-import { poolMetricsOf } from '../../domain/resources/pools.ts';
-import { share } from '../../domain/resources/usage.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { PoolUsage } from '../../lxd/read/pools.ts';
-import type { MemberPool, MemberState, ServerFacts, StoragePool } from '../../wire/detail.ts';
-import type { Hardware } from '../../wire/hardware.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { InstanceCounts, PoolSpace, MemberMetrics } from '../../wire/member-metrics.ts';
-import type { PartState } from '../../wire/snapshot.ts';
+import { memoryConfigOf } from '#core/domain/placement/memory.ts';
+import { memberMemoryOf } from '#core/domain/resources/member-memory.ts';
+import { poolMetricsOf } from '#core/domain/resources/pools.ts';
+import { share } from '#core/domain/resources/usage.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { PoolUsage } from '#core/lxd/read/pools.ts';
+import type { MemberPool, MemberState, ServerFacts, StoragePool } from '#core/wire/detail.ts';
+import type { Hardware } from '#core/wire/hardware.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { InstanceCounts, PoolSpace, MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { PartState } from '#core/wire/snapshot.ts';
 import { type CachedPart, EMPTY_PART } from './part.ts';
 import { type PoolReserve, withKnownReserve } from './pool-reserves.ts';
 import type { UnreadPools } from './unread-pools.ts';

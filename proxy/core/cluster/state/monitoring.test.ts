@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { snapshotOf } from '../../domain/testing/snapshots.ts';
+import { snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { withOfflineThreshold } from './monitoring.ts';
 
 const threshold = (offlineThresholdMs?: number) => (offlineThresholdMs ? { offlineThresholdMs } : {});

@@ -1,9 +1,9 @@
-import type { MonitoringConfig } from '../../config/config.ts';
-import { type WatchChoice, indexChoices } from '../../domain/instances/watch-choices.ts';
-import { DEFAULT_OFFLINE_THRESHOLD_S } from '../../domain/server-timings.ts';
-import { SECOND_MS } from '../../domain/time.ts';
-import type { PlacementSettings } from '../../wire/placement.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { MonitoringConfig } from '#core/config/config.ts';
+import { type WatchChoice, indexChoices } from '#core/domain/instances/watch-choices.ts';
+import { DEFAULT_OFFLINE_THRESHOLD_S } from '#core/domain/server-timings.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import type { PlacementSettings } from '#core/wire/placement.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /** Sensors reuse their results until the options are a new object, so a choice takes effect like a reload. */
 export const withWatchChoices = (

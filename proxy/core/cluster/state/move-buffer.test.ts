@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NOW_MS, SECOND, instance, lifecycle } from '../../domain/testing/snapshots.ts';
+import { NOW_MS, SECOND, instance, lifecycle } from '#core/domain/testing/snapshots.ts';
 import { createMoveBuffer } from './move-buffer.ts';
 
 const unread = (): number => 0;

@@ -3,11 +3,11 @@
  * target.
  */
 
-import { MAX_EVENTS } from '../../domain/activity/limits.ts';
-import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
+import { MAX_EVENTS } from '#core/domain/activity/limits.ts';
+import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '#core/domain/instances/instance-events.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
 
 const MAX_DELAY_MS = 3000;
 

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_OPERATIONS } from '../../domain/activity/limits.ts';
-import { countRunningOperations } from '../../domain/activity/operation.ts';
-import { MINUTE, NOW_MS, SECOND, operation } from '../../domain/testing/snapshots.ts';
-import type { Operation } from '../../wire/operation.ts';
+import { MAX_OPERATIONS } from '#core/domain/activity/limits.ts';
+import { countRunningOperations } from '#core/domain/activity/operation.ts';
+import { MINUTE, NOW_MS, SECOND, operation } from '#core/domain/testing/snapshots.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { createOperations } from './operations.ts';
 
 const running = (id: string, differs: Partial<Operation> = {}) => operation(id, differs);

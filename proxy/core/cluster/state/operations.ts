@@ -1,9 +1,9 @@
 /** Tracks a cluster's operations by merging the polled list with events. */
 
-import { MAX_OPERATIONS } from '../../domain/activity/limits.ts';
-import { compareOperations, isFinal } from '../../domain/activity/operation.ts';
-import { NO_LOCATION } from '../../domain/members/standalone.ts';
-import type { Operation } from '../../wire/operation.ts';
+import { MAX_OPERATIONS } from '#core/domain/activity/limits.ts';
+import { compareOperations, isFinal } from '#core/domain/activity/operation.ts';
+import { NO_LOCATION } from '#core/domain/members/standalone.ts';
+import type { Operation } from '#core/wire/operation.ts';
 
 /** Finished operations stay listed briefly so that users can see the result. */
 const FINISHED_RETENTION_MS = 30_000;

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { RunsOn } from '../../config/config.ts';
+import type { RunsOn } from '#core/config/config.ts';
 import {
   answering,
   instance,
@@ -9,11 +9,11 @@ import {
   pollState,
   silent,
   snapshotOf,
-} from '../../domain/testing/snapshots.ts';
-import type { NetworkIdentity } from '../../util/network-identity.ts';
-import type { OwnHost } from '../../wire/own-host.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { NetworkIdentity } from '#core/util/network-identity.ts';
+import type { OwnHost } from '#core/wire/own-host.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { createOwnHostLocator } from './own-host.ts';
 
 const MAC = '00:16:3e:aa:bb:cc';

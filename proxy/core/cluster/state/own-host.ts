@@ -1,12 +1,12 @@
 /** Finds the member or the instance that hosts this process. */
 
-import type { RunsOn } from '../../config/config.ts';
-import { isLoopback } from '../../config/values.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import type { NetworkIdentity } from '../../util/network-identity.ts';
-import type { OwnHost } from '../../wire/own-host.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { RunsOn } from '#core/config/config.ts';
+import { isLoopback } from '#core/config/values.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import type { NetworkIdentity } from '#core/util/network-identity.ts';
+import type { OwnHost } from '#core/wire/own-host.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 
 export type OwnHostDeps = {
   runsOn(): RunsOn | undefined;

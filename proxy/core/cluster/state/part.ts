@@ -3,9 +3,9 @@
  * success or failure.
  */
 
-import type { Fetched } from '../../lxd/read/read.ts';
-import type { Result } from '../../util/result.ts';
-import type { Failure, PartState } from '../../wire/snapshot.ts';
+import type { Fetched } from '#core/lxd/read/read.ts';
+import type { Result } from '#core/util/result.ts';
+import type { Failure, PartState } from '#core/wire/snapshot.ts';
 
 export const PENDING: PartState = {
   status: 'pending',

@@ -3,9 +3,9 @@
  * of btrfs changes with its metadata, so it is not kept.
  */
 
-import { isClose } from '../../domain/resources/file-systems.ts';
-import type { StoragePool } from '../../wire/detail.ts';
-import type { PoolSpace } from '../../wire/member-metrics.ts';
+import { isClose } from '#core/domain/resources/file-systems.ts';
+import type { StoragePool } from '#core/wire/detail.ts';
+import type { PoolSpace } from '#core/wire/member-metrics.ts';
 
 export type PoolReserve = { name: string; totalBytes: number; reservedBytes: number };
 

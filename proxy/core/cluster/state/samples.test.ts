@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { GIB, NOW_MS, answering, silent, vitals } from '../../domain/testing/snapshots.ts';
-import type { Probe } from '../../wire/snapshot.ts';
+import { GIB, NOW_MS, answering, silent, vitals } from '#core/domain/testing/snapshots.ts';
+import type { Probe } from '#core/wire/snapshot.ts';
 import { createSamples } from './samples.ts';
 
 const STEP_MS = 10_000;

@@ -1,8 +1,8 @@
 /** Stores one member's metrics for the last hour and day in memory. */
 
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
-import type { Series, SeriesRange } from '../../wire/series.ts';
-import type { Probe } from '../../wire/snapshot.ts';
+import type { MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { Series, SeriesRange } from '#core/wire/series.ts';
+import type { Probe } from '#core/wire/snapshot.ts';
 import { type TimeSeriesBuffer, createTimeSeriesBuffer } from './time-series-buffer.ts';
 
 /** The chart ranges that are kept in memory. Longer ranges are read from history. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MINUTE, NOW_MS, SECOND, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { MINUTE, NOW_MS, SECOND, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { shiftTimestamps } from './shift-timestamps.ts';
 
 const DAY_MS = 24 * 60 * MINUTE;

@@ -1,7 +1,7 @@
 /** Corrects the timestamps that this process wrote into a snapshot before the system clock jumped. */
 
-import { type MoveTime, withMovedTimes } from '../../util/moved-times.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { type MoveTime, withMovedTimes } from '#core/util/moved-times.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 
 /**
  * Shifts only timestamps between startup and the jump. Older ones came from an unknown clock, and newer ones are

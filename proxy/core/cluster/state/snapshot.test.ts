@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { serverFacts } from '../../../testing/server-facts.ts';
-import { probeStatusOf } from '../../domain/members/member-status.ts';
-import type { ClusterSnapshot, Failure, FailureKind, LxdMember } from '../../wire/snapshot.ts';
+import { probeStatusOf } from '#core/domain/members/member-status.ts';
+import type { ClusterSnapshot, Failure, FailureKind, LxdMember } from '#core/wire/snapshot.ts';
+import { serverFacts } from '#testing/server-facts.ts';
 import {
   type ProbeFinding,
   firstSnapshot,

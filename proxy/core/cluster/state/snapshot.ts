@@ -1,13 +1,13 @@
 /** Pure functions that apply poll results to a cluster snapshot. */
 
-import { isLeader } from '../../domain/database/roles.ts';
-import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
-import { isInService, isJoining } from '../../domain/members/member-status.ts';
-import { predecessorsOf } from '../../domain/members/predecessors.ts';
-import { ELECTION_LIMIT_MS, NEXT_HEARTBEAT_MS, heartbeatLagMs } from '../../domain/server-timings.ts';
-import type { ServerInfo } from '../../lxd/read/cluster.ts';
-import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
-import { NO_METRICS } from '../../wire/member-metrics.ts';
+import { isLeader } from '#core/domain/database/roles.ts';
+import { isFresh, isProbeFresh } from '#core/domain/freshness.ts';
+import { isInService, isJoining } from '#core/domain/members/member-status.ts';
+import { predecessorsOf } from '#core/domain/members/predecessors.ts';
+import { ELECTION_LIMIT_MS, NEXT_HEARTBEAT_MS, heartbeatLagMs } from '#core/domain/server-timings.ts';
+import type { ServerInfo } from '#core/lxd/read/cluster.ts';
+import { IDENTITIES_EXTENSION } from '#core/lxd/read/grant.ts';
+import { NO_METRICS } from '#core/wire/member-metrics.ts';
 import type {
   ClusterGroup,
   ClusterSnapshot,
@@ -20,8 +20,8 @@ import type {
   SlowPollState,
   SlowPolls,
   Since,
-} from '../../wire/snapshot.ts';
-import { NO_TRUST } from '../../wire/trust.ts';
+} from '#core/wire/snapshot.ts';
+import { NO_TRUST } from '#core/wire/trust.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';
 
 export type PartName = keyof ClusterSnapshot['parts'];

@@ -1,9 +1,9 @@
 /** Applies the response of a standalone server to a snapshot. */
 
-import { isFresh } from '../../domain/freshness.ts';
-import { isStandalone } from '../../domain/members/standalone.ts';
-import type { ServerInfo } from '../../lxd/read/cluster.ts';
-import type { ClusterSnapshot, LxdMember } from '../../wire/snapshot.ts';
+import { isFresh } from '#core/domain/freshness.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import type { ServerInfo } from '#core/lxd/read/cluster.ts';
+import type { ClusterSnapshot, LxdMember } from '#core/wire/snapshot.ts';
 import { withMembers, withServer } from './snapshot.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** The pools whose usage a member failed to report, with the last figures that it did report. */
 
-import type { PoolUsage } from '../../lxd/read/pools.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import type { PoolUsage } from '#core/lxd/read/pools.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 
 export type UnreadPool = {
   /** The first of the consecutive failures, and when its request was sent. */

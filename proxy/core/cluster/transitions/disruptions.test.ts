@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { serverFacts } from '../../../testing/server-facts.ts';
-import { diff } from '../../domain/activity/diff.ts';
+import { diff } from '#core/domain/activity/diff.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -10,7 +9,8 @@ import {
   pollState,
   snapshotOf,
   vitals,
-} from '../../domain/testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
+import { serverFacts } from '#testing/server-facts.ts';
 import { trackDisruptions } from './disruptions.ts';
 
 const DOWNTIME_MS = 60 * MINUTE;

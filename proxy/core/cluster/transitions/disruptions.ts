@@ -1,16 +1,16 @@
 /** Runs the disruption reducer for each member, and sets the member fields that derive from its result. */
 
 import os from 'node:os';
-import { nextDisruption } from '../../domain/disruptions/disruption.ts';
-import { type HostReading, compareHosts } from '../../domain/disruptions/host-identity.ts';
-import type { Crash } from '../../domain/disruptions/observation.ts';
-import { failsProbe } from '../../domain/disruptions/outage.ts';
-import { disruptionId } from '../../domain/maintenance/maintenance.ts';
-import { isInService } from '../../domain/members/member-status.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import type { Outage } from '../../wire/disruption.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { ClusterSnapshot, Member, PartState, Probe } from '../../wire/snapshot.ts';
+import { nextDisruption } from '#core/domain/disruptions/disruption.ts';
+import { type HostReading, compareHosts } from '#core/domain/disruptions/host-identity.ts';
+import type { Crash } from '#core/domain/disruptions/observation.ts';
+import { failsProbe } from '#core/domain/disruptions/outage.ts';
+import { disruptionId } from '#core/domain/maintenance/maintenance.ts';
+import { isInService } from '#core/domain/members/member-status.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import type { Outage } from '#core/wire/disruption.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { ClusterSnapshot, Member, PartState, Probe } from '#core/wire/snapshot.ts';
 import { upgradeMember } from './compat/format-5.ts';
 import type { InstanceStates } from './instance-tracker.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { InstanceRecord } from '../../domain/instances/interruption.ts';
-import { MINUTE, SECOND, instance } from '../../domain/testing/snapshots.ts';
+import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
+import { MINUTE, SECOND, instance } from '#core/domain/testing/snapshots.ts';
 import { createScenario } from './testing/problem-scenario.ts';
 
 type Scenario = ReturnType<typeof createScenario>;

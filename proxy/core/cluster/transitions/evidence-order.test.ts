@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { MINUTE, NOW_MS, SECOND, instance, operation } from '../../domain/testing/snapshots.ts';
+import { MINUTE, NOW_MS, SECOND, instance, operation } from '#core/domain/testing/snapshots.ts';
 import { type Requestor, createScenario } from './testing/problem-scenario.ts';
 
 type Scenario = ReturnType<typeof createScenario>;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { UNKNOWN } from '../../domain/instances/instance.ts';
-import { instance, lifecycle, operation } from '../../domain/testing/snapshots.ts';
-import type { Operation } from '../../wire/operation.ts';
+import { UNKNOWN } from '#core/domain/instances/instance.ts';
+import { instance, lifecycle, operation } from '#core/domain/testing/snapshots.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { trackFreezes } from './freezes.ts';
 
 it.each([

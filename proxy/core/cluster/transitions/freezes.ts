@@ -1,22 +1,22 @@
 /** Follows frozen instances. The server freezes one for a snapshot or copy, and only the same process thaws it. */
 
-import { isFinal } from '../../domain/activity/operation.ts';
-import { actorOf, actorOfOperation } from '../../domain/activity/operator.ts';
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { isFinal } from '#core/domain/activity/operation.ts';
+import { actorOf, actorOfOperation } from '#core/domain/activity/operator.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import {
   type OperationsOf,
   isFreezeRequest,
   mayFreeze,
   mayFreezeAny,
-} from '../../domain/instances/instance-requests.ts';
-import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { InstanceProblem } from '../../wire/instance-problem.ts';
-import type { InstanceReason } from '../../wire/instance-reason.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { Since } from '../../wire/since.ts';
+} from '#core/domain/instances/instance-requests.ts';
+import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
+import type { InstanceReason } from '#core/wire/instance-reason.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { Since } from '#core/wire/since.ts';
 
 const LIMIT_MS = 5 * MINUTE_MS;
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { problemId } from '../../domain/instances/instance-problems.ts';
-import { openProblems, reasonsOf } from '../../domain/problems/reasons.ts';
-import { latestProblems } from '../../domain/problems/record.ts';
-import { situationOf } from '../../domain/problems/situation.ts';
-import { DAY, MINUTE, NOW_MS, SECOND, failed, instance, warning } from '../../domain/testing/snapshots.ts';
-import type { Maintenance } from '../../wire/maintenance.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { Warning } from '../../wire/warning.ts';
+import { problemId } from '#core/domain/instances/instance-problems.ts';
+import { openProblems, reasonsOf } from '#core/domain/problems/reasons.ts';
+import { latestProblems } from '#core/domain/problems/record.ts';
+import { situationOf } from '#core/domain/problems/situation.ts';
+import { DAY, MINUTE, NOW_MS, SECOND, failed, instance, warning } from '#core/domain/testing/snapshots.ts';
+import type { Maintenance } from '#core/wire/maintenance.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { Warning } from '#core/wire/warning.ts';
 import { createScenario } from './testing/problem-scenario.ts';
 
 type Scenario = ReturnType<typeof createScenario>;

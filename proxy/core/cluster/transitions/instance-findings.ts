@@ -1,39 +1,39 @@
 /** Derives `instanceProblems`, and the evidence for the kinds of problem, from the states of the instances. */
 
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { isStatusMasked } from '../../domain/instances/attribution.ts';
-import { delayingInstance, failedStartOf } from '../../domain/instances/autostart.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { isStatusMasked } from '#core/domain/instances/attribution.ts';
+import { delayingInstance, failedStartOf } from '#core/domain/instances/autostart.ts';
 import type {
   InstanceEvidence,
   InstanceProblemEnd,
   ObservedSnapshot,
   Workload,
-} from '../../domain/instances/instance-evidence.ts';
-import { qualifiedName } from '../../domain/instances/instance-name.ts';
+} from '#core/domain/instances/instance-evidence.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import {
   limitProblems,
   missingResource,
   problemId,
   withInstanceProblems,
-} from '../../domain/instances/instance-problems.ts';
-import { type WatchRules, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
-import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+} from '#core/domain/instances/instance-problems.ts';
+import { type WatchRules, isWatched, isWorkload } from '#core/domain/instances/instance-watch.ts';
+import { UNKNOWN, instanceId, isRunningStatus } from '#core/domain/instances/instance.ts';
 import {
   type InstanceRecord,
   diagnosisOf,
   isByHost,
   outcomeOf,
-} from '../../domain/instances/interruption.ts';
-import { awaitsStop, isShutDown } from '../../domain/instances/shutdown.ts';
-import { isGuestReboot, restartOf } from '../../domain/instances/stop-evidence.ts';
-import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import { waitsUnprobed } from '../../domain/members/upgrade.ts';
-import type { Outage } from '../../wire/disruption.ts';
-import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
-import type { InstanceReason } from '../../wire/instance-reason.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+} from '#core/domain/instances/interruption.ts';
+import { awaitsStop, isShutDown } from '#core/domain/instances/shutdown.ts';
+import { isGuestReboot, restartOf } from '#core/domain/instances/stop-evidence.ts';
+import { resultOf, workloadOf } from '#core/domain/instances/workloads.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import { waitsUnprobed } from '#core/domain/members/upgrade.ts';
+import type { Outage } from '#core/wire/disruption.ts';
+import type { InstanceProblem, InstanceRef } from '#core/wire/instance-problem.ts';
+import type { InstanceReason } from '#core/wire/instance-reason.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 import type { InstanceStates, Observe } from './instance-tracker.ts';
 

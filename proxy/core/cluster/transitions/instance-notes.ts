@@ -1,10 +1,10 @@
 /** Keeps what only Rollcall knows about an instance: why it is not running, and its earlier name. */
 
-import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
-import { type InstanceRecord, reasonOf } from '../../domain/instances/interruption.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import type { InstanceReason } from '../../wire/instance-reason.ts';
-import type { Instance } from '../../wire/instance.ts';
+import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { type InstanceRecord, reasonOf } from '#core/domain/instances/interruption.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import type { InstanceReason } from '#core/wire/instance-reason.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import type { InstanceNotes } from '../state/instances.ts';
 import type { Rename } from './instance-renames.ts';
 

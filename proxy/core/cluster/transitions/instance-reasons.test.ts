@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MINUTE, SECOND, instance, operation } from '../../domain/testing/snapshots.ts';
-import type { Operation } from '../../wire/operation.ts';
+import { MINUTE, SECOND, instance, operation } from '#core/domain/testing/snapshots.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { createScenario } from './testing/problem-scenario.ts';
 
 const USER = { username: 'ana', protocol: 'tls', address: '192.0.2.7:50112' };

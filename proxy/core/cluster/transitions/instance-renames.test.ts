@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { instance } from '../../domain/testing/snapshots.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { instance } from '#core/domain/testing/snapshots.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { trackRenames } from './instance-renames.ts';
 
 type Lists = MonitoredInstance[][];

@@ -1,10 +1,10 @@
 /** Finds the instances that have a new name or project, by comparing consecutive lists. */
 
-import { indexByIdentity, isMovedTwin } from '../../domain/instances/identity.ts';
-import { isMoveCopy } from '../../domain/instances/instance-events.ts';
-import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
-import { HOUR_MS } from '../../domain/time.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import { indexByIdentity, isMovedTwin } from '#core/domain/instances/identity.ts';
+import { isMoveCopy } from '#core/domain/instances/instance-events.ts';
+import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { Readings } from './open-interruptions.ts';
 
 /** Keyed by `instanceId`. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_UNWATCHED_PROBLEMS, problemId } from '../../domain/instances/instance-problems.ts';
-import { DAY, MINUTE, SECOND, answering, instance, operation } from '../../domain/testing/snapshots.ts';
-import type { Instance } from '../../wire/instance.ts';
+import { MAX_UNWATCHED_PROBLEMS, problemId } from '#core/domain/instances/instance-problems.ts';
+import { DAY, MINUTE, SECOND, answering, instance, operation } from '#core/domain/testing/snapshots.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { type Requestor, createScenario } from './testing/problem-scenario.ts';
 
 const USER = { username: 'ana', protocol: 'tls', address: '192.0.2.7:50112' };

@@ -1,9 +1,9 @@
 /** Feeds lists, events and operations to the instance reducer, and requests the readings that it waits for. */
 
-import { isFinal } from '../../domain/activity/operation.ts';
-import { isDatabaseFailing } from '../../domain/database/reachability.ts';
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { isFresh } from '../../domain/freshness.ts';
+import { isFinal } from '#core/domain/activity/operation.ts';
+import { isDatabaseFailing } from '#core/domain/database/reachability.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { isFresh } from '#core/domain/freshness.ts';
 import {
   isHiddenByLateReport,
   isLost,
@@ -11,33 +11,33 @@ import {
   isOwnStop,
   outageAtOf,
   wantedFromMs,
-} from '../../domain/instances/follow-up.ts';
-import { STOP_EVENTS, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
+} from '#core/domain/instances/follow-up.ts';
+import { STOP_EVENTS, instanceOf, isMoveCopy } from '#core/domain/instances/instance-events.ts';
 import {
   type OperationsOf,
   hasRequestor,
   indexOperations,
   isMove,
   mayStop,
-} from '../../domain/instances/instance-requests.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
+} from '#core/domain/instances/instance-requests.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
 import {
   type DatabaseGap,
   type InstanceObservation,
   type InstanceRecord,
   diagnosisOf,
   isFinished,
-} from '../../domain/instances/interruption.ts';
-import { nextRecord } from '../../domain/instances/reducer.ts';
-import { withOperations, withActorName } from '../../domain/instances/stop-evidence.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import { hidesGuestReboots } from '../../domain/server-behavior.ts';
-import { withMovedTimes } from '../../util/moved-times.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+} from '#core/domain/instances/interruption.ts';
+import { nextRecord } from '#core/domain/instances/reducer.ts';
+import { withOperations, withActorName } from '#core/domain/instances/stop-evidence.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import { hidesGuestReboots } from '#core/domain/server-behavior.ts';
+import { withMovedTimes } from '#core/util/moved-times.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { InstanceProblem, InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 import { upgradeRecords } from './compat/format-5.ts';
 import { type Freezes, trackFreezes } from './freezes.ts';

@@ -1,16 +1,16 @@
 /** Opens a record when a list or an event shows an interruption, and keeps it with its instance through a rename. */
 
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { isSameInstance } from '../../domain/instances/identity.ts';
-import { STOP_EVENTS, isMoveCopy } from '../../domain/instances/instance-events.ts';
-import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
-import { type InstanceRecord, isFinished, outcomeOf } from '../../domain/instances/interruption.ts';
-import { withEvent } from '../../domain/instances/stop-evidence.ts';
-import { CLOCK_SKEW_MS } from '../../domain/server-timings.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { isSameInstance } from '#core/domain/instances/identity.ts';
+import { STOP_EVENTS, isMoveCopy } from '#core/domain/instances/instance-events.ts';
+import { UNKNOWN, instanceId, isRunningStatus } from '#core/domain/instances/instance.ts';
+import { type InstanceRecord, isFinished, outcomeOf } from '#core/domain/instances/interruption.ts';
+import { withEvent } from '#core/domain/instances/stop-evidence.ts';
+import { CLOCK_SKEW_MS } from '#core/domain/server-timings.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /** Keyed by `instanceId`. */
 export type Records = Map<string, InstanceRecord>;

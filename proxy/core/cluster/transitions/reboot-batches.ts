@@ -1,13 +1,13 @@
 /** Holds back reboots until their outcome is known, so that hosts that failed together share one report. */
 
-import { isVoter } from '../../domain/database/roles.ts';
-import { downtimeParams } from '../../domain/instances/downtime.ts';
-import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
-import { qualifiedName } from '../../domain/instances/instance-name.ts';
-import type { InstanceRecord } from '../../domain/instances/interruption.ts';
-import type { Reboot } from '../../domain/members/reboot.ts';
-import type { PendingReboot } from '../../wire/host.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { isVoter } from '#core/domain/database/roles.ts';
+import { downtimeParams } from '#core/domain/instances/downtime.ts';
+import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
+import type { Reboot } from '#core/domain/members/reboot.ts';
+import type { PendingReboot } from '#core/wire/host.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 
 /** The record of a reboot replaces that of the member's previous one, which alerts must have read by then. */
 const HOLD_MS = 10_000;

@@ -1,11 +1,11 @@
 /** Remembers who removed a member and how many instances were lost with it, which no list shows afterward. */
 
-import { actorOf } from '../../domain/activity/operator.ts';
-import type { Removal } from '../../domain/instances/instance-evidence.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import { actorOf } from '#core/domain/activity/operator.ts';
+import type { Removal } from '#core/domain/instances/instance-evidence.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import type { Pass } from '../polling/snapshot-publisher.ts';
 import type { Instances } from '../state/instances.ts';
 

@@ -1,9 +1,9 @@
 /** Counts the restarts that instances perform without a request. */
 
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
-import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { InstanceProblem, InstanceRef } from '#core/wire/instance-problem.ts';
 
 /** This many restarts within the time are a loop. */
 const LOOPS = [

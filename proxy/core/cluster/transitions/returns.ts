@@ -1,8 +1,8 @@
 /** Takes a deletion back if the same instance returns, as after a slow move or when a permission is granted again. */
 
-import { isSameInstance } from '../../domain/instances/identity.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { type InstanceRecord, isFinished } from '../../domain/instances/interruption.ts';
+import { isSameInstance } from '#core/domain/instances/identity.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { type InstanceRecord, isFinished } from '#core/domain/instances/interruption.ts';
 import type { Rename } from './instance-renames.ts';
 import type { Readings, Records } from './open-interruptions.ts';
 

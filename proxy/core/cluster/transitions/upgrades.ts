@@ -1,9 +1,9 @@
 /** Feeds each snapshot to `nextUpgrade`, and keeps its result. */
 
-import { jsonEqual } from '../../domain/members/same-listing.ts';
-import { nextUpgrade, withRole, withUpgrade } from '../../domain/members/upgrade.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import type { UpgradeRole } from '../../wire/upgrade.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
+import { nextUpgrade, withRole, withUpgrade } from '#core/domain/members/upgrade.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { UpgradeRole } from '#core/wire/upgrade.ts';
 import type { DisruptionsDeps } from './disruptions.ts';
 
 const byUrl = ({ members }: ClusterSnapshot): Map<string, Member> =>

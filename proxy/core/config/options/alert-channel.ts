@@ -1,7 +1,7 @@
 /** One entry of `alerts.channels`. */
 
 import { z } from 'zod';
-import { Level } from '../../wire/verdict.ts';
+import { Level } from '#core/wire/verdict.ts';
 import type { Files } from '../files.ts';
 import { quote } from '../problems.ts';
 import type { Section } from '../section.ts';

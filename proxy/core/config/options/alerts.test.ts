@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { testChannel } from '../../../testing/alert-channel.ts';
+import { testChannel } from '#testing/alert-channel.ts';
 import type { AlertSettings } from '../config.ts';
 import { fileWith, parse, problemsOf, server, warningsOf } from '../testing/settings.ts';
 import { DEFAULT_ALERTS } from './alerts.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { DAY_MS, HOUR_MS, SECOND_MS } from '../../domain/time.ts';
+import { DAY_MS, HOUR_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { Files } from '../files.ts';
 import { quote } from '../problems.ts';
 import type { Section } from '../section.ts';

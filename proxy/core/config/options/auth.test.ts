@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cheapHash } from '../../auth/testing/cheap-hash.ts';
+import { cheapHash } from '#core/auth/testing/cheap-hash.ts';
 import { fileWith, parse, problemsOf, warningsOf } from '../testing/settings.ts';
 
 const HASH = cheapHash('correct horse');

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { type Account, DEFAULT_LIMITS } from '../../auth/account.ts';
-import { parsePasswordHash } from '../../auth/password-hash.ts';
-import type { SessionLimits } from '../../auth/session.ts';
-import { MAX_USER_NAME_LENGTH } from '../../domain/access/user-name.ts';
-import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
-import { INVOCATION } from '../../util/invocation.ts';
-import { Role } from '../../wire/session.ts';
+import { type Account, DEFAULT_LIMITS } from '#core/auth/account.ts';
+import { parsePasswordHash } from '#core/auth/password-hash.ts';
+import type { SessionLimits } from '#core/auth/session.ts';
+import { MAX_USER_NAME_LENGTH } from '#core/domain/access/user-name.ts';
+import { DAY_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { Role } from '#core/wire/session.ts';
 import type { Environment } from '../environment.ts';
 import type { Files } from '../files.ts';
 import { quote } from '../problems.ts';

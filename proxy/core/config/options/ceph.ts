@@ -1,7 +1,7 @@
 /** A cluster's `ceph` options. */
 
 import { z } from 'zod';
-import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { Files } from '../files.ts';
 import { type Section, withoutUnset } from '../section.ts';
 import { type Parsed, invalid } from '../values.ts';

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import { INVOCATION } from '../../util/invocation.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { parseHostName } from '../addresses.ts';
 import { parseCertificate, parsePrivateKey, toFingerprint } from '../certificates.ts';
 import { type Files, readPemFile, warnIfKeyExposed } from '../files.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { DAY_MS, HOUR_MS } from '../../domain/time.ts';
-import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
+import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
 import { quote } from '../problems.ts';
 import { SIZE, formatDuration, formatSize, parseSize } from '../values.ts';
 import { duration, reject, scalarOf } from './option.ts';

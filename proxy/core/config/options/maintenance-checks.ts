@@ -1,7 +1,7 @@
 /** A cluster's `maintenance` options. */
 
 import { z } from 'zod';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { Files } from '../files.ts';
 import { quote } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';

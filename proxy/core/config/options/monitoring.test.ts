@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_THRESHOLDS } from '../../domain/resources/thresholds.ts';
+import { DEFAULT_THRESHOLDS } from '#core/domain/resources/thresholds.ts';
 import { client, fileWith, parse, problemsOf } from '../testing/settings.ts';
 
 function clusterWith(option: string) {

@@ -1,10 +1,10 @@
 /** The options of a cluster that apply without reconnecting, such as `watch` and `thresholds`. */
 
 import { z } from 'zod';
-import type { WatchRules } from '../../domain/instances/instance-watch.ts';
-import { isUserKey } from '../../domain/instances/user-filter.ts';
-import { QUIET_CODES, type QuietCode } from '../../domain/problems/sensor-reading.ts';
-import { HOUR_MS, SECOND_MS } from '../../domain/time.ts';
+import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
+import { isUserKey } from '#core/domain/instances/user-filter.ts';
+import { QUIET_CODES, type QuietCode } from '#core/domain/problems/sensor-reading.ts';
+import { HOUR_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { Files } from '../files.ts';
 import { quote } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';

@@ -5,8 +5,8 @@ import {
   OIDC_CALLBACK_PATH,
   OIDC_DEFAULTS,
   type OidcSettings,
-} from '../../auth/oidc/settings.ts';
-import { readName } from '../../domain/access/user-name.ts';
+} from '#core/auth/oidc/settings.ts';
+import { readName } from '#core/domain/access/user-name.ts';
 import * as environment from '../environment.ts';
 import { type Files, readSecretFile } from '../files.ts';
 import { type ConfigDiagnostics, quote, type ConfigLocation } from '../problems.ts';

@@ -4,7 +4,7 @@
  */
 
 import { isIPv6 } from 'node:net';
-import type { PostgresServer } from '../../history/location/location.ts';
+import type { PostgresServer } from '#core/history/location/location.ts';
 import { quote } from '../problems.ts';
 
 const DEFAULT_PORT = 5432;

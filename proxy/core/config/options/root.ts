@@ -1,8 +1,8 @@
 /** The top level of the configuration file. docs/rollcall.schema.json is generated from it. */
 
 import { z } from 'zod';
-import { MINUTE_MS } from '../../domain/time.ts';
-import { isTimeZone } from '../../history/stored/wall-clock.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { isTimeZone } from '#core/history/stored/wall-clock.ts';
 import { parseCidr, parseHostName, parsePublicUrl } from '../addresses.ts';
 import { quote } from '../problems.ts';
 import { LISTEN_ADDRESS, type Parsed, invalid, parseListen } from '../values.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatLocation } from '../../history/location/location.ts';
+import { formatLocation } from '#core/history/location/location.ts';
 import { parse, problemsOf, server, warningsOf } from '../testing/settings.ts';
 
 const URL_HERE = 'postgres://rollcall@localhost/history';

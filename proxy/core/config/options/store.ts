@@ -8,7 +8,7 @@ import {
   SESSION_TARGETS,
   SSL_MODES,
   isSocket,
-} from '../../history/location/location.ts';
+} from '#core/history/location/location.ts';
 import { parsePemCertificate, parsePrivateKey } from '../certificates.ts';
 import { type Files, type ConfiguredPath, readPemFile, readSecretFile, withoutFinalLines } from '../files.ts';
 import { type ConfigDiagnostics, quote } from '../problems.ts';

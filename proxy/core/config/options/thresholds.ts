@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { DEFAULT_THRESHOLDS } from '../../domain/resources/thresholds.ts';
-import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
-import type { Thresholds, UsageLimits } from '../../wire/thresholds.ts';
+import { DEFAULT_THRESHOLDS } from '#core/domain/resources/thresholds.ts';
+import { DAY_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { Thresholds, UsageLimits } from '#core/wire/thresholds.ts';
 import { quote } from '../problems.ts';
 import { type Parsed, formatDuration, invalid } from '../values.ts';
 import { duration, reject, scalarOf } from './option.ts';

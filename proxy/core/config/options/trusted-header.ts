@@ -1,9 +1,9 @@
 /** Parses the configuration for trusted header authentication. */
 
 import { z } from 'zod';
-import { createNetworkMatcher } from '../../auth/networks.ts';
-import type { HeaderAuthConfig } from '../../auth/trusted-header.ts';
-import { readName } from '../../domain/access/user-name.ts';
+import { createNetworkMatcher } from '#core/auth/networks.ts';
+import type { HeaderAuthConfig } from '#core/auth/trusted-header.ts';
+import { readName } from '#core/domain/access/user-name.ts';
 import { parseCidr } from '../addresses.ts';
 import { quote } from '../problems.ts';
 import type { Section } from '../section.ts';

@@ -7,7 +7,7 @@ import {
   type Extension,
   SubjectAlternativeNameExtension,
 } from '@peculiar/x509';
-import { P256, createCertificate } from '../../util/self-signed.ts';
+import { P256, createCertificate } from '#core/util/self-signed.ts';
 
 const KEYS = {
   'P-256': P256,

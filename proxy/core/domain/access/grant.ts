@@ -3,7 +3,7 @@
  * permissions.
  */
 
-import type { Grant } from '../../wire/grant.ts';
+import type { Grant } from '#core/wire/grant.ts';
 import { shellArg } from '../text/shell.ts';
 
 /**

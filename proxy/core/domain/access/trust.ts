@@ -1,4 +1,4 @@
-import type { OtherCertificate, Trust } from '../../wire/trust.ts';
+import type { OtherCertificate, Trust } from '#core/wire/trust.ts';
 
 type TrustSource = { trust: Trust; members: readonly unknown[] };
 

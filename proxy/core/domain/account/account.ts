@@ -1,9 +1,9 @@
 /** Computes the account of an incident from its recorded problems, which hold the results of the transitions. */
 
-import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
-import type { AffectedInstance } from '../../wire/review.ts';
-import type { Member } from '../../wire/snapshot.ts';
-import type { Span } from '../../wire/span.ts';
+import type { Account, AccountProblem, InstanceGroup } from '#core/wire/account.ts';
+import type { AffectedInstance } from '#core/wire/review.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { Span } from '#core/wire/span.ts';
 import { SAME_CHANGE_MS } from '../database/cut-off.ts';
 import { hasRestarted, isReturning } from '../disruptions/phase.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { InstanceGroup } from '../../wire/account.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { InstanceGroup } from '#core/wire/account.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { affectedLists } from '../briefing/affected-instances.ts';
 import { UNAWAITED, WATCHED, listParams, omittedParams } from '../instances/instance-lists.ts';
 import { NO_INSTANCES } from '../instances/instance.ts';

@@ -1,6 +1,6 @@
 /** Words a list of instances that is too long to name, so that it does not show only the first project. */
 
-import type { InstanceGroup } from '../../wire/account.ts';
+import type { InstanceGroup } from '#core/wire/account.ts';
 import { totalOf } from '../instances/instance-lists.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { isListedByProject, projectsOf, tally } from './instance-groups.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Delivery } from '../../wire/incident.ts';
+import type { Delivery } from '#core/wire/incident.ts';
 import { type Reportable, deliveriesByEntry, entryReportedBy } from './deliveries.ts';
 
 const LOG: (Reportable & { name: string })[] = [

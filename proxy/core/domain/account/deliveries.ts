@@ -1,7 +1,7 @@
 /** Finds the entry of an incident's log that a notification reported. */
 
-import type { Delivery, IncidentEntry } from '../../wire/incident.ts';
-import type { ReviewLogEntry } from '../../wire/review.ts';
+import type { Delivery, IncidentEntry } from '#core/wire/incident.ts';
+import type { ReviewLogEntry } from '#core/wire/review.ts';
 
 /** `kind` is set for an entry of the incident's own history. */
 export type Reportable = Pick<ReviewLogEntry, 'atMs' | 'level' | 'problems'> & {

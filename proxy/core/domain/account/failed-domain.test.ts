@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import { listParams } from '../instances/instance-lists.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';

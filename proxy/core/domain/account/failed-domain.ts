@@ -1,6 +1,6 @@
 /** Recognizes the outage of a whole failure domain, so that texts can name a rack instead of its members. */
 
-import type { AccountProblem } from '../../wire/account.ts';
+import type { AccountProblem } from '#core/wire/account.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 

@@ -1,7 +1,7 @@
 /** Says what happened to a host, so that titles, messages and summaries agree on it. */
 
-import type { Account, AccountProblem } from '../../wire/account.ts';
-import type { Span } from '../../wire/span.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
+import type { Span } from '#core/wire/span.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { isClusterOutage } from './seriousness.ts';
 

@@ -1,6 +1,6 @@
 /** Counts how the instances of an account fared, for the cells of a table. */
 
-import type { Account, InstanceGroup } from '../../wire/account.ts';
+import type { Account, InstanceGroup } from '#core/wire/account.ts';
 import { tally } from './instance-groups.ts';
 import { groupsByResult } from './outcome.ts';
 import { inState } from './topics.ts';

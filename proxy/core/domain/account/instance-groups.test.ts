@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { InstanceGroup } from '../../wire/account.ts';
+import type { InstanceGroup } from '#core/wire/account.ts';
 import { tally } from './instance-groups.ts';
 
 const restartedOn = (member: string): InstanceGroup => ({

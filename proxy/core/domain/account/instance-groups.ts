@@ -1,7 +1,7 @@
 /** Finds what happened to the instances of an incident. */
 
-import type { AccountProblem, InstanceGroup, ProjectCount } from '../../wire/account.ts';
-import type { AffectedInstance } from '../../wire/review.ts';
+import type { AccountProblem, InstanceGroup, ProjectCount } from '#core/wire/account.ts';
+import type { AffectedInstance } from '#core/wire/review.ts';
 import { downtimeIn } from '../instances/downtime.ts';
 import { instancesIn, countOf, namesIn, oneEach, sumByProject } from '../instances/instance-lists.ts';
 import { parseQualifiedName, qualifiedName } from '../instances/instance-name.ts';

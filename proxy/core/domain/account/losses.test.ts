@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { listParams } from '../instances/instance-lists.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { accountOf } from './account.ts';

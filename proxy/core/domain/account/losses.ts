@@ -1,6 +1,6 @@
 /** Finds the instances that were lost, because their member was removed during its outage. */
 
-import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { Account, AccountProblem, InstanceGroup } from '#core/wire/account.ts';
 import { countOf } from '../instances/instance-lists.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { spanOf } from '../summary/incident-span.ts';

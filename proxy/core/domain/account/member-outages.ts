@@ -1,8 +1,8 @@
 /** Lists the outages and the maintenance of one member, from the records that incidents are made of. */
 
-import type { Account, AccountProblem } from '../../wire/account.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Span } from '../../wire/span.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Span } from '#core/wire/span.ts';
 import { byStart, overlaps, pastClause } from '../problems/interval.ts';
 import { endOf, isMemberOutage, isOpenProblem } from '../problems/record.ts';
 import { withoutRepeats } from '../problems/repeats.ts';

@@ -1,7 +1,7 @@
 /** Renders an account as the text of a notification: the impact by name, the start and one next step. */
 
-import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
-import type { Span } from '../../wire/span.ts';
+import type { Account, AccountProblem, InstanceGroup } from '#core/wire/account.ts';
+import type { Span } from '#core/wire/span.ts';
 import { predicateOf } from '../problems/describe.ts';
 import { is } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';

@@ -1,6 +1,6 @@
 /** Decides what the operator has to do about an incident. */
 
-import type { Account, AccountProblem, NextStep } from '../../wire/account.ts';
+import type { Account, AccountProblem, NextStep } from '#core/wire/account.ts';
 import { isLimitedToProjects } from '../access/grant.ts';
 import { isVoter } from '../database/roles.ts';
 import { adviceFor, isHostUp } from '../members/unreachable.ts';

@@ -1,6 +1,6 @@
 /** Words what became of the instances and problems of an account. Messages and reports share these clauses. */
 
-import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { Account, AccountProblem, InstanceGroup } from '#core/wire/account.ts';
 import { actorClause } from '../activity/operator.ts';
 import { predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, instanceNameOf, textParam, was } from '../problems/kind.ts';

@@ -1,6 +1,6 @@
 /** Names a resolved incident. The title starts with what happened, so that a truncated one is still distinct. */
 
-import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { Account, AccountProblem, InstanceGroup } from '#core/wire/account.ts';
 import { textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { UPGRADE_KEY } from '../problems/record.ts';

@@ -1,8 +1,8 @@
 /** Builds accounts from problem records: those of a snapshot, and those of an episode in the history. */
 
-import type { Account, AccountProblem } from '../../wire/account.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { AffectedInstance } from '../../wire/review.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { AffectedInstance } from '#core/wire/review.ts';
 import { isFault, overlaps } from '../problems/interval.ts';
 import {
   UPGRADE_KEY,

@@ -1,6 +1,6 @@
 /** Ranks the problems of an incident. */
 
-import type { Problem, Severity } from '../../wire/incident.ts';
+import type { Problem, Severity } from '#core/wire/incident.ts';
 import { DATABASE_KEY, LEVEL_RANK, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
 
 type Ranked = Pick<Problem, 'key' | 'subject' | 'severity' | 'causedBy'>;

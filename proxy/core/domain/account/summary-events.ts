@@ -1,7 +1,7 @@
 /** Writes the sentences of a summary that say what happened. Each one is a whole template. */
 
-import type { Account, AccountProblem } from '../../wire/account.ts';
-import type { Span } from '../../wire/span.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
+import type { Span } from '#core/wire/span.ts';
 import { instanceNameOf, textParam } from '../problems/kind.ts';
 import { instanceCount } from '../problems/phrases.ts';
 import type { FormatTime } from '../problems/situation.ts';

@@ -1,7 +1,7 @@
 /** Renders an account as the summary of a report: what happened, the impact, the end and what is uncertain. */
 
-import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
-import type { Span } from '../../wire/span.ts';
+import type { Account, AccountProblem, InstanceGroup } from '#core/wire/account.ts';
+import type { Span } from '#core/wire/span.ts';
 import { actorClause } from '../activity/operator.ts';
 import { did, is, textParam, was } from '../problems/kind.ts';
 import { instanceCount } from '../problems/phrases.ts';

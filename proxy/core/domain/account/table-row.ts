@@ -1,7 +1,7 @@
 /** States an incident in the few words of a table row. */
 
-import type { Account, AccountProblem } from '../../wire/account.ts';
-import type { IncidentRow } from '../../wire/incident.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
+import type { IncidentRow } from '#core/wire/incident.ts';
 import { type Predicate, did, textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { counted } from '../summary/phrases.ts';

@@ -1,5 +1,5 @@
 import { assert, expect, it } from 'vitest';
-import type { AccountProblem } from '../../wire/account.ts';
+import type { AccountProblem } from '#core/wire/account.ts';
 import { memberDownKey } from '../problems/record.ts';
 import { situationOf } from '../problems/situation.ts';
 import { MINUTE, NOW_MS, SECOND, member, shuttingDownFor, snapshotOf } from '../testing/snapshots.ts';

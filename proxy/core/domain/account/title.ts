@@ -1,6 +1,6 @@
 /** Renders an account as a title: what is down, or what has recovered. */
 
-import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { Account, AccountProblem, InstanceGroup } from '#core/wire/account.ts';
 import { predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, is, textParam, was } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';

@@ -1,6 +1,6 @@
 /** Splits an account into the topics that titles and messages state, and words them as clauses. */
 
-import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { Account, AccountProblem, InstanceGroup } from '#core/wire/account.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { countSubjects, innerClauseOf, predicateOf } from '../problems/describe.ts';
 import { type Predicate, is, was } from '../problems/kind.ts';

@@ -1,6 +1,6 @@
 /** Counts the instances that an outage interrupts, but that need not come back for it to end. */
 
-import type { AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { AccountProblem, InstanceGroup } from '#core/wire/account.ts';
 import { UNAWAITED, countOf, omittedIn, sumByProject, totalOf } from '../instances/instance-lists.ts';
 import type { Situation } from '../problems/situation.ts';
 import { spanOf } from '../summary/incident-span.ts';

@@ -1,4 +1,4 @@
-import type { Account, AccountProblem } from '../../wire/account.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { UPGRADE_KEY, isMemberOutage } from '../problems/record.ts';
 import { endsOf, inState } from './topics.ts';

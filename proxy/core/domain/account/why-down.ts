@@ -1,6 +1,6 @@
 /** Explanations that the chat and the pages share. */
 
-import type { AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { AccountProblem, InstanceGroup } from '#core/wire/account.ts';
 import { type Predicate, did, has, instanceNameOf, textParam } from '../problems/kind.ts';
 import { afterCause, nameList } from '../problems/phrases.ts';
 

@@ -3,8 +3,8 @@
  * wording.
  */
 
-import type { Action } from '../../wire/action.ts';
-import type { InstanceOutcomeCounts } from '../../wire/occurrence.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { InstanceOutcomeCounts } from '#core/wire/occurrence.ts';
 import { instanceLabel } from '../instances/instance.ts';
 import { nameList } from '../problems/phrases.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ChangeKind } from '../../wire/change.ts';
+import type { ChangeKind } from '#core/wire/change.ts';
 import { OTHER_PIN, PIN } from '../testing/snapshots.ts';
 import { describeChange } from './change.ts';
 

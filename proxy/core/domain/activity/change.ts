@@ -1,4 +1,4 @@
-import type { Change } from '../../wire/change.ts';
+import type { Change } from '#core/wire/change.ts';
 import { shortFingerprint } from '../access/trust.ts';
 import { describeMemberEdit } from '../edits/member-config.ts';
 import { WAITING_LABEL } from '../members/member-status.ts';

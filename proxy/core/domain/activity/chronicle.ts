@@ -1,12 +1,12 @@
 /** Merges the changes, events, notes and data gaps of a time range into one chronological list. */
 
-import type { RecordedChange } from '../../wire/change.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { DataGap } from '../../wire/history-point.ts';
-import type { Note } from '../../wire/history.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
-import type { StatusSpan } from '../../wire/series.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
+import type { Note } from '#core/wire/history.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import type { StatusSpan } from '#core/wire/series.ts';
 import { describeEdit } from '../edits/differences.ts';
 import {
   MIGRATED,

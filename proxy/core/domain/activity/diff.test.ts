@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Change, ChangeKind } from '../../wire/change.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { Change, ChangeKind } from '#core/wire/change.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { snapshots } from '../testing/arbitraries.ts';
 import { one, three, two } from '../testing/reasons.ts';
 import {

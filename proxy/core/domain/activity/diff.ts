@@ -1,8 +1,8 @@
 /** Compares two cluster snapshots. The resulting changes feed both the history and the activity list. */
 
-import type { Change, ChangeKind } from '../../wire/change.ts';
-import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
-import type { Level, Verdict } from '../../wire/verdict.ts';
+import type { Change, ChangeKind } from '#core/wire/change.ts';
+import type { ClusterSnapshot, Member, PartState } from '#core/wire/snapshot.ts';
+import type { Level, Verdict } from '#core/wire/verdict.ts';
 import { changedCertificate } from '../access/trust.ts';
 import { rolesWithoutLeader } from '../database/roles.ts';
 import { listsOfEdit } from '../edits/member-config.ts';

@@ -1,7 +1,7 @@
 /** Several sources log the same fact. Lists for people show it once, while the API and exports keep them all. */
 
-import type { Change, ChangeKind } from '../../wire/change.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
+import type { Change, ChangeKind } from '#core/wire/change.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
 import { withoutEchoes } from '../edits/echoes.ts';
 import { STOP_EVENTS, instanceOf } from '../instances/instance-events.ts';
 import { qualifiedName } from '../instances/instance-name.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type LifecycleEvent } from '../../wire/event.ts';
+import { type LifecycleEvent } from '#core/wire/event.ts';
 import { lifecycle } from '../testing/snapshots.ts';
 import { describeEvents } from './format-event.ts';
 import { actorOf, requestorLabel } from './operator.ts';

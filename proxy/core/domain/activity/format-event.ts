@@ -1,7 +1,7 @@
 /** Describes LXD lifecycle events. */
 
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { shortFingerprint } from '../access/trust.ts';
 import { MIGRATED, describeMove } from '../instances/instance-events.ts';
 import { instanceLabel } from '../instances/instance.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Disruption } from '../../wire/disruption.ts';
+import type { Disruption } from '#core/wire/disruption.ts';
 import { problemOf } from '../testing/problem-records.ts';
 import { NOW_MS, evacuated, snapshotOf } from '../testing/snapshots.ts';
 import { type MemberInSnapshot, healingChanges } from './healing.ts';

@@ -1,7 +1,7 @@
 /** Logs what healing did. The member list shows only an evacuation, so the cause comes from the disruption. */
 
-import type { Change } from '../../wire/change.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { Change } from '#core/wire/change.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { namesIn } from '../instances/instance-lists.ts';
 
 /** The values of `Change.after` for healing. Do not reword them, because history stores them. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Operation } from '../../wire/operation.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { NOW_MS, SECOND, operation } from '../testing/snapshots.ts';
 import { maintenanceOf, currentMove, moveTarget } from './operation.ts';
 

@@ -1,4 +1,4 @@
-import type { Operation } from '../../wire/operation.ts';
+import type { Operation } from '#core/wire/operation.ts';
 
 export const isFinal = ({ status_code }: Operation): boolean => status_code >= 200;
 

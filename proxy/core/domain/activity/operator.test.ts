@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Action } from '../../wire/action.ts';
+import type { Action } from '#core/wire/action.ts';
 import { lifecycle } from '../testing/snapshots.ts';
 import { withOperator } from './operator.ts';
 

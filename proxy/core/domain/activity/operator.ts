@@ -1,8 +1,8 @@
 /** Names the user behind an event. The server knows only Rollcall's certificate, not who used it. */
 
-import type { Action, ActionRun } from '../../wire/action.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Operation } from '../../wire/operation.ts';
+import type { Action, ActionRun } from '#core/wire/action.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { shortFingerprint } from '../access/trust.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { Clause } from '../text/clause.ts';

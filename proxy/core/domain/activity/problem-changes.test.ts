@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { InstanceProblem } from '../../wire/instance-problem.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
 import { snapshotOf } from '../testing/snapshots.ts';
 import { describeChange } from './change.ts';
 import { instanceProblemChanges } from './problem-changes.ts';

@@ -1,10 +1,10 @@
 /** Detects the start and end of problems with pools, networks and instances between two snapshots. */
 
-import type { Change, ChangeKind } from '../../wire/change.ts';
-import type { InstanceProblem, InstanceProblemKind } from '../../wire/instance-problem.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import type { UnavailableResource } from '../../wire/unavailable.ts';
+import type { Change, ChangeKind } from '#core/wire/change.ts';
+import type { InstanceProblem, InstanceProblemKind } from '#core/wire/instance-problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { UnavailableResource } from '#core/wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { operationNoun } from '../instances/instance-requests.ts';
 import { OUTCOMES } from '../problems/outcomes.ts';

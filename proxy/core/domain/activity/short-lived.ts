@@ -1,6 +1,6 @@
 /** Recognizes instances that come and go, such as CI jobs, so that lists can count them in one line. */
 
-import type { LifecycleEvent } from '../../wire/event.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
 import { instanceKey, instanceOf } from '../instances/instance-events.ts';
 import { nameList } from '../problems/phrases.ts';
 import { HOUR_MS } from '../time.ts';

@@ -1,5 +1,5 @@
-import type { Member } from '../../wire/snapshot.ts';
-import type { Warning } from '../../wire/warning.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { Warning } from '#core/wire/warning.ts';
 
 const MEMBER_PATH = /^\/1\.0\/cluster\/members\/([^/?]+)/;
 

@@ -1,7 +1,7 @@
 /** Sorts the instances that a problem affects into labeled lists, for the band and the wall. */
 
-import type { InstanceGroup, ProjectCount } from '../../wire/account.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { InstanceGroup, ProjectCount } from '#core/wire/account.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import {
   MAX_INSTANCE_NAMES,
   projectsOf,

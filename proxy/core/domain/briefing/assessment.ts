@@ -1,8 +1,8 @@
 /** Assesses a cluster once for all of its viewers. */
 
-import type { Assessment } from '../../wire/briefing.ts';
-import type { HistoryPoint } from '../../wire/history-point.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Assessment } from '#core/wire/briefing.ts';
+import type { HistoryPoint } from '#core/wire/history-point.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { situationOf } from '../problems/situation.ts';
 import { assess, assessAtTime } from '../verdict/assess.ts';
 import { dataGapMs, isInDataGap, noDataFor } from '../verdict/recording-gap.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { snapshots } from '../testing/arbitraries.ts';
 import { problemOf } from '../testing/problem-records.ts';
 import { cutOff, listFailing, one, three, two } from '../testing/reasons.ts';

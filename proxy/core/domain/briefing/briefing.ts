@@ -1,8 +1,8 @@
 /** Arranges the open problems of a cluster for the pages: one item for each cause, worst first. */
 
-import type { Account, InstanceGroup, NextStep } from '../../wire/account.ts';
-import type { BriefingItem } from '../../wire/briefing.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { Account, InstanceGroup, NextStep } from '#core/wire/account.ts';
+import type { BriefingItem } from '#core/wire/briefing.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { isOpenSpan } from '../account/account.ts';
 import { isInstanceOutage, tally } from '../account/instance-groups.ts';
 import { accountOfRecords, currentAccount } from '../account/recorded.ts';

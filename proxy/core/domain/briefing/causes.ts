@@ -1,7 +1,7 @@
 /** Assigns problems to the outage or the member's disruption that explains them. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
 import { needsRestore } from '../account/next-step.ts';
 import { listsInstances } from '../account/recorded.ts';

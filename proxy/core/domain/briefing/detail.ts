@@ -1,7 +1,7 @@
 /** Writes the line below the title of a briefing item. */
 
-import type { Account, AccountProblem } from '../../wire/account.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { isShutdown } from '../account/hosts.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
 import { NO_SPARE_VOTER } from '../account/spare-voters.ts';

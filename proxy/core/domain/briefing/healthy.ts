@@ -1,5 +1,5 @@
-import type { BriefingItem } from '../../wire/briefing.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { BriefingItem } from '#core/wire/briefing.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { NO_SPARE_VOTER, spareVotersOf } from '../account/spare-voters.ts';
 import { hasRestarted } from '../disruptions/phase.ts';
 import { areInstancesLive } from '../freshness.ts';

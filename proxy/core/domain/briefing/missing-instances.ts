@@ -1,9 +1,9 @@
 /** Counts the instances that are down or unknown, so that the figures below the band agree with it. */
 
-import type { InstanceGroup } from '../../wire/account.ts';
-import type { BriefingItem } from '../../wire/briefing.ts';
-import type { InstanceProblem } from '../../wire/instance-problem.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { InstanceGroup } from '#core/wire/account.ts';
+import type { BriefingItem } from '#core/wire/briefing.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { instanceId } from '../instances/instance.ts';
 import { unreachableSinceMs } from '../instances/unknown-instances.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Member } from '../../wire/snapshot.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { NO_SPARE_VOTER } from '../account/spare-voters.ts';
 import { assessQuorum } from '../database/quorum.ts';
 import { detectProblems } from '../problems/detect.ts';

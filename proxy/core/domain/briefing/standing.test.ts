@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { SilenceScope } from '../../wire/incident.ts';
+import type { SilenceScope } from '#core/wire/incident.ts';
 import { NO_INSTANCES } from '../instances/instance.ts';
 import { listFailing } from '../testing/reasons.ts';
 import {

@@ -1,9 +1,9 @@
 /** Finds the facts by which `verdict/attention.ts` ranks an item of the briefing. */
 
-import type { BriefingItem, Standing } from '../../wire/briefing.ts';
-import type { LiveIncident } from '../../wire/incident.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { BriefingItem, Standing } from '#core/wire/briefing.ts';
+import type { LiveIncident } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { tally } from '../account/instance-groups.ts';
 import type { Detected } from '../problems/finding.ts';
 import { DATABASE_KEY, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';

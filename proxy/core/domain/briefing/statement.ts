@@ -1,4 +1,4 @@
-import type { BriefingItem } from '../../wire/briefing.ts';
+import type { BriefingItem } from '#core/wire/briefing.ts';
 
 /** Returns an item that states a status and has no problem behind it. */
 export const statementOf = (level: BriefingItem['level'], title: string, detail = ''): BriefingItem => ({

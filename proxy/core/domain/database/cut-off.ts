@@ -3,8 +3,8 @@
  * Rollcall then knows nothing about those hosts, which may have kept quorum without it.
  */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { shutDownAtOf } from '../disruptions/outage.ts';
 import { DATABASE_KEY, atWorst } from '../problems/record.ts';
 import { isDatabaseFailing } from './reachability.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ClusterSnapshot, FailureKind, Member } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, FailureKind, Member } from '#core/wire/snapshot.ts';
 import { allReportedOffline } from '../conditions.ts';
 import { isFresh } from '../freshness.ts';
 import { VOTER_ROLES, snapshots } from '../testing/arbitraries.ts';

@@ -1,7 +1,7 @@
 /** Assesses database quorum. dqlite (LXD) and cowsql (Incus) follow the same rule. */
 
-import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
-import type { Quorum } from '../../wire/verdict.ts';
+import type { ClusterSnapshot, Member, Since } from '#core/wire/snapshot.ts';
+import type { Quorum } from '#core/wire/verdict.ts';
 import { quorumWithout, votersOf } from '../conditions.ts';
 import { hasNoRoute } from '../members/member-status.ts';
 import { isStandalone } from '../members/standalone.ts';

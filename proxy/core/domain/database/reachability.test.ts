@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FailureKind } from '../../wire/snapshot.ts';
+import type { FailureKind } from '#core/wire/snapshot.ts';
 import { cutOff, listFailing } from '../testing/reasons.ts';
 import {
   NOW_MS,

@@ -2,7 +2,7 @@
  * Determines whether the cluster and its database are responding. The verdict rules build on these checks.
  */
 
-import type { ClusterSnapshot, FailureKind } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, FailureKind } from '#core/wire/snapshot.ts';
 import { isFresh, isProbeFresh } from '../freshness.ts';
 import { isStandalone } from '../members/standalone.ts';
 

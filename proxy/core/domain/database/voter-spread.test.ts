@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { snapshots } from '../testing/arbitraries.ts';
 import { listFailing } from '../testing/reasons.ts';
 import {

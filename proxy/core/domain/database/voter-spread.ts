@@ -1,7 +1,7 @@
 /** Computes how voters are spread over failure domains, and the effect of losing each domain. */
 
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import type { Quorum } from '../../wire/verdict.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { Quorum } from '#core/wire/verdict.ts';
 import { type Voter, quorumWithout, votersOf } from '../conditions.ts';
 import { nameList } from '../problems/phrases.ts';
 import { isVoter, quorumOf } from './roles.ts';

@@ -1,6 +1,6 @@
 /** Finds restarts by comparing a member's daemon process, kernel and boot time with the previous ones. */
 
-import type { HostIdentity } from '../../wire/host.ts';
+import type { HostIdentity } from '#core/wire/host.ts';
 import { DETECTION_MS } from '../members/reboot.ts';
 import type { Restart } from './observation.ts';
 

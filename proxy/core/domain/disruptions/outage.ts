@@ -1,7 +1,7 @@
 /** The part of a disruption that follows the host: when it was lost, when it returned and whether it rebooted. */
 
-import type { Disruption, Outage } from '../../wire/disruption.ts';
-import type { Member, Probe, Since } from '../../wire/snapshot.ts';
+import type { Disruption, Outage } from '#core/wire/disruption.ts';
+import type { Member, Probe, Since } from '#core/wire/snapshot.ts';
 import { isPartitioned, isSilence, shapeOf } from '../members/member-status.ts';
 import { DETECTION_MS } from '../members/reboot.ts';
 import { MINUTE_MS } from '../time.ts';

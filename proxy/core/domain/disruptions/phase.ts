@@ -1,6 +1,6 @@
 /** Reads the phase of a member's disruption, for the headline and for what counts as its consequence. */
 
-import type { Member } from '../../wire/snapshot.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { GRACE_MS } from './grace.ts';
 
 /** Whether the member is on its way back from an outage, and that is not overdue. */

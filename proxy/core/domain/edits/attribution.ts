@@ -1,7 +1,7 @@
 /** Decides which edit made which difference. No event has a key or a value, so the readings are compared. */
 
-import type { Difference, Edit, LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { Difference, Edit, LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { actorOf } from '../activity/operator.ts';
 import { instanceOf } from '../instances/instance-events.ts';
 import { instanceId } from '../instances/instance.ts';

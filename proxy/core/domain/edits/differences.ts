@@ -1,7 +1,7 @@
 /** Compares two readings of a configuration, and words the result for every page and report. */
 
-import type { Difference, Edit } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { Difference, Edit } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
 
 /**
  * One key of a reading. Unless `isShown`, `value` serves only for the comparison. `partOf` is the key of the device

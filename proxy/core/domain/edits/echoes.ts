@@ -1,6 +1,6 @@
 /** One edit can send many events. Lists for people show it once, while the API and exports keep them all. */
 
-import type { LifecycleEvent } from '../../wire/event.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
 import { actorOf } from '../activity/operator.ts';
 import { jsonEqual } from '../members/same-listing.ts';
 import { MINUTE_MS } from '../time.ts';

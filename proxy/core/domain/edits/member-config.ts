@@ -1,6 +1,6 @@
 /** A member's edit is stored as two lists of `KEY=VALUE`. Releases before 1.7 stored every key with its value. */
 
-import type { Change } from '../../wire/change.ts';
+import type { Change } from '#core/wire/change.ts';
 import { type Settings, describeEdit, differencesOf } from './differences.ts';
 import { isHarmlessKey } from './harmless-keys.ts';
 

@@ -1,7 +1,7 @@
 /** Matches the interruption of an instance with the disruption of a member. */
 
-import type { Disruption, Outage } from '../../wire/disruption.ts';
-import type { Since } from '../../wire/snapshot.ts';
+import type { Disruption, Outage } from '#core/wire/disruption.ts';
+import type { Since } from '#core/wire/snapshot.ts';
 import { isEvacuation } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { isInService } from '../members/member-status.ts';

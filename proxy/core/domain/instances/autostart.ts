@@ -1,10 +1,10 @@
 /** Finds out why a member that has booted has not started an instance. See `instancesStart` in lxd/instances.go. */
 
-import type { InstanceProblem } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import type { Warning } from '../../wire/warning.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { Warning } from '#core/wire/warning.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { abridge } from '../text/abridge.ts';
 import { missingResource } from './instance-problems.ts';

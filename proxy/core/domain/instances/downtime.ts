@@ -1,8 +1,8 @@
 /** The start and the end of an instance's outage. Its page, its lane and the messages all use them. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Since } from '../../wire/since.ts';
-import type { Span } from '../../wire/span.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { Span } from '#core/wire/span.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { lengthOf, spanBetween, unseenSince } from '../summary/incident-span.ts';
 import { stoppedSince } from './attribution.ts';

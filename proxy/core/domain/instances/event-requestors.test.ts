@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Operation } from '../../wire/operation.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { lifecycle } from '../testing/snapshots.ts';
 import { createRequestorFinder } from './event-requestors.ts';
 import { indexOperations } from './instance-requests.ts';

@@ -1,7 +1,7 @@
 /** Depending on the server's version, only the operation names the user behind a move, an edit or a restore. */
 
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Operation } from '../../wire/operation.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { isFinal } from '../activity/operation.ts';
 import { SECOND_MS } from '../time.ts';
 import { MIGRATED, instanceOf } from './instance-events.ts';

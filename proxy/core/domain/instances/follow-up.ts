@@ -1,6 +1,6 @@
 /** What follows from an instance's record: when to read the instance again, how it counts and when to forget it. */
 
-import type { ClusterIdentity } from '../../wire/snapshot.ts';
+import type { ClusterIdentity } from '#core/wire/snapshot.ts';
 import { isGivenUp } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { awaitsHeartbeat } from '../members/member-status.ts';

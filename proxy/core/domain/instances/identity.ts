@@ -1,7 +1,7 @@
 /** Decides whether two readings are of the same instance. Neither its name, UUID nor creation time is enough. */
 
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { instanceId } from './instance.ts';
 
 export type Identity = InstanceRef & Pick<MonitoredInstance, 'uuid' | 'createdAtMs'>;

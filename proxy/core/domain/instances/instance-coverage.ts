@@ -1,6 +1,6 @@
 /** Describes the limits of instance monitoring, for the verdict and the instance lists. */
 
-import type { SlowPolls } from '../../wire/snapshot.ts';
+import type { SlowPolls } from '#core/wire/snapshot.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 
 /** The event socket normally reconnects within a second or two, which is not worth a message. */

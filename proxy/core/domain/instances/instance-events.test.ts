@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Occurrence } from '../../wire/occurrence.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
 import { chronicle } from '../activity/chronicle.ts';
 import { summarize } from '../summary/summary.ts';
 import { MOVE_COPY, instanceEvents } from '../testing/instance-events.ts';

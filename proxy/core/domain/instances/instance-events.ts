@@ -1,8 +1,8 @@
 /** Interprets lifecycle events of instances. Each server version reports a move differently. */
 
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
 import { FORCED_STOP_MS } from '../server-timings.ts';
 import { MINUTE_MS } from '../time.ts';
 

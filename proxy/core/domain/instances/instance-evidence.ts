@@ -1,9 +1,9 @@
 /** What the states of the instances pass to the problem tracker. It is not published. */
 
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
-import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { ProblemEnd, ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot, Since } from '#core/wire/snapshot.ts';
 import type { Reboot } from '../members/reboot.ts';
 import type { SensorReadings } from '../problems/sensor-reading.ts';
 

@@ -1,7 +1,7 @@
 /** The lists of instances in the parameters of a problem. A list is capped, so it also has a count. */
 
-import type { InstanceGroup, ProjectCount } from '../../wire/account.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { InstanceGroup, ProjectCount } from '#core/wire/account.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { parseQualifiedName } from './instance-name.ts';
 
 type Params = ProblemRecord['params'];

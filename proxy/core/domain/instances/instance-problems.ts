@@ -1,8 +1,8 @@
 /** Orders, limits and filters the list of open instance problems. */
 
-import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { InstanceProblem, InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { DAY_MS } from '../time.ts';
 import { compareInstances, instanceId } from './instance.ts';
 

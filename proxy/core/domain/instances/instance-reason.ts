@@ -1,6 +1,6 @@
 /** Words the reason why an instance is not running. */
 
-import type { InstanceReason } from '../../wire/instance-reason.ts';
+import type { InstanceReason } from '#core/wire/instance-reason.ts';
 import { formatDuration } from '../text/duration.ts';
 
 /** Returns the phrase that follows the status, as in `Stopped for 2 d, at the request of admin`. It can be empty. */

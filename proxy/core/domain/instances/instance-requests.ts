@@ -3,9 +3,9 @@
  * See `Description` in the servers' `db/operationtype`.
  */
 
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Operation } from '../../wire/operation.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { isFinal } from '../activity/operation.ts';
 
 const SUCCESS = 200;

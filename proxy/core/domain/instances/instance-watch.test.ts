@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Instance } from '../../wire/instance.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { instance } from '../testing/snapshots.ts';
 import { decideWatch, isWorkload } from './instance-watch.ts';
 import { indexChoices } from './watch-choices.ts';

@@ -1,8 +1,8 @@
 /** Decides which instances affect the verdict. */
 
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { WatchDecision } from '../../wire/instance-watch.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { WatchDecision } from '#core/wire/instance-watch.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { FindChoices } from './watch-choices.ts';
 
 export type WatchRules = {

@@ -1,5 +1,5 @@
-import type { Instance } from '../../wire/instance.ts';
-import type { InstanceCounts } from '../../wire/member-metrics.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { InstanceCounts } from '#core/wire/member-metrics.ts';
 
 const COUNTED: ReadonlyMap<string, 'running' | 'stopped' | 'frozen' | 'error'> = new Map([
   ['Running', 'running'],

@@ -3,11 +3,11 @@
  * without a record is running or idle, as its status says.
  */
 
-import type { Disruption } from '../../wire/disruption.ts';
-import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
-import type { InstanceReason } from '../../wire/instance-reason.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Member, Since } from '../../wire/snapshot.ts';
+import type { Disruption } from '#core/wire/disruption.ts';
+import type { InstanceProblem, InstanceRef } from '#core/wire/instance-problem.ts';
+import type { InstanceReason } from '#core/wire/instance-reason.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Member, Since } from '#core/wire/snapshot.ts';
 
 /** `atMs` is on the member's clock and orders the events. `seenAtMs` is the time on Rollcall's clock. */
 export type EventTime = { atMs: number; seenAtMs: number };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Disruption, Outage } from '../../wire/disruption.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { Disruption, Outage } from '#core/wire/disruption.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { MINUTE, NOW_MS, SECOND, instance, online } from '../testing/snapshots.ts';
 import type { InstanceRecord, StopEvidence } from './interruption.ts';
 import { nextRecord } from './reducer.ts';

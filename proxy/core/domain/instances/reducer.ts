@@ -3,9 +3,9 @@
  * to, such as a user's stop. Everything else only excuses it for a time. Paths refer to the source of LXD 6.9.
  */
 
-import type { Disruption } from '../../wire/disruption.ts';
-import type { InstanceReason } from '../../wire/instance-reason.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { Disruption } from '#core/wire/disruption.ts';
+import type { InstanceReason } from '#core/wire/instance-reason.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { isWorkInDoubt } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { evacuationBehind } from '../maintenance/maintenance.ts';

@@ -3,9 +3,9 @@
  * A reboot cannot be distinguished from a power-off until the host returns.
  */
 
-import type { Outage } from '../../wire/disruption.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { Outage } from '#core/wire/disruption.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { hasRejoinedSince } from '../disruptions/outage.ts';
 import { instanceId, isRunningStatus } from './instance.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { InstanceSpan } from '../../wire/instance-history.ts';
+import type { InstanceSpan } from '#core/wire/instance-history.ts';
 import { lengthOfOutage, outagesOf } from './spans.ts';
 
 const down = (fromMs: number, toMs: number): InstanceSpan => ({

@@ -1,6 +1,6 @@
 /** Reads an instance's spans. Its list entry, page, lane and availability all use these functions. */
 
-import type { InstanceSpan, SpanCause, SpanEnding } from '../../wire/instance-history.ts';
+import type { InstanceSpan, SpanCause, SpanEnding } from '#core/wire/instance-history.ts';
 import { type Length, formatBounds, lengthOf as boundsOf } from '../summary/incident-span.ts';
 import { operationNoun } from './instance-requests.ts';
 

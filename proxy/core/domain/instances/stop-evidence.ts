@@ -1,8 +1,8 @@
 /** Collects the events, operations and readings that are evidence of why an instance stopped. */
 
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Operation } from '../../wire/operation.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { isFinal } from '../activity/operation.ts';
 import { actorOf, requestorLabel, actorOfOperation } from '../activity/operator.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';

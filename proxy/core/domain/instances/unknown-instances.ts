@@ -1,7 +1,7 @@
 /** Rules for the instances of an unreachable member, whose state Rollcall cannot know. */
 
-import type { Instance } from '../../wire/instance.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { UNKNOWN } from './instance.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Keeps an operator's choice to watch or unwatch an instance with that instance, whatever its name. */
 
-import type { Instance } from '../../wire/instance.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { type Identity, indexByIdentity, isMovedTwin } from './identity.ts';
 import { isMoveCopy } from './instance-events.ts';
 import { instanceId } from './instance.ts';

@@ -1,6 +1,6 @@
 /** Words the open problem of an instance for its page and its row. */
 
-import type { InstanceProblem } from '../../wire/instance-problem.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
 import { afterCause } from '../problems/phrases.ts';
 import { operationNoun } from './instance-requests.ts';
 

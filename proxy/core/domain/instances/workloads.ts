@@ -1,7 +1,7 @@
 /** Sums up what became of the instances that a member ran when its outage began. */
 
-import type { Outage } from '../../wire/disruption.ts';
-import type { Since } from '../../wire/snapshot.ts';
+import type { Outage } from '#core/wire/disruption.ts';
+import type { Since } from '#core/wire/snapshot.ts';
 import { isDaemonOnly } from '../disruptions/outage.ts';
 import { downtimeParams } from './downtime.ts';
 import type { InstanceProblemEnd, Workload } from './instance-evidence.ts';

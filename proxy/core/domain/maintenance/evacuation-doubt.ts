@@ -1,4 +1,4 @@
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 
 /** Says why instances may still run on evacuated members. Empty if there is no such doubt. */
 export function evacuationDoubt(

@@ -1,8 +1,8 @@
 /** Represents a finished rolling maintenance run in history, as one action that contains the run's own actions. */
 
-import type { MaintenanceRun } from '../../wire/maintenance-run.ts';
-import type { EndedMaintenanceRun } from '../../wire/maintenance-summary.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
+import type { MaintenanceRun } from '#core/wire/maintenance-run.ts';
+import type { EndedMaintenanceRun } from '#core/wire/maintenance-summary.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
 import { describeRunResult } from './maintenance-run.ts';
 
 export type RunOutcome = Pick<MaintenanceRun, 'id' | 'by' | 'state' | 'startedAtMs' | 'endedAtMs'> & {

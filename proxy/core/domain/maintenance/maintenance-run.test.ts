@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Disruption, Outage } from '../../wire/disruption.ts';
-import type { MaintenanceSummary } from '../../wire/maintenance-summary.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { Disruption, Outage } from '#core/wire/disruption.ts';
+import type { MaintenanceSummary } from '#core/wire/maintenance-summary.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { MINUTE, NOW_MS, evacuated, silent, snapshotOf } from '../testing/snapshots.ts';
 import { MAX_REBOOT_MS, describeRunStep, ownHostInMaintenance, withHost } from './maintenance-run.ts';
 

@@ -4,8 +4,8 @@ import type {
   EndedMaintenanceRun,
   HostDowntime,
   MaintenanceSummary,
-} from '../../wire/maintenance-summary.ts';
-import type { ClusterSnapshot, Member, SnapshotFrame } from '../../wire/snapshot.ts';
+} from '#core/wire/maintenance-summary.ts';
+import type { ClusterSnapshot, Member, SnapshotFrame } from '#core/wire/snapshot.ts';
 import { MINUTE_MS } from '../time.ts';
 
 export type RunState = Pick<SnapshotFrame, 'maintenanceRun' | 'endedMaintenanceRun'>;

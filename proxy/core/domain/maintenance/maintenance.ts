@@ -1,7 +1,7 @@
-import type { Change } from '../../wire/change.ts';
-import type { Disruption } from '../../wire/disruption.ts';
-import type { Maintenance } from '../../wire/maintenance.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { Change } from '#core/wire/change.ts';
+import type { Disruption } from '#core/wire/disruption.ts';
+import type { Maintenance } from '#core/wire/maintenance.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { MaintenanceKind } from '../activity/operation.ts';
 import { isPartitioned, shapeOf } from '../members/member-status.ts';
 import { CLOCK_SKEW_MS, EARLIEST_HEALING_MS } from '../server-timings.ts';

@@ -1,6 +1,6 @@
 /** Decides how long an evacuation excuses the watched instances that it has left stopped. */
 
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { isDaemonOnly } from '../disruptions/outage.ts';
 import { evacuationBehind, isDeniedOperations } from './maintenance.ts';

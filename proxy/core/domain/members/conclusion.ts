@@ -1,8 +1,8 @@
 /** Combines the reported status, the probe and the disruption of a member into the one status that pages show. */
 
-import type { ListedMember } from '../../wire/api.ts';
-import type { Since } from '../../wire/since.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { ListedMember } from '#core/wire/api.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { memberCondition } from '../conditions.ts';
 import { isOpenProblem, memberDownKey } from '../problems/record.ts';
 import {

@@ -1,8 +1,8 @@
 /** Reduces each member to one state, for the cluster list and the wall. */
 
-import type { ListedMember, MemberGroup } from '../../wire/api.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import type { Verdict } from '../../wire/verdict.ts';
+import type { ListedMember, MemberGroup } from '#core/wire/api.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
 import type { Detected } from '../problems/finding.ts';
 import { openProblems } from '../problems/reasons.ts';
 import { memberDownKey } from '../problems/record.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FailureKind, type Member, type Probe } from '../../wire/snapshot.ts';
+import { FailureKind, type Member, type Probe } from '#core/wire/snapshot.ts';
 import {
   POLL_INTERVAL_MS,
   MINUTE,

@@ -9,7 +9,7 @@ import type {
   Member,
   Probe,
   SnapshotFrame,
-} from '../../wire/snapshot.ts';
+} from '#core/wire/snapshot.ts';
 import { isFresh, isProbeFresh } from '../freshness.ts';
 import { NEXT_HEARTBEAT_MS, heartbeatLagMs } from '../server-timings.ts';
 import { isStandalone, isStandaloneMember } from './standalone.ts';

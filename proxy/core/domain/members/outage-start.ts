@@ -1,7 +1,7 @@
 /** Determines when a member's outage began, from the first evidence of any source. */
 
-import type { Member, Since, SnapshotFrame } from '../../wire/snapshot.ts';
-import type { ReasonCode } from '../../wire/verdict.ts';
+import type { Member, Since, SnapshotFrame } from '#core/wire/snapshot.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import { downSince, earliest } from '../problems/phrases.ts';
 import { shapeOf } from './member-status.ts';
 

@@ -1,6 +1,6 @@
 /** Matches the members of two member lists, even if some were renamed. */
 
-import type { LxdMember } from '../../wire/snapshot.ts';
+import type { LxdMember } from '#core/wire/snapshot.ts';
 
 type MemberAddress = Pick<LxdMember, 'server_name' | 'url'> & Partial<Pick<LxdMember, 'failure_domain'>>;
 

@@ -1,4 +1,4 @@
-import type { SnapshotFrame } from '../../wire/snapshot.ts';
+import type { SnapshotFrame } from '#core/wire/snapshot.ts';
 
 /**
  * Whether `atMs` is the time at which a value was read. The history does not store that time for a value that was

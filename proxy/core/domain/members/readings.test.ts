@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Member } from '../../wire/snapshot.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import {
   MINUTE,
   NOW_MS,

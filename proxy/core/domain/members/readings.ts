@@ -1,7 +1,7 @@
 /** Decides which of a member's values are current and which are only last known, so that all views agree. */
 
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
-import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '../../wire/snapshot.ts';
+import type { MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '#core/wire/snapshot.ts';
 import { isRegainingQuorum, mayBeElecting } from '../database/quorum.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
 import { type DatabaseRole, databaseRole } from '../database/roles.ts';

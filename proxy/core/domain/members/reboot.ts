@@ -1,5 +1,5 @@
-import type { PendingReboot } from '../../wire/host.ts';
-import type { ProblemParams } from '../../wire/problem-params.ts';
+import type { PendingReboot } from '#core/wire/host.ts';
+import type { ProblemParams } from '#core/wire/problem-params.ts';
 
 /** The evidence of a reboot, which exists only once the host is back. It is not published. */
 export type Reboot = PendingReboot & {

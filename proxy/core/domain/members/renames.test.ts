@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { memberOutagesOf } from '../account/member-outages.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { nameAt, underLastNames } from './renames.ts';

@@ -1,7 +1,7 @@
 /** History keeps the name that a member had at the time. These functions attribute it to the same machine later. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { MemberRename } from '../../wire/series.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { MemberRename } from '#core/wire/series.ts';
 import { endOf, isMemberOutage, memberDownKey } from '../problems/record.ts';
 
 /**

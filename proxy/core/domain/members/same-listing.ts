@@ -3,7 +3,7 @@
  * member on every update.
  */
 
-import type { Member } from '../../wire/snapshot.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 
 /**
  * Every member field except the probe and the metrics, which change far more often. Accessor functions are

@@ -1,6 +1,6 @@
 /** A server that is not clustered is modeled as a cluster with one member and no quorum. */
 
-import type { ClusterSnapshot, LxdMember, SnapshotFrame } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, LxdMember, SnapshotFrame } from '#core/wire/snapshot.ts';
 
 /** The name that a standalone server uses for itself in locations and in the member state URL. */
 export const NO_LOCATION = 'none';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FailureKind, Member } from '../../wire/snapshot.ts';
+import type { FailureKind, Member } from '#core/wire/snapshot.ts';
 import { NO_INSTANCES } from '../instances/instance.ts';
 import { NOW_MS, TOO_OLD_MS, offline, silent, snapshotOf, vitals } from '../testing/snapshots.ts';
 import { diagnoseUnreachable, lastKnownRunning } from './unreachable.ts';

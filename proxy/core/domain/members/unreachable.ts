@@ -3,7 +3,7 @@
  * without their daemon, so an unreachable member does not prove that they have stopped.
  */
 
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { isStarting, shutDownAtOf } from '../disruptions/outage.ts';
 import { nameList, namesOf, singularOrPlural } from '../problems/phrases.ts';
 import { capitalize } from '../text/clause.ts';

@@ -1,7 +1,7 @@
 /** What follows from the roles that `upgrade.ts` has given the members. */
 
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import type { UpgradeRole } from '../../wire/upgrade.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { UpgradeRole } from '#core/wire/upgrade.ts';
 import { ROUTINE_RESTART_MS } from '../server-timings.ts';
 import { hasNoRoute } from './member-status.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import { MINUTE, answering, blocked, offline, online, silent, snapshotOf } from '../testing/snapshots.ts';
 import { nextUpgrade, waitsUnprobed, withUpgrade } from './upgrade.ts';

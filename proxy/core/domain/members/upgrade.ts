@@ -3,10 +3,10 @@
  * the members' versions and the status Blocked.
  */
 
-import type { Outage } from '../../wire/disruption.ts';
-import type { Since } from '../../wire/since.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import type { Upgrade, UpgradeRole } from '../../wire/upgrade.ts';
+import type { Outage } from '#core/wire/disruption.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { Upgrade, UpgradeRole } from '#core/wire/upgrade.ts';
 import { refusesConnections } from '../database/cut-off.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';

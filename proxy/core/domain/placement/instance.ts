@@ -1,6 +1,6 @@
 /** Helpers for inspecting an instance and building its predicted outcome. */
 
-import type { InstanceOutcome } from '../../wire/instance-plan.ts';
+import type { InstanceOutcome } from '#core/wire/instance-plan.ts';
 import type { PlacementInstance, PlacementMember, PlannedInstance, StringMap } from './types.ts';
 
 export const isTrue = (value: string | undefined): boolean =>

@@ -3,8 +3,8 @@
  * do not check this.
  */
 
-import type { Instance } from '../../wire/instance.ts';
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { MemberMetrics } from '#core/wire/member-metrics.ts';
 import { instanceLabel } from '../instances/instance.ts';
 import { nameList } from '../problems/phrases.ts';
 import { isTrue, isVirtualMachine } from './instance.ts';

@@ -1,6 +1,6 @@
 /** Decides whether a risk exceeds the one that an operator accepted. */
 
-import type { Risks } from '../../wire/action.ts';
+import type { Risks } from '#core/wire/action.ts';
 
 /** The severity of a key with this prefix is the missing amount in MiB. */
 const SHORTFALL = 'shortfall ';

@@ -1,4 +1,4 @@
-import type { InstancePlan } from '../../wire/instance-plan.ts';
+import type { InstancePlan } from '#core/wire/instance-plan.ts';
 
 /** The instances that Rollcall starts after they return to `member`, because the server leaves them stopped. */
 export const startedAfterReturn = (plan: readonly InstancePlan[], member: string): InstancePlan[] =>

@@ -3,9 +3,9 @@
  * original names.
  */
 
-import type { InstancePlan } from '../../wire/instance-plan.ts';
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
-import type { LxdMember } from '../../wire/snapshot.ts';
+import type { InstancePlan } from '#core/wire/instance-plan.ts';
+import type { MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { LxdMember } from '#core/wire/snapshot.ts';
 
 export type StringMap = Readonly<Record<string, string>>;
 

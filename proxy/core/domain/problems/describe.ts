@@ -1,6 +1,6 @@
 /** Renders problems as clauses for notifications, incidents and reports. */
 
-import type { ProblemSubject } from '../../wire/incident.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { type Clause, leading, words } from '../text/clause.ts';
 import type { Described } from './finding.ts';

@@ -1,7 +1,7 @@
 /** Runs the detection of every kind of problem on one snapshot. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { ReasonCode } from '../../wire/verdict.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import { UNAWAITED, countOf } from '../instances/instance-lists.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import type { Described, Detected, Finding } from './finding.ts';

@@ -1,7 +1,7 @@
 /** What the detection of a problem, and of its end, produces. */
 
-import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
-import type { Since } from '../../wire/since.ts';
+import type { ProblemEnd, ProblemRecord } from '#core/wire/problem.ts';
+import type { Since } from '#core/wire/since.ts';
 
 /** The evidence of a problem in one snapshot. It contains no sentences. */
 export type Finding = Pick<ProblemRecord, 'subject' | 'level'> & {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { RecordedChange } from '../../wire/change.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { NOW_MS, SECOND, MINUTE, snapshotOf } from '../testing/snapshots.ts';
 import { flappingOf } from './flapping.ts';
 

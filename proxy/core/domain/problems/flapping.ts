@@ -1,8 +1,8 @@
 /** Counts repeated outages and leader changes, so that the UI can show one line instead of many changes. */
 
-import type { RecordedChange } from '../../wire/change.ts';
-import type { Flapping } from '../../wire/flapping.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { Flapping } from '#core/wire/flapping.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { MAX_CHANGES } from '../activity/limits.ts';
 import { STABLE_MS, isFlapping, isMemberOutage } from './record.ts';
 

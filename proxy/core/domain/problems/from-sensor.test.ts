@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { NOW_MS, snapshotOf } from '../testing/snapshots.ts';
 import { identify } from './detect.ts';
 import { fromSensor } from './from-sensor.ts';

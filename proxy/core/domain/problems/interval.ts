@@ -1,6 +1,6 @@
 /** Reads recorded problems as intervals of time, for summaries, reports and the timeline. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { ROUTINE_ELECTION_MS } from '../server-timings.ts';
 import {
   type Length,

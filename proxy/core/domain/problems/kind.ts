@@ -1,11 +1,11 @@
 /** What every kind of problem defines. See "Add a kind of problem" in CONTRIBUTING.md. */
 
-import type { ProblemSubject } from '../../wire/incident.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { ParamName } from '../../wire/problem-params.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Since } from '../../wire/since.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { ParamName } from '#core/wire/problem-params.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import type { Described, Detected, Finding, PastFinding, Recovery } from './finding.ts';
 import type { Situation } from './situation.ts';

@@ -1,4 +1,4 @@
-import type { ProblemEnd } from '../../wire/problem.ts';
+import type { ProblemEnd } from '#core/wire/problem.ts';
 import type { Described } from './finding.ts';
 import { type Predicate, is, was } from './kind.ts';
 

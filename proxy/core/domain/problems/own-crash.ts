@@ -1,7 +1,7 @@
 /** If Rollcall's host has crashed and then finds the others silent, they have probably lost power with it. */
 
-import type { Outage } from '../../wire/disruption.ts';
-import type { ProblemParams } from '../../wire/problem-params.ts';
+import type { Outage } from '#core/wire/disruption.ts';
+import type { ProblemParams } from '#core/wire/problem-params.ts';
 import { isHostSilent } from '../disruptions/outage.ts';
 import { listParams, namesIn } from '../instances/instance-lists.ts';
 import { hasNoRoute } from '../members/member-status.ts';

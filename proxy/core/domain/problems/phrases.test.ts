@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Since } from '../../wire/snapshot.ts';
+import type { Since } from '#core/wire/snapshot.ts';
 import { MINUTE, NOW_MS, SECOND, memberRow, online } from '../testing/snapshots.ts';
 import { earliestSince, durationSuffix, nameList } from './phrases.ts';
 

@@ -1,8 +1,8 @@
 /** Formats member names and durations for status messages. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Member, Since } from '../../wire/snapshot.ts';
-import type { Reason } from '../../wire/verdict.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Member, Since } from '#core/wire/snapshot.ts';
+import type { Reason } from '#core/wire/verdict.ts';
 import { countOf, namesIn } from '../instances/instance-lists.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { formatDuration } from '../text/duration.ts';

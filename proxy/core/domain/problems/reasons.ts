@@ -1,7 +1,7 @@
 /** Renders the open problems of a snapshot as the reasons of a verdict. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Reason } from '../../wire/verdict.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Reason } from '#core/wire/verdict.ts';
 import { isSnapshotCurrent } from '../freshness.ts';
 import { clauseOf, predicateOf } from './describe.ts';
 import type { Detected } from './finding.ts';

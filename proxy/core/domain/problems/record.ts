@@ -1,7 +1,7 @@
 /** Keys and predicates of recorded problems. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { Level } from '../../wire/verdict.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Level } from '#core/wire/verdict.ts';
 import { countOf } from '../instances/instance-lists.ts';
 import { MINUTE_MS } from '../time.ts';
 

@@ -1,6 +1,6 @@
 /** The kinds of evidence that end a problem. */
 
-import type { Member, SlowPollState } from '../../wire/snapshot.ts';
+import type { Member, SlowPollState } from '#core/wire/snapshot.ts';
 import { allReportedOffline } from '../conditions.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
 import { isReadingFresh } from '../freshness.ts';

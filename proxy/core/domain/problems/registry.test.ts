@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { ReasonCode } from '../../wire/verdict.ts';
+import { ReasonCode } from '#core/wire/verdict.ts';
 import { isRetrospective } from './record.ts';
 import { CODES, KINDS } from './registry.ts';
 

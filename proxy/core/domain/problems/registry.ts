@@ -1,6 +1,6 @@
 /** Every kind of problem. Problems of the same level are listed in this order. */
 
-import type { ReasonCode } from '../../wire/verdict.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import type { ProblemKind } from './kind.ts';
 import {
   groupsFailing,

@@ -1,6 +1,6 @@
 /** Removes duplicate records of an outage. Failed probes create one record, and a changed uptime creates another. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { indexByKey } from './interval.ts';
 import { workloadKey } from './kinds/workload.ts';

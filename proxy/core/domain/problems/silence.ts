@@ -1,5 +1,5 @@
-import type { SilenceScope } from '../../wire/incident.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { SilenceScope } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { memberDownKey } from './record.ts';
 
 type Silenceable = Pick<ProblemRecord, 'key' | 'subject'> & { causedBy?: string | undefined };

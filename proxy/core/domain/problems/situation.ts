@@ -1,7 +1,7 @@
 /** The input of every kind of problem. */
 
-import type { Member } from '../../wire/snapshot.ts';
-import type { Quorum } from '../../wire/verdict.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { Quorum } from '#core/wire/verdict.ts';
 import { assessQuorum } from '../database/quorum.ts';
 import { isReadingFresh } from '../freshness.ts';
 import type { ObservedSnapshot } from '../instances/instance-evidence.ts';

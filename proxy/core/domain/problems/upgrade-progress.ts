@@ -1,6 +1,6 @@
 /** Says how far an upgrade has come, and in which order to go on. */
 
-import type { Member } from '../../wire/snapshot.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { isDatabaseFailing } from '../database/reachability.ts';
 import { isHostSilent } from '../disruptions/outage.ts';
 import {

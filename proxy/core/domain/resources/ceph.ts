@@ -1,7 +1,7 @@
 /** Decides what a reading of Ceph means for the cluster that uses it. */
 
-import type { CephPool, CephReading } from '../../wire/ceph-reading.ts';
-import type { ClusterSnapshot, PoolTotal } from '../../wire/snapshot.ts';
+import type { CephPool, CephReading } from '#core/wire/ceph-reading.ts';
+import type { ClusterSnapshot, PoolTotal } from '#core/wire/snapshot.ts';
 
 /** The counts are in the order of their seriousness. */
 const troublesOf = ({ pools, checks, downOsds }: CephReading): number[] => [

@@ -1,6 +1,6 @@
 /** Interprets the file systems in the metrics of an instance. */
 
-import type { PoolSpace } from '../../wire/member-metrics.ts';
+import type { PoolSpace } from '#core/wire/member-metrics.ts';
 
 /** Sizes are in bytes. `free` includes the blocks that the file system reserves, and `avail` excludes them. */
 export type Disk = { type: string; device?: string; size?: number; avail?: number; free?: number };

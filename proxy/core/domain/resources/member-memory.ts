@@ -3,9 +3,9 @@
  * of VMs and the files in tmpfs, although the kernel cannot reclaim it.
  */
 
-import type { MemberState } from '../../wire/detail.ts';
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
-import type { PoolTotal } from '../../wire/snapshot.ts';
+import type { MemberState } from '#core/wire/detail.ts';
+import type { MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { PoolTotal } from '#core/wire/snapshot.ts';
 import { isRunning, isVirtualMachine } from '../placement/instance.ts';
 import { type SizedInstance, memoryNeededBy, usesHugePages } from '../placement/memory.ts';
 import { poolSpacesOf } from './pools.ts';

@@ -1,7 +1,7 @@
 /** The instances that use a storage pool, in the parameters of a problem. */
 
-import type { Instance } from '../../wire/instance.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { countOf, listParams, namesIn } from '../instances/instance-lists.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';

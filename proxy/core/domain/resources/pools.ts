@@ -1,6 +1,6 @@
-import type { MemberPool } from '../../wire/detail.ts';
-import type { MemberMetrics, PoolSpace } from '../../wire/member-metrics.ts';
-import type { ClusterSnapshot, PoolTotal } from '../../wire/snapshot.ts';
+import type { MemberPool } from '#core/wire/detail.ts';
+import type { MemberMetrics, PoolSpace } from '#core/wire/member-metrics.ts';
+import type { ClusterSnapshot, PoolTotal } from '#core/wire/snapshot.ts';
 import { reportsStoredCephBytes } from '../server-behavior.ts';
 import { share } from './usage.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { trackProblems } from '../../cluster/problems/tracker.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { codesOf, third, three, verdictOf } from '../testing/reasons.ts';
 import { DAY, MINUTE, NOW_MS, evacuated, silent, snapshotOf, vitals } from '../testing/snapshots.ts';
 import { assess } from '../verdict/assess.ts';

@@ -1,6 +1,6 @@
 /** Looks up the limits that the health rules and the meters share. */
 
-import type { Thresholds, UsageLimits } from '../../wire/thresholds.ts';
+import type { Thresholds, UsageLimits } from '#core/wire/thresholds.ts';
 
 export const DEFAULT_THRESHOLDS: Thresholds = {
   pool: { notice: 0.9, degraded: 0.95 },

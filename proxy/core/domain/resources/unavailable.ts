@@ -1,7 +1,7 @@
 /** Helpers for the storage pools and networks that are unavailable on a member. */
 
-import type { Member, SnapshotFrame } from '../../wire/snapshot.ts';
-import type { UnavailableResource } from '../../wire/unavailable.ts';
+import type { Member, SnapshotFrame } from '#core/wire/snapshot.ts';
+import type { UnavailableResource } from '#core/wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { probeStatusOf } from '../members/member-status.ts';
 import { nameList } from '../problems/phrases.ts';

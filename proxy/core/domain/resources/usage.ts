@@ -1,4 +1,4 @@
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
+import type { MemberMetrics } from '#core/wire/member-metrics.ts';
 
 /**
  * Servers have reported impossible usage, such as 18446744073709547520 of 64 GB (unsigned underflow) and 1.3

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { StatusHistory } from '../../wire/series.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
 import { CLUSTER } from '../problems/kind.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { statusHistories, span, statusHistoryOf } from '../testing/status-history.ts';

@@ -3,9 +3,9 @@
  * unless the uptimes show an outage in it.
  */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { StatusHistory, StatusSpan } from '../../wire/series.ts';
-import type { Level } from '../../wire/verdict.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { StatusHistory, StatusSpan } from '#core/wire/series.ts';
+import type { Level } from '#core/wire/verdict.ts';
 import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { underLastNames } from '../members/renames.ts';

@@ -1,7 +1,7 @@
 /** Summary lines that count recorded changes. */
 
-import type { ChangeKind, RecordedChange } from '../../wire/change.ts';
-import type { SummaryEntry } from '../../wire/review.ts';
+import type { ChangeKind, RecordedChange } from '#core/wire/change.ts';
+import type { SummaryEntry } from '#core/wire/review.ts';
 import { describeChange } from '../activity/change.ts';
 import { MAINTENANCE_PHASES } from '../maintenance/maintenance.ts';
 import { shapeOf } from '../members/member-status.ts';

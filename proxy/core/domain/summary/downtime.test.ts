@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { InstanceSpan } from '../../wire/instance-history.ts';
+import type { InstanceSpan } from '#core/wire/instance-history.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { formatDowntime, instanceDowntime, memberDowntime } from './downtime.ts';
 

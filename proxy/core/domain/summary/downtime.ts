@@ -1,7 +1,7 @@
 /** Adds up the outages that the page of a member or an instance lists, for the timeline's Down column. */
 
-import type { InstanceSpan } from '../../wire/instance-history.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { InstanceSpan } from '#core/wire/instance-history.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { hostOutagesOf } from '../account/member-outages.ts';
 import { lengthOfOutage, outagesOf } from '../instances/spans.ts';
 import { overlaps, problemLengthWithin } from '../problems/interval.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Incident } from '../../wire/incident.ts';
+import type { Incident } from '#core/wire/incident.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { MINUTE } from '../testing/snapshots.ts';
 import { episodeOfIncident } from './episodes.ts';

@@ -1,7 +1,7 @@
 /** Selects the recorded problems that a report describes together. */
 
-import type { Incident, IncidentSummary, Problem } from '../../wire/incident.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { Incident, IncidentSummary, Problem } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { causeOf } from '../problems/describe.ts';
 import { byStart, isConsequence, isFault, knownDuration, overlaps } from '../problems/interval.ts';
 import {

@@ -1,6 +1,6 @@
 /** The categories in which a summary counts events. `history/sql/digest.ts` has the same rules in SQL. */
 
-import type { Occurrence } from '../../wire/occurrence.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
 import { MIGRATED } from '../instances/instance-events.ts';
 
 export type EventCategory =

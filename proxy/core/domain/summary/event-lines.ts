@@ -1,8 +1,8 @@
 /** Summary lines that count events and notes. */
 
-import type { Note } from '../../wire/history.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
-import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
+import type { Note } from '#core/wire/history.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import type { SummaryEntry, SummaryLineKind } from '#core/wire/review.ts';
 import { describeAction } from '../activity/action.ts';
 import { instancesIn } from '../instances/instance-events.ts';
 import { instanceLabel } from '../instances/instance.ts';

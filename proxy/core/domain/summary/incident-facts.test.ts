@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Incident } from '../../wire/incident.ts';
-import type { ReviewResponse } from '../../wire/review.ts';
+import type { Incident } from '#core/wire/incident.ts';
+import type { ReviewResponse } from '#core/wire/review.ts';
 import { accountOf } from '../account/account.ts';
 import { fromRecord } from '../account/recorded.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';

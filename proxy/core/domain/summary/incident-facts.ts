@@ -1,8 +1,8 @@
 /** The lines about an incident that the browser completes with local times and ticking durations. */
 
-import type { Account } from '../../wire/account.ts';
-import type { Incident, IncidentSummary } from '../../wire/incident.ts';
-import type { ReviewResponse } from '../../wire/review.ts';
+import type { Account } from '#core/wire/account.ts';
+import type { Incident, IncidentSummary } from '#core/wire/incident.ts';
+import type { ReviewResponse } from '#core/wire/review.ts';
 import { hasRebooted, hostEventOf, isHostOutage } from '../account/hosts.ts';
 import { lossesOf } from '../account/losses.ts';
 import { nameList } from '../problems/phrases.ts';

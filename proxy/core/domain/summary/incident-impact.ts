@@ -1,8 +1,8 @@
 /** Describes and searches the members and instances that an incident affected. */
 
-import type { Account } from '../../wire/account.ts';
-import type { IncidentRow, IncidentSummary, ListedIncident } from '../../wire/incident.ts';
-import type { AffectedInstance } from '../../wire/review.ts';
+import type { Account } from '#core/wire/account.ts';
+import type { IncidentRow, IncidentSummary, ListedIncident } from '#core/wire/incident.ts';
+import type { AffectedInstance } from '#core/wire/review.ts';
 import { pastTitleOf } from '../account/past-title.ts';
 import { incidentRowOf } from '../account/table-row.ts';
 import { qualifiedName } from '../instances/instance-name.ts';

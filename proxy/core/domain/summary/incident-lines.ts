@@ -1,8 +1,8 @@
 /** Summary lines for incidents, which keep their own titles. */
 
-import type { IncidentSummary } from '../../wire/incident.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { SummaryEntry } from '../../wire/review.ts';
+import type { IncidentSummary } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { SummaryEntry } from '#core/wire/review.ts';
 import { LEVEL_RANK } from '../problems/record.ts';
 import { formatSpan, lengthWithin } from './incident-span.ts';
 import { lossesIn, lostCountOf } from './lost-count.ts';

@@ -1,7 +1,7 @@
 /** Every view gets the length of an outage from here. Time that was not observed makes it a range or a bound. */
 
-import type { Since } from '../../wire/since.ts';
-import type { Span } from '../../wire/span.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { Span } from '#core/wire/span.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { SECOND_MS } from '../time.ts';
 

@@ -1,6 +1,6 @@
 /** Converts status history to intervals clipped to a range. Data gaps override the recorded values. */
 
-import type { StatusHistory } from '../../wire/series.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
 import { isUnrecordedGap } from '../verdict/recording-gap.ts';
 
 /** A half-open interval that excludes `toMs`. `value` is null if unknown. */

@@ -1,7 +1,7 @@
 /** Finds the parts of an incident that may be drawn as a fault. The rest is time without data. */
 
-import type { Problem } from '../../wire/incident.ts';
-import type { Span } from '../../wire/span.ts';
+import type { Problem } from '#core/wire/incident.ts';
+import type { Span } from '#core/wire/span.ts';
 import { CLUSTER_DOWN_KEY } from '../problems/kinds/reboots.ts';
 import { UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
 import { type Period, withoutPeriods } from './intervals.ts';

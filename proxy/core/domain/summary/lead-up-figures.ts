@@ -1,4 +1,4 @@
-import type { FigureBasis, LeadUpChart, TopInstance } from '../../wire/lead-up.ts';
+import type { FigureBasis, LeadUpChart, TopInstance } from '#core/wire/lead-up.ts';
 import { formatLatency } from '../members/member-status.ts';
 import { formatBytes, formatCpu, formatLoad, formatShare } from '../text/quantities.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { IncidentSummary, Problem, ProblemSubject } from '../../wire/incident.ts';
+import type { IncidentSummary, Problem, ProblemSubject } from '#core/wire/incident.ts';
 import { DAY_MS, MINUTE_MS } from '../time.ts';
 import { leadUpBounds, subjectKey, subjectsOf } from './lead-up.ts';
 

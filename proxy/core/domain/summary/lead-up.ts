@@ -1,7 +1,7 @@
 /** What the review of an incident looks back on: its subjects, and the time before it. */
 
-import type { Incident, IncidentSummary, Problem, ProblemSubject } from '../../wire/incident.ts';
-import type { LeadUpRange } from '../../wire/lead-up.ts';
+import type { Incident, IncidentSummary, Problem, ProblemSubject } from '#core/wire/incident.ts';
+import type { LeadUpRange } from '#core/wire/lead-up.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../time.ts';
 

@@ -1,6 +1,6 @@
 /** Counts the instances that were lost with a member, by which incidents are ranked first. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { countOf } from '../instances/instance-lists.ts';
 import { overlaps } from '../problems/interval.ts';
 import { endOf, isMemberOutage } from '../problems/record.ts';

@@ -1,4 +1,4 @@
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { atWorst, memberDownKey } from '../problems/record.ts';
 import { SECOND_MS } from '../time.ts';
 

@@ -1,6 +1,6 @@
 /** Wording that all summary lines share. */
 
-import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
+import type { SummaryEntry, SummaryLineKind } from '#core/wire/review.ts';
 import { nameList } from '../problems/phrases.ts';
 
 export const times = (count: number): string => (count === 1 ? 'once' : `${count}x`);

@@ -1,9 +1,9 @@
 /** Presents recorded problems as the summary lines and periods of the API. */
 
-import type { Change } from '../../wire/change.ts';
-import type { ProblemPeriod } from '../../wire/problem-period.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
+import type { Change } from '#core/wire/change.ts';
+import type { ProblemPeriod } from '#core/wire/problem-period.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { SummaryEntry, SummaryLineKind } from '#core/wire/review.ts';
 import { problemOfChange } from '../activity/problem-changes.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { indexProblems, isReported, pastClause, problemLengthWithin } from '../problems/interval.ts';

@@ -1,6 +1,6 @@
 /** Separates the minor summary lines. */
 
-import type { SummaryEntry } from '../../wire/review.ts';
+import type { SummaryEntry } from '#core/wire/review.ts';
 
 export const asMinor = (lines: readonly SummaryEntry[]): SummaryEntry[] =>
   lines.map((line) => ({ ...line, minor: true }));

@@ -1,8 +1,8 @@
 /** Summary lines for data gaps and leader changes. */
 
-import type { RecordedChange } from '../../wire/change.ts';
-import type { SummaryEntry } from '../../wire/review.ts';
-import type { StatusHistory } from '../../wire/series.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { SummaryEntry } from '#core/wire/review.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
 import { DATA_GAP_LABELS } from '../text/data-gap.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { isUnrecordedGap } from '../verdict/recording-gap.ts';

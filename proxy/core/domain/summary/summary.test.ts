@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { RecordedChange } from '../../wire/change.ts';
-import type { StatusHistory } from '../../wire/series.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
 import { CLUSTER } from '../problems/kind.ts';
 import { memberDownKey } from '../problems/record.ts';
 import { change, happened, note, operationEnded, turned, warned } from '../testing/history.ts';

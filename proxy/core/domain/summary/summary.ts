@@ -1,13 +1,13 @@
 /** Summarizes a time range in a few lines: incidents, planned work, and then the rest. */
 
-import type { RecordedChange } from '../../wire/change.ts';
-import type { Note } from '../../wire/history.ts';
-import type { IncidentSummary } from '../../wire/incident.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
-import type { ProblemPeriod } from '../../wire/problem-period.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { SummaryEntry } from '../../wire/review.ts';
-import type { StatusHistory } from '../../wire/series.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { Note } from '#core/wire/history.ts';
+import type { IncidentSummary } from '#core/wire/incident.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import type { ProblemPeriod } from '#core/wire/problem-period.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { SummaryEntry } from '#core/wire/review.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
 import { foldMoveOccurrences } from '../instances/instance-events.ts';
 import { problemsWithin } from '../problems/interval.ts';
 import { endOf, occurrenceId } from '../problems/record.ts';

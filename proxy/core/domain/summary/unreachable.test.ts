@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Severity } from '../../wire/incident.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { StatusHistory } from '../../wire/series.ts';
+import type { Severity } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
 import { CLUSTER } from '../problems/kind.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { confirmedPeriods, lookDuring, looksOf, totalOutagesIn } from './unreachable.ts';

@@ -1,8 +1,8 @@
 /** Finds the past outages of a whole cluster that look like a fault although their level is `unknown`. */
 
-import type { IncidentSummary, Severity } from '../../wire/incident.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { StatusHistory } from '../../wire/series.ts';
+import type { IncidentSummary, Severity } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
 import { atWorst, knownUntil } from '../problems/record.ts';
 import { type Look, isTotalOutage, lookOf } from '../verdict/look.ts';
 import { isUnrecordedGap } from '../verdict/recording-gap.ts';

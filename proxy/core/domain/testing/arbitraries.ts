@@ -1,10 +1,10 @@
 /** Random members and snapshots for property tests: every mix of roles, statuses, probes and ages. */
 
 import * as fc from 'fast-check';
-import { NO_METRICS } from '../../wire/member-metrics.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { FailureKind, Member, PartState, Probe } from '../../wire/snapshot.ts';
-import type { Warning } from '../../wire/warning.ts';
+import { NO_METRICS } from '#core/wire/member-metrics.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { FailureKind, Member, PartState, Probe } from '#core/wire/snapshot.ts';
+import type { Warning } from '#core/wire/warning.ts';
 import {
   POLL_INTERVAL_MS,
   MINUTE,

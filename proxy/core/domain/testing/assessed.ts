@@ -1,5 +1,5 @@
-import type { ClusterResponse } from '../../wire/api.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { ClusterResponse } from '#core/wire/api.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 
 /** Returns what the proxy sends to a browser for a live snapshot. */

@@ -1,8 +1,8 @@
 /** Test factories for changes, events and notes. */
 
-import type { RecordedChange } from '../../wire/change.ts';
-import type { Note } from '../../wire/history.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { Note } from '#core/wire/history.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
 import { lifecycle, operation, warning } from './snapshots.ts';
 
 export const change = (atMs: number, differs: Partial<RecordedChange> = {}): RecordedChange => ({

@@ -1,4 +1,4 @@
-import type { RecordedEvent } from '../../wire/event.ts';
+import type { RecordedEvent } from '#core/wire/event.ts';
 import { lifecycle } from './snapshots.ts';
 
 export const MOVE_COPY = 'lxd-move-of-191769d6-92ae-4952-aba2-8074c7927f9f';

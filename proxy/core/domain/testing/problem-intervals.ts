@@ -1,6 +1,6 @@
-import type { ProblemSubject } from '../../wire/incident.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { ReasonCode } from '../../wire/verdict.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import { identify } from '../problems/detect.ts';
 
 /** Returns a problem with an observed start and end. A string names a member. */

@@ -1,4 +1,4 @@
-import type { ProblemRecord } from '../../wire/problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { NOW_MS } from './snapshots.ts';
 
 /** An open fault on node-2. */

@@ -1,8 +1,8 @@
 /** Helpers for table-driven tests of verdict rules. */
 
 import { describe, expect, it } from 'vitest';
-import type { FailureKind, Member } from '../../wire/snapshot.ts';
-import type { Reason, ReasonCode, Verdict } from '../../wire/verdict.ts';
+import type { FailureKind, Member } from '#core/wire/snapshot.ts';
+import type { Reason, ReasonCode, Verdict } from '#core/wire/verdict.ts';
 import { assess } from '../verdict/assess.ts';
 import {
   NOW_MS,

@@ -1,6 +1,6 @@
 /** Test settings: one healthy cluster with a restricted certificate, served on loopback. */
 
-import type { ClusterSettings, LoginSettings, SettingsResponse } from '../../wire/settings.ts';
+import type { ClusterSettings, LoginSettings, SettingsResponse } from '#core/wire/settings.ts';
 import { DAY, NOW_MS, PIN } from './snapshots.ts';
 
 const HOUR = DAY / 24;

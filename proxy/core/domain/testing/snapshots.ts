@@ -1,9 +1,9 @@
 /** Test factories for snapshots. By default, all data is healthy and was observed at `NOW_MS`. */
 
-import type { RecordedEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
-import { NO_METRICS, type MemberMetrics } from '../../wire/member-metrics.ts';
-import type { Operation } from '../../wire/operation.ts';
+import type { RecordedEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import { NO_METRICS, type MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import type {
   ClusterSnapshot,
   FailureKind,
@@ -11,9 +11,9 @@ import type {
   PartState,
   Probe,
   SlowPollState,
-} from '../../wire/snapshot.ts';
-import { NO_TRUST, type Trust } from '../../wire/trust.ts';
-import type { Warning } from '../../wire/warning.ts';
+} from '#core/wire/snapshot.ts';
+import { NO_TRUST, type Trust } from '#core/wire/trust.ts';
+import type { Warning } from '#core/wire/warning.ts';
 import { withInferredUpgrade } from '../members/upgrade.ts';
 
 /** Trust state in which the named members present a different certificate. */

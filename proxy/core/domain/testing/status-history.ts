@@ -3,8 +3,8 @@
  */
 
 import * as fc from 'fast-check';
-import type { DataGap } from '../../wire/history-point.ts';
-import type { StatusSpan, StatusHistory } from '../../wire/series.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
+import type { StatusSpan, StatusHistory } from '#core/wire/series.ts';
 
 /** A fully recorded history of the first second of 1970. */
 export const statusHistoryOf = (overrides: Partial<StatusHistory> = {}): StatusHistory => ({

@@ -1,4 +1,4 @@
-import type { DataGapCause } from '../../wire/history-point.ts';
+import type { DataGapCause } from '#core/wire/history-point.ts';
 
 /** A description of each cause, without final punctuation so that it can be embedded in a sentence. */
 export const DATA_GAP_LABELS: Readonly<Record<DataGapCause, string>> = {

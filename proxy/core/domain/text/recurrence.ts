@@ -1,4 +1,4 @@
-import { type Recurrence, WEEKDAYS } from '../../wire/alerts.ts';
+import { type Recurrence, WEEKDAYS } from '#core/wire/alerts.ts';
 
 export const weekdayLabel = (day: string): string => day.charAt(0).toUpperCase() + day.slice(1);
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
-import type { Level } from '../../wire/verdict.ts';
+import type { ClusterSnapshot, Member, PartState } from '#core/wire/snapshot.ts';
+import type { Level } from '#core/wire/verdict.ts';
 import { mayBeElecting } from '../database/quorum.ts';
 import { isFresh } from '../freshness.ts';
 import { memberLists, snapshots } from '../testing/arbitraries.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { trackProblems } from '../../cluster/problems/tracker.ts';
-import type { ReasonCode } from '../../wire/verdict.ts';
+import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import type { SensorCode } from '../problems/sensor-reading.ts';
 import { codesOf, listFailing, one, spare, three, two, verdictOf } from '../testing/reasons.ts';

@@ -1,8 +1,8 @@
 /** Computes a cluster's health verdict: a severity level, a summary sentence and a list of reasons. */
 
-import type { HistoryPoint } from '../../wire/history-point.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { Level, Reason, ReasonCode, Verdict } from '../../wire/verdict.ts';
+import type { HistoryPoint } from '#core/wire/history-point.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { Level, Reason, ReasonCode, Verdict } from '#core/wire/verdict.ts';
 import { isFresh } from '../freshness.ts';
 import { describeReducedCoverage } from '../instances/instance-coverage.ts';
 import { hasNoRoute, isJoining } from '../members/member-status.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterSummary } from '../../wire/api.ts';
-import type { ProblemSummary, Standing } from '../../wire/briefing.ts';
+import type { ClusterSummary } from '#core/wire/api.ts';
+import type { ProblemSummary, Standing } from '#core/wire/briefing.ts';
 import { clustersByAttention, inOrderOfAttention, leadingConcern } from './attention.ts';
 
 type Facts = Partial<Standing & Pick<ProblemSummary, 'level' | 'sinceMs'>>;

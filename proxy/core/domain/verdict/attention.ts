@@ -1,8 +1,8 @@
 /** The order in which problems get attention: on the wall, in its rotation and its chime, and on the home page. */
 
-import type { ClusterSummary } from '../../wire/api.ts';
-import type { BriefingItem, ProblemSummary } from '../../wire/briefing.ts';
-import type { Level } from '../../wire/verdict.ts';
+import type { ClusterSummary } from '#core/wire/api.ts';
+import type { BriefingItem, ProblemSummary } from '#core/wire/briefing.ts';
+import type { Level } from '#core/wire/verdict.ts';
 
 /** For clusters without a ranked problem. One without data has little to show, so it follows those with a fault. */
 export const CLUSTER_RANK: Readonly<Record<Level, number>> = { critical: 3, degraded: 2, unknown: 1, ok: 0 };

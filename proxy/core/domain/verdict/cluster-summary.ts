@@ -1,7 +1,7 @@
-import type { ClusterSummary } from '../../wire/api.ts';
-import type { ProblemSummary } from '../../wire/briefing.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { Verdict } from '../../wire/verdict.ts';
+import type { ClusterSummary } from '#core/wire/api.ts';
+import type { ProblemSummary } from '#core/wire/briefing.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
 import { spareVotersOf } from '../account/spare-voters.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import { briefingOf } from '../briefing/briefing.ts';

@@ -1,5 +1,5 @@
-import type { ClusterUsage } from '../../wire/api.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { ClusterUsage } from '#core/wire/api.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { isInstanceListCurrent, isUnreachable, readingsOf } from '../members/readings.ts';
 import { percentOf, share } from '../resources/usage.ts';
 

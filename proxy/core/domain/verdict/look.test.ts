@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Problem } from '../../wire/incident.ts';
+import type { Problem } from '#core/wire/incident.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import { listFailing } from '../testing/reasons.ts';
 import {

@@ -3,9 +3,9 @@
  * instances. Once an incident confirms that outage, it looks like the fault that it is.
  */
 
-import type { BriefingItem, ProblemSummary } from '../../wire/briefing.ts';
-import type { Incident, Problem } from '../../wire/incident.ts';
-import type { Level } from '../../wire/verdict.ts';
+import type { BriefingItem, ProblemSummary } from '#core/wire/briefing.ts';
+import type { Incident, Problem } from '#core/wire/incident.ts';
+import type { Level } from '#core/wire/verdict.ts';
 import { UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
 import { CLUSTER_RANK } from './attention.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { DataGapCause, HistoryPoint } from '../../wire/history-point.ts';
+import type { DataGapCause, HistoryPoint } from '#core/wire/history-point.ts';
 import { NOW_MS, failed, snapshotOf, threeHealthy } from '../testing/snapshots.ts';
 import { assessAtTime } from './assess.ts';
 

@@ -1,7 +1,7 @@
 /** Describes times for which no history was recorded. */
 
-import type { DataGap, HistoryPoint } from '../../wire/history-point.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { DataGap, HistoryPoint } from '#core/wire/history-point.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { formatDuration } from '../text/duration.ts';
 
 /**

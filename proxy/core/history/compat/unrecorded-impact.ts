@@ -1,14 +1,14 @@
 /** Derives the impact of an outage from history before store format 6, which has no transitions. */
 
-import { instanceKey } from '../../domain/instances/instance-events.ts';
-import { parseQualifiedName } from '../../domain/instances/instance-name.ts';
-import { isRunningStatus } from '../../domain/instances/instance.ts';
-import { OUTCOMES } from '../../domain/instances/workloads.ts';
-import { isSilence } from '../../domain/members/member-status.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { AffectedInstance } from '../../wire/review.ts';
+import { instanceKey } from '#core/domain/instances/instance-events.ts';
+import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
+import { isRunningStatus } from '#core/domain/instances/instance.ts';
+import { OUTCOMES } from '#core/domain/instances/workloads.ts';
+import { isSilence } from '#core/domain/members/member-status.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { AffectedInstance } from '#core/wire/review.ts';
 import type { HistoryReader } from '../history.ts';
 import { unwrap } from '../read/store-reads.ts';
 import type { Downtime, MemberImpact, Transitions } from '../read/transitions.ts';

@@ -1,17 +1,17 @@
 /** Derives problem records from the lanes and changes of store formats 3 and 4, which recorded none. */
 
-import { INSTANCE_PROBLEM_PHASES, RESOURCE_PHASES } from '../../domain/activity/problem-changes.ts';
-import { parseQualifiedName } from '../../domain/instances/instance-name.ts';
-import { identify } from '../../domain/problems/detect.ts';
-import type { Detected } from '../../domain/problems/finding.ts';
-import { knownDuration, overlaps } from '../../domain/problems/interval.ts';
-import { type Timed, endOf } from '../../domain/problems/record.ts';
-import { CODES } from '../../domain/problems/registry.ts';
-import { intervalsOf } from '../../domain/summary/intervals.ts';
-import type { Change } from '../../wire/change.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { StatusHistory, StatusSpan } from '../../wire/series.ts';
-import type { ReasonCode } from '../../wire/verdict.ts';
+import { INSTANCE_PROBLEM_PHASES, RESOURCE_PHASES } from '#core/domain/activity/problem-changes.ts';
+import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
+import { identify } from '#core/domain/problems/detect.ts';
+import type { Detected } from '#core/domain/problems/finding.ts';
+import { knownDuration, overlaps } from '#core/domain/problems/interval.ts';
+import { type Timed, endOf } from '#core/domain/problems/record.ts';
+import { CODES } from '#core/domain/problems/registry.ts';
+import { intervalsOf } from '#core/domain/summary/intervals.ts';
+import type { Change } from '#core/wire/change.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { StatusHistory, StatusSpan } from '#core/wire/series.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 
 type Run<T> = Timed & { spans: T[]; next?: T };
 

@@ -3,8 +3,8 @@
 import { statSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { shellArg } from '../../domain/text/shell.ts';
-import { INVOCATION } from '../../util/invocation.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { withReadTimeout } from '../resume/saved-state.ts';
 import { inspectContents } from '../upkeep/postgres-inspect.ts';
 import {

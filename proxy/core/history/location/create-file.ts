@@ -1,6 +1,6 @@
 import { closeSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { inheritOwner } from '../../util/ownership.ts';
+import { inheritOwner } from '#core/util/ownership.ts';
 
 /**
  * Creates an empty file that only its owner can access. Root creates it for the owner of the directory, so

@@ -7,8 +7,8 @@
 
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { makeDirectory } from '../../util/ownership.ts';
-import { err, ok, type Result } from '../../util/result.ts';
+import { makeDirectory } from '#core/util/ownership.ts';
+import { err, ok, type Result } from '#core/util/result.ts';
 import { createPrivateFile } from './create-file.ts';
 
 export type Lock = { release(): void };

@@ -1,17 +1,17 @@
 /** The verdict for a time in a data gap, from the recorder to the assessment. */
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createTestClusters } from '../../../testing/clusters.ts';
-import { Scenario } from '../../../testing/incident-scenario.ts';
-import { createMemberDetails } from '../../cluster/state/member-details.ts';
-import { assessmentAtTime } from '../../domain/briefing/assessment.ts';
-import { CLUSTER } from '../../domain/problems/kind.ts';
-import { problemInterval } from '../../domain/testing/problem-intervals.ts';
-import { NOW_MS, failed, ok, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { HOUR_MS } from '../../domain/time.ts';
-import { assess } from '../../domain/verdict/assess.ts';
-import type { Assessment } from '../../wire/briefing.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { assessmentAtTime } from '#core/domain/briefing/assessment.ts';
+import { CLUSTER } from '#core/domain/problems/kind.ts';
+import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
+import { NOW_MS, failed, ok, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { Assessment } from '#core/wire/briefing.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { createTestClusters } from '#testing/clusters.ts';
+import { Scenario } from '#testing/incident-scenario.ts';
 import { readResumeState } from '../resume/resume-state.ts';
 import { type MemoryStore, openMemory } from '../testing/memory-store.ts';
 import { valueOf } from '../testing/store-suite.ts';

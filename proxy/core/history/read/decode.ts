@@ -1,9 +1,9 @@
 import type * as z from 'zod/mini';
-import type { InstanceRecord } from '../../domain/instances/interruption.ts';
-import type { InstanceProblem } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import { ProblemRecord } from '../../wire/problem.ts';
-import type { Warning } from '../../wire/warning.ts';
+import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import { ProblemRecord } from '#core/wire/problem.ts';
+import type { Warning } from '#core/wire/warning.ts';
 import { memberOfInstanceKind } from '../facts.ts';
 import type { Fact } from '../store.ts';
 import { FrameFact, SlowPollsFact } from '../stored/cluster.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { InstanceRecord } from '../../domain/instances/interruption.ts';
+import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
 import { downInstancesOf } from './down-instances.ts';
 import type { Interruption } from './transitions.ts';
 

@@ -1,10 +1,10 @@
 /** Chooses the instances whose spans a range shows, and sums up the outages of those that do not fit. */
 
-import { downtimeOf } from '../../domain/instances/downtime.ts';
-import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
-import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
-import type { InstanceSpans, OmittedOutage } from '../../wire/instance-history.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
+import { downtimeOf } from '#core/domain/instances/downtime.ts';
+import { compareInstances, instanceId } from '#core/domain/instances/instance.ts';
+import { MAX_SPAN_INSTANCES } from '#core/domain/instances/spans.ts';
+import type { InstanceSpans, OmittedOutage } from '#core/wire/instance-history.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { type Readability, lossOf } from './instance-spans.ts';
 import { verdictOf } from './span-conditions.ts';
 import type { Interruption } from './transitions.ts';

@@ -1,20 +1,20 @@
 /** Finds the instances that an outage or an incident affected. */
 
-import { instanceKey } from '../../domain/instances/instance-events.ts';
-import { DETECTION_MS } from '../../domain/members/reboot.ts';
-import { indexByKey, knownDuration, overlaps } from '../../domain/problems/interval.ts';
+import { instanceKey } from '#core/domain/instances/instance-events.ts';
+import { DETECTION_MS } from '#core/domain/members/reboot.ts';
+import { indexByKey, knownDuration, overlaps } from '#core/domain/problems/interval.ts';
 import {
   UPGRADE_KEY,
   endOf,
   knownUntil,
   UNREACHABLE_KEY,
   isMemberOutage,
-} from '../../domain/problems/record.ts';
-import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
-import { mergePeriods } from '../../domain/summary/intervals.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { AffectedInstance } from '../../wire/review.ts';
+} from '#core/domain/problems/record.ts';
+import { isFromSensor } from '#core/domain/problems/sensor-reading.ts';
+import { mergePeriods } from '#core/domain/summary/intervals.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { AffectedInstance } from '#core/wire/review.ts';
 import { readUnrecordedImpact } from '../compat/unrecorded-impact.ts';
 import type { HistoryReader } from '../history.ts';
 import { type PoolPast, readPoolUsers } from './pool-users.ts';

@@ -1,7 +1,7 @@
 /** Reads incidents from the store and builds their records. Callers check whether the user may see them. */
 
-import { ok } from '../../util/result.ts';
-import type { Incident, IncidentResponse, IncidentSummary, Severity } from '../../wire/incident.ts';
+import { ok } from '#core/util/result.ts';
+import type { Incident, IncidentResponse, IncidentSummary, Severity } from '#core/wire/incident.ts';
 import type { HistoryStore, StoredRecord, StoreResult } from '../store.ts';
 import { STATE_KIND, StoredClusterState } from '../stored/alert-records.ts';
 import {

@@ -1,6 +1,6 @@
 /** Finds the names that an instance had in a range, so that its history continues through a rename. */
 
-import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { instanceKind, instanceName } from '../facts.ts';
 import type { Fact, HistoryStore } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';

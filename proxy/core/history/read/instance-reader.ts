@@ -1,17 +1,17 @@
 /** Reads the history and usage of instances. */
 
-import { hasFailed, isBackup } from '../../domain/activity/operation.ts';
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { foldMoves, instanceOf } from '../../domain/instances/instance-events.ts';
-import { instanceNamesOf } from '../../domain/instances/instance-requests.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { Result } from '../../util/result.ts';
-import type { RecordedEvent } from '../../wire/event.ts';
-import type { DataGap } from '../../wire/history-point.ts';
-import { MAX_INSTANCE_EVENTS } from '../../wire/instance-history.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
-import { withoutPlacement } from '../../wire/placement.ts';
+import { hasFailed, isBackup } from '#core/domain/activity/operation.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { foldMoves, instanceOf } from '#core/domain/instances/instance-events.ts';
+import { instanceNamesOf } from '#core/domain/instances/instance-requests.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { Result } from '#core/util/result.ts';
+import type { RecordedEvent } from '#core/wire/event.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
+import { MAX_INSTANCE_EVENTS } from '#core/wire/instance-history.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import { withoutPlacement } from '#core/wire/placement.ts';
 import { instanceKind, instanceName, memberOfLane } from '../facts.ts';
 import type { InstanceReader } from '../history.ts';
 import type { Fact, HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '../store.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DataGap } from '../../wire/history-point.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
 import type { Fact } from '../store.ts';
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
 

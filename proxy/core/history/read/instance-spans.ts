@@ -1,9 +1,9 @@
 /** Builds the status and location spans of one instance from its history records. */
 
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import type { DataGap } from '../../wire/history-point.ts';
-import type { InstanceSpan } from '../../wire/instance-history.ts';
-import type { Instance } from '../../wire/instance.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
+import type { InstanceSpan } from '#core/wire/instance-history.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { memberOfInstanceKind, memberOfLane } from '../facts.ts';
 import type { Fact } from '../store.ts';
 import { SlowPollsFact } from '../stored/cluster.ts';

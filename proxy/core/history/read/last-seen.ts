@@ -1,5 +1,5 @@
-import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
-import type { DataGap } from '../../wire/history-point.ts';
+import { isUnrecordedGap } from '#core/domain/verdict/recording-gap.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
 import type { HistoryStore } from '../store.ts';
 import { dataGapsOf } from './status-history.ts';
 import { unwrap } from './store-reads.ts';

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { instance } from '../../domain/testing/snapshots.ts';
+import { instance } from '#core/domain/testing/snapshots.ts';
 import { instanceKind, instanceName, memberLane } from '../facts.ts';
 import type { Batch, HistoryStore } from '../store.ts';
 import { DAY_0, MINUTE, SECOND, batch, change, fact, sample } from '../testing/batches.ts';

@@ -1,8 +1,8 @@
 /** Reads the renames of members, and the samples that continue through them. Call within `catchStoreErrors`. */
 
-import { followName } from '../../domain/members/renames.ts';
-import type { ChangeKind, RecordedChange } from '../../wire/change.ts';
-import type { MemberRename } from '../../wire/series.ts';
+import { followName } from '#core/domain/members/renames.ts';
+import type { ChangeKind, RecordedChange } from '#core/wire/change.ts';
+import type { MemberRename } from '#core/wire/series.ts';
 import { memberOfLane } from '../facts.ts';
 import type { HistoryStore, ListQuery, SampleRow, SamplesQuery } from '../store.ts';
 import type { UnreadableRow } from '../stored/read.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { instance } from '../../domain/testing/snapshots.ts';
-import type { Instance } from '../../wire/instance.ts';
+import { instance } from '#core/domain/testing/snapshots.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { DAY_0, MIB, MINUTE, fact, usageSample } from '../testing/batches.ts';
 import { limitPeriodsOf, withMemoryLimits } from './memory-limits.ts';
 

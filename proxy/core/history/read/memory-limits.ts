@@ -1,8 +1,8 @@
 /** Adds an instance's memory limit to its stored usage. */
 
-import { memoryConfigOf, memoryNeedOf } from '../../domain/placement/memory.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { LimitPeriod } from '../../wire/lead-up.ts';
+import { memoryConfigOf, memoryNeedOf } from '#core/domain/placement/memory.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { LimitPeriod } from '#core/wire/lead-up.ts';
 import type { Fact, UsagePoint } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';
 import { readRow } from '../stored/read.ts';

@@ -1,9 +1,9 @@
 /** Reconstructs the operation list at a past time from the operations that ended around it. */
 
-import { MAX_OPERATIONS } from '../../domain/activity/limits.ts';
-import { compareOperations, isFinal } from '../../domain/activity/operation.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
-import type { Operation } from '../../wire/operation.ts';
+import { MAX_OPERATIONS } from '#core/domain/activity/limits.ts';
+import { compareOperations, isFinal } from '#core/domain/activity/operation.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import type { Operation } from '#core/wire/operation.ts';
 
 /** How long a finished operation stays listed. Matches the live dashboard. */
 const ENDED_VISIBLE_MS = 30_000;

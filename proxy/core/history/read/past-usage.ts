@@ -1,10 +1,10 @@
 /** Converts stored instance usage to API responses. */
 
-import { instanceKey } from '../../domain/instances/instance-events.ts';
-import { compareInstances } from '../../domain/instances/instance.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
-import type { InstanceSeries, InstanceUsageResponse } from '../../wire/instance-usage.ts';
-import type { SeriesRange } from '../../wire/series.ts';
+import { instanceKey } from '#core/domain/instances/instance-events.ts';
+import { compareInstances } from '#core/domain/instances/instance.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { InstanceSeries, InstanceUsageResponse } from '#core/wire/instance-usage.ts';
+import type { SeriesRange } from '#core/wire/series.ts';
 import type { MemoryPeak, Steps, UsagePoint } from '../store.ts';
 import type { LimitedUsagePoint } from './memory-limits.ts';
 import { coveringSteps, meansOf, peaksOf } from './steps.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { CLUSTER } from '../../domain/problems/kind.ts';
-import { poolUserParams } from '../../domain/resources/pool-users.ts';
-import { problemInterval } from '../../domain/testing/problem-intervals.ts';
-import { instance, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { ok } from '../../util/result.ts';
+import { CLUSTER } from '#core/domain/problems/kind.ts';
+import { poolUserParams } from '#core/domain/resources/pool-users.ts';
+import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
+import { instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { ok } from '#core/util/result.ts';
 import { readPoolUsers } from './pool-users.ts';
 
 const remote = { name: 'remote', driver: 'ceph', remote: true, usedBytes: 1, totalBytes: 9, members: 3 };

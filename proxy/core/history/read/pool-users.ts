@@ -1,16 +1,16 @@
 /** Finds the instances that were using a storage pool while it hung, was full or had stopped its I/O. */
 
-import { instanceKey } from '../../domain/instances/instance-events.ts';
-import { countOf, instancesIn, namesIn } from '../../domain/instances/instance-lists.ts';
-import { knownUntil } from '../../domain/problems/record.ts';
-import { poolsAffectedBy } from '../../domain/resources/ceph.ts';
-import { POOL_USERS, usesPool } from '../../domain/resources/pool-users.ts';
-import type { Result } from '../../util/result.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { AffectedInstance } from '../../wire/review.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { instanceKey } from '#core/domain/instances/instance-events.ts';
+import { countOf, instancesIn, namesIn } from '#core/domain/instances/instance-lists.ts';
+import { knownUntil } from '#core/domain/problems/record.ts';
+import { poolsAffectedBy } from '#core/domain/resources/ceph.ts';
+import { POOL_USERS, usesPool } from '#core/domain/resources/pool-users.ts';
+import type { Result } from '#core/util/result.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { AffectedInstance } from '#core/wire/review.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { StoreFailure } from '../store.ts';
 import { unwrap } from './store-reads.ts';
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { change } from '../../domain/testing/history.ts';
-import { problemInterval } from '../../domain/testing/problem-intervals.ts';
-import { snapshotOf } from '../../domain/testing/snapshots.ts';
-import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
-import type { RecordedChange } from '../../wire/change.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { StatusHistory } from '../../wire/series.ts';
+import { change } from '#core/domain/testing/history.ts';
+import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
+import { snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { span, statusHistoryOf } from '#core/domain/testing/status-history.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
 import type { Fact } from '../store.ts';
 import { openMemory } from '../testing/memory-store.ts';
 import { frameFact } from '../write/encode.ts';

@@ -1,16 +1,16 @@
 /** Reads the problem intervals of a time range. */
 
-import { PROBLEM_CHANGES } from '../../domain/activity/problem-changes.ts';
-import type { Detected } from '../../domain/problems/finding.ts';
-import { byStart, overlaps } from '../../domain/problems/interval.ts';
-import { endOf, isWithdrawn } from '../../domain/problems/record.ts';
-import { situationOf } from '../../domain/problems/situation.ts';
-import { detectUnrecorded } from '../../domain/problems/unrecorded.ts';
-import { DAY_MS } from '../../domain/time.ts';
-import type { Change } from '../../wire/change.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import type { StatusHistory } from '../../wire/series.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { PROBLEM_CHANGES } from '#core/domain/activity/problem-changes.ts';
+import type { Detected } from '#core/domain/problems/finding.ts';
+import { byStart, overlaps } from '#core/domain/problems/interval.ts';
+import { endOf, isWithdrawn } from '#core/domain/problems/record.ts';
+import { situationOf } from '#core/domain/problems/situation.ts';
+import { detectUnrecorded } from '#core/domain/problems/unrecorded.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import type { Change } from '#core/wire/change.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { StatusHistory } from '#core/wire/series.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { unrecordedProblems } from '../compat/unrecorded-problems.ts';
 import type { HistoryStore } from '../store.ts';
 import type { UnreadableRow } from '../stored/read.ts';

@@ -1,8 +1,8 @@
 /** Reduces the stored versions of problems to the last one of each occurrence. */
 
 import * as z from 'zod/mini';
-import { occurrenceId } from '../../domain/problems/record.ts';
-import { ProblemRecord } from '../../wire/problem.ts';
+import { occurrenceId } from '#core/domain/problems/record.ts';
+import { ProblemRecord } from '#core/wire/problem.ts';
 import type { Fact } from '../store.ts';
 import { type UnreadableRow, lazilyCompiled, readRow } from '../stored/read.ts';
 

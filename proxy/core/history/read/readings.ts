@@ -6,7 +6,7 @@ import {
   fromStoredValue,
   isMetric,
   poolMetric,
-} from '../../domain/resources/metrics.ts';
+} from '#core/domain/resources/metrics.ts';
 import type { Sample } from '../store.ts';
 
 export type Readings = {

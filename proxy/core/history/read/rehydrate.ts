@@ -2,16 +2,16 @@
  * Pure functions that rebuild snapshots and member details from stored history records and metric samples.
  */
 
-import { isSnapshotCurrent } from '../../domain/freshness.ts';
-import { compareProblems } from '../../domain/instances/instance-problems.ts';
-import { compareInstances } from '../../domain/instances/instance.ts';
-import { withInferredUpgrade } from '../../domain/members/upgrade.ts';
-import { poolMetricsOf, poolTotals } from '../../domain/resources/pools.ts';
-import { isValidUsage } from '../../domain/resources/usage.ts';
-import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '../../wire/detail.ts';
-import type { Recording } from '../../wire/history-point.ts';
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
-import type { Operation } from '../../wire/operation.ts';
+import { isSnapshotCurrent } from '#core/domain/freshness.ts';
+import { compareProblems } from '#core/domain/instances/instance-problems.ts';
+import { compareInstances } from '#core/domain/instances/instance.ts';
+import { withInferredUpgrade } from '#core/domain/members/upgrade.ts';
+import { poolMetricsOf, poolTotals } from '#core/domain/resources/pools.ts';
+import { isValidUsage } from '#core/domain/resources/usage.ts';
+import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '#core/wire/detail.ts';
+import type { Recording } from '#core/wire/history-point.ts';
+import type { MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import type {
   ClusterSnapshot,
   Member,
@@ -19,7 +19,7 @@ import type {
   Probe,
   SlowPollState,
   SlowPolls,
-} from '../../wire/snapshot.ts';
+} from '#core/wire/snapshot.ts';
 import type { FrameFact } from '../stored/cluster.ts';
 import type { HostFact, MemberFact, PoolsFact } from '../stored/member.ts';
 import type { ObservedTime, StoredPart, StoredSlowPoll } from '../stored/part.ts';

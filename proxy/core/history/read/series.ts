@@ -4,8 +4,8 @@ import {
   fromStoredValue,
   isMetric,
   poolOfMetric,
-} from '../../domain/resources/metrics.ts';
-import type { Series, SeriesRange } from '../../wire/series.ts';
+} from '#core/domain/resources/metrics.ts';
+import type { Series, SeriesRange } from '#core/wire/series.ts';
 import type { SampleRow, Steps } from '../store.ts';
 
 /**

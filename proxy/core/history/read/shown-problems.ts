@@ -1,7 +1,7 @@
 /** Reads every stored version of the problems of a range. `?at=` shows these, and not the backdated final ones. */
 
-import { isOpenProblem } from '../../domain/problems/record.ts';
-import { ProblemRecord } from '../../wire/problem.ts';
+import { isOpenProblem } from '#core/domain/problems/record.ts';
+import { ProblemRecord } from '#core/wire/problem.ts';
 import type { Fact } from '../store.ts';
 import { type UnreadableRow, lazilyCompiled, readRow } from '../stored/read.ts';
 

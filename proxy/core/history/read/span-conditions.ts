@@ -1,11 +1,11 @@
 /** Adds to an instance's spans what its recorded interruptions have concluded. */
 
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { downtimeOf } from '../../domain/instances/downtime.ts';
-import { isRunningStatus } from '../../domain/instances/instance.ts';
-import { outcomeOf } from '../../domain/instances/interruption.ts';
-import { isGuestReboot, isRequested, operationOf, restartOf } from '../../domain/instances/stop-evidence.ts';
-import type { InstanceSpan, SpanCause, SpanEnding } from '../../wire/instance-history.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { downtimeOf } from '#core/domain/instances/downtime.ts';
+import { isRunningStatus } from '#core/domain/instances/instance.ts';
+import { outcomeOf } from '#core/domain/instances/interruption.ts';
+import { isGuestReboot, isRequested, operationOf, restartOf } from '#core/domain/instances/stop-evidence.ts';
+import type { InstanceSpan, SpanCause, SpanEnding } from '#core/wire/instance-history.ts';
 import type { Interruption } from './transitions.ts';
 
 /** `isUnexplained` is set if the stored instance had no reason for its status. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { DataGap } from '../../wire/history-point.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
 import { LEADER_LANE, VERDICT_LANE, memberLane } from '../facts.ts';
 import type { Fact, Json } from '../store.ts';
 import { type StatusHistoryInput, dataGapsOf, overlayGaps, buildStatusHistory } from './status-history.ts';

@@ -1,9 +1,9 @@
 /** Builds the status timeline of a time range from the stored status changes and data gaps. */
 
-import { indexByTime } from '../../domain/time-index.ts';
-import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
-import type { DataGap } from '../../wire/history-point.ts';
-import type { MemberRename, StatusSpan, StatusHistory } from '../../wire/series.ts';
+import { indexByTime } from '#core/domain/time-index.ts';
+import { isUnrecordedGap } from '#core/domain/verdict/recording-gap.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
+import type { MemberRename, StatusSpan, StatusHistory } from '#core/wire/series.ts';
 import { LEADER_LANE, VERDICT_LANE, memberOfLane } from '../facts.ts';
 import type { Fact } from '../store.ts';
 import { WatchFact } from '../stored/cluster.ts';

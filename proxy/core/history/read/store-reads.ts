@@ -1,6 +1,6 @@
 /** Lets a read of several steps abort at the first store failure, without checking each result. */
 
-import { type Result, ok } from '../../util/result.ts';
+import { type Result, ok } from '#core/util/result.ts';
 import type { StoreFailure } from '../store.ts';
 
 class StoreReadError extends Error {

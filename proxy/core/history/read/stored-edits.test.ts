@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { actorOf } from '../../domain/activity/operator.ts';
-import { describeEdit } from '../../domain/edits/differences.ts';
-import { withoutEchoes } from '../../domain/edits/echoes.ts';
-import { NOW_MS, SECOND, instance, lifecycle } from '../../domain/testing/snapshots.ts';
+import { actorOf } from '#core/domain/activity/operator.ts';
+import { describeEdit } from '#core/domain/edits/differences.ts';
+import { withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { NOW_MS, SECOND, instance, lifecycle } from '#core/domain/testing/snapshots.ts';
 import { batch, fact } from '../testing/batches.ts';
 import { openMemory } from '../testing/memory-store.ts';
 import { readStoredEdits } from './stored-edits.ts';

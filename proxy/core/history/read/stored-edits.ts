@@ -9,12 +9,12 @@ import {
   attributeEdits,
   isEdit,
   usesProfile,
-} from '../../domain/edits/attribution.ts';
-import { storedSettingsOf } from '../../domain/edits/differences.ts';
-import { instanceOf } from '../../domain/instances/instance-events.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { SECOND_MS } from '../../domain/time.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
+} from '#core/domain/edits/attribution.ts';
+import { storedSettingsOf } from '#core/domain/edits/differences.ts';
+import { instanceOf } from '#core/domain/instances/instance-events.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
 import { instanceKind, instanceName } from '../facts.ts';
 import type { HistoryStore } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';

@@ -1,13 +1,13 @@
 /** Reads the stored disruptions and instance states. */
 
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { isDaemonOnly as isOfDaemon } from '../../domain/disruptions/outage.ts';
-import { isFirstStart } from '../../domain/instances/downtime.ts';
-import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
-import { type Diagnosis, type InstanceRecord, diagnosisOf } from '../../domain/instances/interruption.ts';
-import { firstStopOf } from '../../domain/instances/stop-evidence.ts';
-import { OUTCOMES, resultOf } from '../../domain/instances/workloads.ts';
-import type { AffectedInstance } from '../../wire/review.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { isDaemonOnly as isOfDaemon } from '#core/domain/disruptions/outage.ts';
+import { isFirstStart } from '#core/domain/instances/downtime.ts';
+import { compareInstances, instanceId } from '#core/domain/instances/instance.ts';
+import { type Diagnosis, type InstanceRecord, diagnosisOf } from '#core/domain/instances/interruption.ts';
+import { firstStopOf } from '#core/domain/instances/stop-evidence.ts';
+import { OUTCOMES, resultOf } from '#core/domain/instances/workloads.ts';
+import type { AffectedInstance } from '#core/wire/review.ts';
 import type { Fact } from '../store.ts';
 import { MemberFact } from '../stored/member.ts';
 import { type UnreadableRow, lazilyCompiled, readRow } from '../stored/read.ts';

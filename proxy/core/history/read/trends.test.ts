@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { NO_INSTANCES } from '../../domain/instances/instance.ts';
-import { type Metric, toStoredValue } from '../../domain/resources/metrics.ts';
-import { GIB, MINUTE, NOW_MS, online, vitals } from '../../domain/testing/snapshots.ts';
+import { NO_INSTANCES } from '#core/domain/instances/instance.ts';
+import { type Metric, toStoredValue } from '#core/domain/resources/metrics.ts';
+import { GIB, MINUTE, NOW_MS, online, vitals } from '#core/domain/testing/snapshots.ts';
 import type { Fact, SampleRow } from '../store.ts';
 import { capacitiesOf, loadTrendsOf, trendRange, trendsOf } from './trends.ts';
 

@@ -1,12 +1,12 @@
 /** Combines the history of all members into the trends of the overview. */
 
-import { type Metric, fromStoredValue, poolMetric } from '../../domain/resources/metrics.ts';
-import { poolSpacesOf } from '../../domain/resources/pools.ts';
-import { TREND_RANGES, type TrendRange } from '../../domain/trend-ranges.ts';
-import type { DataGap } from '../../wire/history-point.ts';
-import type { Member } from '../../wire/snapshot.ts';
-import type { LoadTrends } from '../../wire/trends.ts';
-import { type Trends } from '../../wire/trends.ts';
+import { type Metric, fromStoredValue, poolMetric } from '#core/domain/resources/metrics.ts';
+import { poolSpacesOf } from '#core/domain/resources/pools.ts';
+import { TREND_RANGES, type TrendRange } from '#core/domain/trend-ranges.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { LoadTrends } from '#core/wire/trends.ts';
+import { type Trends } from '#core/wire/trends.ts';
 import type { Fact, SampleRow, Steps } from '../store.ts';
 import { SlowPollsFact } from '../stored/cluster.ts';
 import { CountsFact } from '../stored/member.ts';

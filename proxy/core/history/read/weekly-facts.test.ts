@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { DAY_MS } from '../../domain/time.ts';
+import { DAY_MS } from '#core/domain/time.ts';
 import type { Fact } from '../store.ts';
 import { batch } from '../testing/batches.ts';
 import { openMemory } from '../testing/memory-store.ts';

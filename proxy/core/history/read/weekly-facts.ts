@@ -1,4 +1,4 @@
-import { DAY_MS } from '../../domain/time.ts';
+import { DAY_MS } from '#core/domain/time.ts';
 import type { Fact, HistoryStore } from '../store.ts';
 import { stopIfAborted, unwrap } from './store-reads.ts';
 

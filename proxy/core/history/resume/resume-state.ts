@@ -1,6 +1,6 @@
-import { MAX_OPERATIONS } from '../../domain/activity/limits.ts';
-import { OPERATION_LISTED_MS } from '../../domain/server-timings.ts';
-import { type Result, ok } from '../../util/result.ts';
+import { MAX_OPERATIONS } from '#core/domain/activity/limits.ts';
+import { OPERATION_LISTED_MS } from '#core/domain/server-timings.ts';
+import { type Result, ok } from '#core/util/result.ts';
 import { memberOfLane, VIEW_KINDS, instanceKind } from '../facts.ts';
 import type { Fact, HistoryStore, RecordedRange, StoreFailure } from '../store.ts';
 

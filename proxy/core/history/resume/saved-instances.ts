@@ -1,5 +1,5 @@
-import type { InstanceRecord } from '../../domain/instances/interruption.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { memberOfInstanceKind } from '../facts.ts';
 import { decodeFacts } from '../read/decode.ts';
 import type { AbsenceFact } from '../stored/instance-problem.ts';

@@ -1,4 +1,4 @@
-import type { AuditEntry } from '../../wire/audit.ts';
+import type { AuditEntry } from '#core/wire/audit.ts';
 import type { AuditQuery, SessionRevocation, Page } from '../store.ts';
 import { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';
 import { reportDamagedRow } from '../upkeep/damaged-rows.ts';

@@ -2,7 +2,7 @@ import { renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
-import { makeDirectory } from '../../util/ownership.ts';
+import { makeDirectory } from '#core/util/ownership.ts';
 import { createPrivateFile } from '../location/create-file.ts';
 import { openCopy, verifyCopy } from './check/check-file.ts';
 import { migrate, olderVersionOf, requireSupported, requireReadable, versionOf } from './migrations.ts';

@@ -1,7 +1,7 @@
 /** Loads the events that a summary describes, and counts the others without loading them. */
 
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
-import type { EventCategory, EventCount } from '../../domain/summary/event-counts.ts';
+import type { EventCategory, EventCount } from '#core/domain/summary/event-counts.ts';
 import type { DigestQuery, OccurrenceDigest } from '../store.ts';
 import { formatCursor } from './cursor.ts';
 import { type OccurrenceRow, conditions, readOccurrenceRows } from './lists.ts';

@@ -1,7 +1,7 @@
 /** The export format. Tables and columns are written in the order in which they are declared here. */
 
 import * as z from 'zod/mini';
-import { OCCURRENCE_KINDS } from '../../wire/occurrence.ts';
+import { OCCURRENCE_KINDS } from '#core/wire/occurrence.ts';
 import { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';
 import { StoredChangeKind } from '../stored/change.ts';
 import { SCHEMA_VERSION } from './migrations.ts';

@@ -1,7 +1,7 @@
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type * as z from 'zod/mini';
-import type { ChangeKind, RecordedChange } from '../../wire/change.ts';
-import type { Occurrence, OccurrenceKind } from '../../wire/occurrence.ts';
+import type { ChangeKind, RecordedChange } from '#core/wire/change.ts';
+import type { Occurrence, OccurrenceKind } from '#core/wire/occurrence.ts';
 import type { ListQuery, NewOccurrence, Page, ParsedRows } from '../store.ts';
 import { StoredChange } from '../stored/change.ts';
 import { StoredOccurrence } from '../stored/occurrence.ts';

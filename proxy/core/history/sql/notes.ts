@@ -1,4 +1,4 @@
-import type { Note } from '../../wire/history.ts';
+import type { Note } from '#core/wire/history.ts';
 import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
 

@@ -1,8 +1,8 @@
-import { describeAction } from '../../domain/activity/action.ts';
-import { describeChange } from '../../domain/activity/change.ts';
-import { describeEdit } from '../../domain/edits/differences.ts';
-import { plainMessage } from '../../domain/text/plain-message.ts';
-import type { Change } from '../../wire/change.ts';
+import { describeAction } from '#core/domain/activity/action.ts';
+import { describeChange } from '#core/domain/activity/change.ts';
+import { describeEdit } from '#core/domain/edits/differences.ts';
+import { plainMessage } from '#core/domain/text/plain-message.ts';
+import type { Change } from '#core/wire/change.ts';
 import type { NewOccurrence } from '../store.ts';
 
 export const changeSearchText = (change: ChangeText): string =>

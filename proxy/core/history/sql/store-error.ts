@@ -1,7 +1,7 @@
 /** Converts exceptions in the store to failures, each with a kind to branch on and a message to display. */
 
 import Database from 'better-sqlite3';
-import { type Result, err, ok } from '../../util/result.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import type { StoreFailure, StoreFailureKind } from '../store.ts';
 
 export class StoreError extends Error {

@@ -3,8 +3,8 @@
  * parts.
  */
 
-import type { Result } from '../../util/result.ts';
-import { err } from '../../util/result.ts';
+import type { Result } from '#core/util/result.ts';
+import { err } from '#core/util/result.ts';
 import type { Batch, HistoryStore, StoreFailure } from '../store.ts';
 import { type UnparsedOver, parseFact, parsing } from '../unparsed-facts.ts';
 import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';

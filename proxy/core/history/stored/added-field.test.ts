@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import * as z from 'zod/mini';
-import { readReleased } from '../../../testing/released.ts';
+import { readReleased } from '#testing/released.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';
 import { valueOf } from '../testing/store-suite.ts';
 
@@ -10,14 +10,14 @@ const CLUSTER = { key: 'lxd', name: 'lxd', demo: false, rollCallIntervalMs: 2000
 /** Simulates a future version in which members have a rack and events have a reason. Older rows lack both. */
 async function loadNext() {
   vi.resetModules();
-  vi.doMock(import('../../wire/snapshot.ts'), async (load) => {
+  vi.doMock(import('#core/wire/snapshot.ts'), async (load) => {
     const now = await load();
     const LxdMember = z.extend(now.LxdMember, { rack: z.string() });
     const Member = z.extend(now.Member, { rack: z.string() });
     const ClusterSnapshot = z.extend(now.ClusterSnapshot, { members: z.array(Member) });
     return { ...now, LxdMember, Member, ClusterSnapshot };
   });
-  vi.doMock(import('../../wire/event.ts'), async (load) => {
+  vi.doMock(import('#core/wire/event.ts'), async (load) => {
     const now = await load();
     return { ...now, RecordedEvent: z.extend(now.RecordedEvent, { reason: z.string() }) };
   });
@@ -31,14 +31,14 @@ async function loadNext() {
   });
   const [{ ClusterView }, { openSqlite }, { createHistoryReader }, { restoreSnapshot, readSavedState }] =
     await Promise.all([
-      import('../../wire/delta.ts'),
+      import('#core/wire/delta.ts'),
       import('../sqlite.ts'),
       import('../read/reader.ts'),
       import('../resume/saved-state.ts'),
     ]);
   const [{ createClusterViews }, { firstSnapshot }] = await Promise.all([
-    import('../../cluster/state/cluster-views.ts'),
-    import('../../cluster/state/snapshot.ts'),
+    import('#core/cluster/state/cluster-views.ts'),
+    import('#core/cluster/state/snapshot.ts'),
   ]);
   return {
     ClusterView,
@@ -59,7 +59,7 @@ beforeAll(async () => {
   next = await loadNext();
 });
 afterAll(async () => {
-  for (const path of ['../../wire/snapshot.ts', '../../wire/event.ts', './member.ts', './event.ts'])
+  for (const path of ['#core/wire/snapshot.ts', '#core/wire/event.ts', './member.ts', './event.ts'])
     vi.doUnmock(path);
   // Other test files share the module cache.
   vi.resetModules();

@@ -4,7 +4,7 @@
  */
 
 import * as z from 'zod/mini';
-import { IncidentRow } from '../../wire/incident.ts';
+import { IncidentRow } from '#core/wire/incident.ts';
 
 /** Records whose kind has this prefix are deleted when `atMs` is older than the retention of changes. */
 export const HISTORY_RECORD_PREFIX = 'incident/';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { toEvent } from '../../lxd/read/events.ts';
-import { OperationSchema } from '../../lxd/read/operations.ts';
+import { toEvent } from '#core/lxd/read/events.ts';
+import { OperationSchema } from '#core/lxd/read/operations.ts';
 import { StoredOccurrence } from './occurrence.ts';
 import { lazilyCompiled } from './read.ts';
 

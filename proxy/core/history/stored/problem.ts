@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { ProblemParams } from '../../wire/problem-params.ts';
+import { ProblemParams } from '#core/wire/problem-params.ts';
 import { StoredSince } from './part.ts';
 import { serverError } from './server-error.ts';
 

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { withoutRejectedValues } from '../../wire/rejected-values.ts';
+import { withoutRejectedValues } from '#core/wire/rejected-values.ts';
 
 /** An error from the server. Releases up to 1.7 stored the values that it quotes. */
 export const serverError = (): z.ZodMiniString<string> =>

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { pino } from 'pino';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { readReleased } from '../../../testing/released.ts';
-import { recordCluster, type ClusterRecording } from '../../cluster/recording.ts';
-import { createMemberDetails } from '../../cluster/state/member-details.ts';
-import { assess } from '../../domain/verdict/assess.ts';
+import { recordCluster, type ClusterRecording } from '#core/cluster/recording.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { readReleased } from '#testing/released.ts';
 import type { HistoryReader } from '../history.ts';
 import { readSavedState } from '../resume/saved-state.ts';
 import { connect } from '../sql/connect.ts';

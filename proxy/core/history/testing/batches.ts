@@ -1,6 +1,6 @@
 /** Fixtures for store tests. */
 
-import type { RecordedChange } from '../../wire/change.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
 import type { Batch, Fact, Json, StoredToken, NewOccurrence, Sample, UsageSample } from '../store.ts';
 
 /** Midnight UTC. */

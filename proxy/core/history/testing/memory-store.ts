@@ -1,9 +1,9 @@
 /** A minimal in-memory store, for tests of code that uses a store. */
 
-import { categoryOf } from '../../domain/summary/event-counts.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { RecordedChange } from '../../wire/change.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
+import { categoryOf } from '#core/domain/summary/event-counts.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
 import { recordKey, selectRecords } from '../read/select-records.ts';
 import type {
   Batch,

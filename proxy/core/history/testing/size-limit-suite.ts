@@ -2,8 +2,8 @@
 
 import { randomBytes } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { snapshotOf } from '../../domain/testing/snapshots.ts';
-import type { RecordedChange } from '../../wire/change.ts';
+import { snapshotOf } from '#core/domain/testing/snapshots.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
 import type { StoreLocation } from '../location/location.ts';
 import { openStore, readHistory } from '../open.ts';
 import { incidentRecords } from '../read/incidents.ts';

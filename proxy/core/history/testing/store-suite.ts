@@ -1,8 +1,8 @@
 /** Contract tests that every store implementation must pass. */
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { Result } from '../../util/result.ts';
-import type { AuditEntry } from '../../wire/audit.ts';
+import type { Result } from '#core/util/result.ts';
+import type { AuditEntry } from '#core/wire/audit.ts';
 import type { AuditQuery, HistoryStore, StoreFailure, UsageQuery } from '../store.ts';
 import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
 import {

@@ -1,6 +1,6 @@
 /** A store whose methods all return the given failure. */
 
-import { err } from '../../util/result.ts';
+import { err } from '#core/util/result.ts';
 import type { HistoryStore, StoreFailure, StoreResult } from '../store.ts';
 
 export function unavailable(failure: StoreFailure): HistoryStore {

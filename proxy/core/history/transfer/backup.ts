@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { shellArg } from '../../domain/text/shell.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
 import { formatLocation, type StoreLocation } from '../location/location.ts';
 import { verifyCopy } from '../sql/check/check-file.ts';
 import { checkRows } from '../sql/check/check-rows.ts';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { readReleased } from '../../../testing/released.ts';
+import { readReleased } from '#testing/released.ts';
 import { warnIfEmptyFile } from '../location/empty-file.ts';
 import { readSavedState } from '../resume/saved-state.ts';
 import { openSqlite } from '../sqlite.ts';

@@ -3,7 +3,7 @@
  * Those calls succeed, so their result cannot carry the report.
  */
 
-import { INVOCATION } from '../../util/invocation.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import type { UnreadableRow } from '../stored/read.ts';
 
 type Listener = (row: UnreadableRow) => void;

@@ -1,6 +1,6 @@
 /** Estimates the size of the history once every retention period is full. */
 
-import { DAY_MS } from '../../domain/time.ts';
+import { DAY_MS } from '#core/domain/time.ts';
 import { MINUTE, QUARTER, RAW, type Tier } from '../sql/samples/tiers.ts';
 import { USAGE_TIERS } from '../sql/samples/usage-format.ts';
 import { USAGE_ROWS, samplesName } from '../sql/size.ts';

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS } from '../../domain/time.ts';
+import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
 import type { Retention } from '../store.ts';
 
 /** 400 days covers a year plus a few weeks for year-over-year comparison. */

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { err, ok } from '../../util/result.ts';
+import { err, ok } from '#core/util/result.ts';
 import type { StoreFailure } from '../store.ts';
 import { DEFAULT_RETENTION } from './retention.ts';
 import { startUpkeep } from './upkeep.ts';

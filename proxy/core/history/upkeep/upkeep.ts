@@ -1,6 +1,6 @@
 /** Schedules rollups and the deletion of expired data in small steps. */
 
-import { CLOCK_JUMP_MS, monotonicMs } from '../../util/monotonic-clock.ts';
+import { CLOCK_JUMP_MS, monotonicMs } from '#core/util/monotonic-clock.ts';
 import type { HistoryStore, Retention, StoreFailure } from '../store.ts';
 
 const INTERVAL_MS = 60_000;

@@ -1,6 +1,6 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { err } from '../../util/result.ts';
+import { err } from '#core/util/result.ts';
 import { MEMORY } from '../sql/connect.ts';
 import { openSqlite } from '../sqlite.ts';
 import { makeScratch } from '../testing/scratch.ts';

@@ -1,7 +1,7 @@
 /** Keeps a SQLite store open, and reopens the file after failures that may be temporary. */
 
 import { statSync } from 'node:fs';
-import { type Result, err } from '../../util/result.ts';
+import { type Result, err } from '#core/util/result.ts';
 import { MEMORY } from '../sql/connect.ts';
 import type { SqlStore } from '../sql/store.ts';
 import { openSqlite } from '../sqlite.ts';

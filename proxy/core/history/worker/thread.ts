@@ -4,8 +4,8 @@
  */
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { allowDistantServers } from '../../util/connection-attempts.ts';
-import type { Result } from '../../util/result.ts';
+import { allowDistantServers } from '#core/util/connection-attempts.ts';
+import type { Result } from '#core/util/result.ts';
 import type { StoreLocation } from '../location/location.ts';
 import type { SqlStore } from '../sql/store.ts';
 import type { StoreFailure } from '../store.ts';

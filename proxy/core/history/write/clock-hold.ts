@@ -4,9 +4,9 @@
  * written at the end of the history.
  */
 
-import { HOUR_MS } from '../../domain/time.ts';
-import { CLOCK_JUMP_MS } from '../../util/monotonic-clock.ts';
-import { withMovedTimes } from '../../util/moved-times.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import { CLOCK_JUMP_MS } from '#core/util/monotonic-clock.ts';
+import { withMovedTimes } from '#core/util/moved-times.ts';
 import type { Journal, JournalEntries } from './journal.ts';
 
 /** After this long, or with too many records, the history is taken to be wrong instead. Otherwise one wrong date would end all recording. */

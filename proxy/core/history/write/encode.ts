@@ -3,15 +3,15 @@
  * previous record where the change is insignificant, so that fewer records are written.
  */
 
-import { areGroupsFresh, isFresh, isProbeFresh, isReadingFresh } from '../../domain/freshness.ts';
+import { areGroupsFresh, isFresh, isProbeFresh, isReadingFresh } from '#core/domain/freshness.ts';
 import {
   isPartitioned,
   isWaiting,
   reportedStatusOf,
   probeStatusOf,
-} from '../../domain/members/member-status.ts';
-import type { HardwareResponse, MemberDetail } from '../../wire/detail.ts';
-import type { Hardware } from '../../wire/hardware.ts';
+} from '#core/domain/members/member-status.ts';
+import type { HardwareResponse, MemberDetail } from '#core/wire/detail.ts';
+import type { Hardware } from '#core/wire/hardware.ts';
 import type {
   ClusterSnapshot,
   Member,
@@ -19,8 +19,8 @@ import type {
   SlowPollState,
   SlowPolls,
   SnapshotFrame,
-} from '../../wire/snapshot.ts';
-import type { Warning } from '../../wire/warning.ts';
+} from '#core/wire/snapshot.ts';
+import type { Warning } from '#core/wire/warning.ts';
 import type { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
 import type { HardwareFact } from '../stored/hardware.ts';
 import type { MemberLane } from '../stored/lanes.ts';

@@ -7,7 +7,7 @@ import {
   failed,
   pendingPart,
   snapshotOf,
-} from '../../domain/testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
 import { type GapTracker, createGapTracker } from './gap-tracker.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** Detects data gaps: periods in which the recorder could not have observed a change. */
 
-import { MAX_MISSED_POLLS, isFresh, staleAfterMs } from '../../domain/freshness.ts';
-import type { DataGapCause } from '../../wire/history-point.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { MAX_MISSED_POLLS, isFresh, staleAfterMs } from '#core/domain/freshness.ts';
+import type { DataGapCause } from '#core/wire/history-point.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Fact } from '../store.ts';
 import type { WatchFact } from '../stored/cluster.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { instance, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { createInstanceLedgers } from './instance-ledgers.ts';
 
 it('stores neither the CPU allowance nor a change of it', () => {

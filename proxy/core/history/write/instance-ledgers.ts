@@ -3,9 +3,9 @@
  * when the list has changed.
  */
 
-import type { Instance } from '../../wire/instance.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { instanceKind, instanceName, memberOfInstanceKind } from '../facts.ts';
 import type { Fact } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';

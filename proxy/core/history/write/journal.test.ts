@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { type Result, err, ok } from '../../util/result.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import type { Batch, Fact, StoreFailure } from '../store.ts';
 import { type Journal, createJournal } from './journal.ts';
 

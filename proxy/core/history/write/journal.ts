@@ -3,7 +3,7 @@
  * while writes fail.
  */
 
-import type { RecordedChange } from '../../wire/change.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
 import type {
   Batch,
   Fact,

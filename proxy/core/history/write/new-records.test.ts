@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { deltaOf } from '../../domain/delta.ts';
-import { NOW_MS, failed, ok, snapshotOf } from '../../domain/testing/snapshots.ts';
-import type { ClusterView } from '../../wire/delta.ts';
-import type { PartState } from '../../wire/snapshot.ts';
+import { deltaOf } from '#core/domain/delta.ts';
+import { NOW_MS, failed, ok, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import type { ClusterView } from '#core/wire/delta.ts';
+import type { PartState } from '#core/wire/snapshot.ts';
 import { createRecordWriter } from './new-records.ts';
 
 it('records the recovery of the event socket at once, and limits the records of a flapping one', () => {

@@ -4,15 +4,15 @@
  */
 
 import * as z from 'zod/mini';
-import { verdictOf } from '../../domain/activity/diff.ts';
-import { MAX_WARNINGS } from '../../domain/activity/limits.ts';
-import { memberOfWarning } from '../../domain/activity/warning.ts';
-import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
-import type { InstanceRecord } from '../../domain/instances/interruption.ts';
-import type { ClusterView, Delta } from '../../wire/delta.ts';
-import type { HardwareResponse, MemberDetail } from '../../wire/detail.ts';
-import type { ClusterSnapshot, SlowPolls } from '../../wire/snapshot.ts';
-import type { Warning } from '../../wire/warning.ts';
+import { verdictOf } from '#core/domain/activity/diff.ts';
+import { MAX_WARNINGS } from '#core/domain/activity/limits.ts';
+import { memberOfWarning } from '#core/domain/activity/warning.ts';
+import { isFresh, isProbeFresh } from '#core/domain/freshness.ts';
+import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
+import type { ClusterView, Delta } from '#core/wire/delta.ts';
+import type { HardwareResponse, MemberDetail } from '#core/wire/detail.ts';
+import type { ClusterSnapshot, SlowPolls } from '#core/wire/snapshot.ts';
+import type { Warning } from '#core/wire/warning.ts';
 import { LEADER_LANE, VERDICT_LANE, instanceName, memberLane } from '../facts.ts';
 import type { Fact, Json, NewOccurrence } from '../store.ts';
 import { FrameFact, SlowPollsFact } from '../stored/cluster.ts';

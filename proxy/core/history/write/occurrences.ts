@@ -2,14 +2,14 @@
  * Extracts history events from a view update: lifecycle events, and operations and actions that have ended.
  */
 
-import { memberOfAction, partsOfAction } from '../../domain/activity/action.ts';
-import { MAX_OPERATIONS } from '../../domain/activity/limits.ts';
-import { isFinal } from '../../domain/activity/operation.ts';
-import { actionOfRun } from '../../domain/maintenance/maintenance-history.ts';
-import type { Delta } from '../../wire/delta.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Operation } from '../../wire/operation.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { memberOfAction, partsOfAction } from '#core/domain/activity/action.ts';
+import { MAX_OPERATIONS } from '#core/domain/activity/limits.ts';
+import { isFinal } from '#core/domain/activity/operation.ts';
+import { actionOfRun } from '#core/domain/maintenance/maintenance-history.ts';
+import type { Delta } from '#core/wire/delta.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { NewOccurrence } from '../store.ts';
 
 const MEMBER_PATH = '/1.0/cluster/members/';

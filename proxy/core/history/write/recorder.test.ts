@@ -1,7 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
-import { serverFacts } from '../../../testing/server-facts.ts';
-import { createMemberDetails, type MemberDetails } from '../../cluster/state/member-details.ts';
+import { createMemberDetails, type MemberDetails } from '#core/cluster/state/member-details.ts';
 import {
   GIB,
   NOW_MS,
@@ -12,13 +10,15 @@ import {
   snapshotOf,
   threeHealthy,
   warning,
-} from '../../domain/testing/snapshots.ts';
-import { ok } from '../../util/result.ts';
-import type { ActionRun } from '../../wire/action.ts';
-import type { MemberState } from '../../wire/detail.ts';
-import { Hardware } from '../../wire/hardware.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+} from '#core/domain/testing/snapshots.ts';
+import { ok } from '#core/util/result.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import type { MemberState } from '#core/wire/detail.ts';
+import { Hardware } from '#core/wire/hardware.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { createTestClusters, type TestClusters } from '#testing/clusters.ts';
+import { serverFacts } from '#testing/server-facts.ts';
 import type { HistoryReader } from '../history.ts';
 import { createHistoryReader } from '../read/reader.ts';
 import { readResumeState } from '../resume/resume-state.ts';

@@ -1,10 +1,10 @@
 /** Records the views of one cluster in the store and reports the recording status. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RecordedChange } from '../../wire/change.ts';
-import type { ClusterView, Delta } from '../../wire/delta.ts';
-import type { Recording } from '../../wire/history-point.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { ClusterView, Delta } from '#core/wire/delta.ts';
+import type { Recording } from '#core/wire/history-point.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { isDamage } from '../remedy.ts';
 import { type ResumeState, readResumeState } from '../resume/resume-state.ts';
 import { type HistoryStore, type StoreFailure, firstMsOf, shortLivedCutoffOf } from '../store.ts';

@@ -1,9 +1,9 @@
 /** Aggregates member metrics into 10 s steps for storage. */
 
-import { totalInstances } from '../../domain/instances/instance.ts';
-import { type Metric, poolMetric, toStoredValue } from '../../domain/resources/metrics.ts';
-import type { MemberDetail } from '../../wire/detail.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import { totalInstances } from '#core/domain/instances/instance.ts';
+import { type Metric, poolMetric, toStoredValue } from '#core/domain/resources/metrics.ts';
+import type { MemberDetail } from '#core/wire/detail.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import type { Sample } from '../store.ts';
 
 const SAMPLE_STEP_MS = 10_000;

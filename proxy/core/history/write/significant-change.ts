@@ -3,8 +3,8 @@
  * no new history record is written.
  */
 
-import { stripNumbers } from '../../domain/text/strip-numbers.ts';
-import type { Failure, PartState } from '../../wire/snapshot.ts';
+import { stripNumbers } from '#core/domain/text/strip-numbers.ts';
+import type { Failure, PartState } from '#core/wire/snapshot.ts';
 import type { ObservedTime, StoredPart } from '../stored/part.ts';
 
 /** Returns the previous text if only its numbers differ. */

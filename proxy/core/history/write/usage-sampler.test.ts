@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createInstanceUsage } from '../../cluster/state/instance-usage.ts';
-import { instance } from '../../domain/testing/snapshots.ts';
-import { err, ok } from '../../util/result.ts';
+import { createInstanceUsage } from '#core/cluster/state/instance-usage.ts';
+import { instance } from '#core/domain/testing/snapshots.ts';
+import { err, ok } from '#core/util/result.ts';
 import { DAY_0, MINUTE, SECOND } from '../testing/batches.ts';
 import { createUsageSampler } from './usage-sampler.ts';
 

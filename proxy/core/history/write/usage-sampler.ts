@@ -1,8 +1,8 @@
 /** Takes one sample per minute of the usage of every running instance, and keeps its final reading. */
 
-import { instanceId } from '../../domain/instances/instance.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import type { InstanceUsage } from '../../wire/instance-usage.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { InstanceUsage } from '#core/wire/instance-usage.ts';
 import type { UsageSample } from '../store.ts';
 
 export type UsageSource = {

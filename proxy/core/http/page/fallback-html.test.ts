@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { NOW_MS, offline, snapshotOf, threeHealthy } from '../../domain/testing/snapshots.ts';
-import { summaryOf } from '../../domain/verdict/cluster-summary.ts';
+import { NOW_MS, offline, snapshotOf, threeHealthy } from '#core/domain/testing/snapshots.ts';
+import { summaryOf } from '#core/domain/verdict/cluster-summary.ts';
 import { fallbackHtml } from './fallback-html.ts';
 
 const summary = (name: string, members = threeHealthy()) => {

@@ -1,12 +1,12 @@
 /** A plain HTML status summary, shown while the app loads and in browsers that cannot run it. */
 
-import { instanceCount } from '../../domain/problems/phrases.ts';
-import { timePartsOf } from '../../domain/text/local-time.ts';
-import { reformatTimestamps } from '../../domain/text/utc.ts';
-import { clustersByAttention } from '../../domain/verdict/attention.ts';
-import { type Look, lookOfCluster } from '../../domain/verdict/look.ts';
-import type { ClusterSummary } from '../../wire/api.ts';
-import { type Standing } from '../../wire/briefing.ts';
+import { instanceCount } from '#core/domain/problems/phrases.ts';
+import { timePartsOf } from '#core/domain/text/local-time.ts';
+import { reformatTimestamps } from '#core/domain/text/utc.ts';
+import { clustersByAttention } from '#core/domain/verdict/attention.ts';
+import { type Look, lookOfCluster } from '#core/domain/verdict/look.ts';
+import type { ClusterSummary } from '#core/wire/api.ts';
+import { type Standing } from '#core/wire/briefing.ts';
 
 const MAX_CLUSTERS = 10;
 

@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { constants, gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import type { FirstPage, RenderedPage } from '../../wire/first-page.ts';
+import type { FirstPage, RenderedPage } from '#core/wire/first-page.ts';
 import { streamPage, gzipped, replayable } from './html-stream.ts';
 
 const DOCUMENT =

@@ -4,7 +4,7 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { constants, createGzip } from 'node:zlib';
-import type { FirstPage, RenderedPage } from '../../wire/first-page.ts';
+import type { FirstPage, RenderedPage } from '#core/wire/first-page.ts';
 
 export type PageRendering = {
   /** The data that the browser needs for hydration. */

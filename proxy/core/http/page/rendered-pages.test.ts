@@ -4,12 +4,12 @@ import { gunzipSync } from 'node:zlib';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type TestApp, makeApp } from '../../../testing/app.ts';
-import { type TestClusters, createTestClusters } from '../../../testing/clusters.ts';
-import { type Dist, makeDist } from '../../../testing/dist.ts';
-import { type TestHistory, makeHistory } from '../../../testing/history.ts';
-import { VIEWERS, VIEWER_HEADER, namedAccess } from '../../auth/testing/named-authenticator.ts';
-import { snapshotOf } from '../../domain/testing/snapshots.ts';
+import { VIEWERS, VIEWER_HEADER, namedAccess } from '#core/auth/testing/named-authenticator.ts';
+import { snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { type TestApp, makeApp } from '#testing/app.ts';
+import { type TestClusters, createTestClusters } from '#testing/clusters.ts';
+import { type Dist, makeDist } from '#testing/dist.ts';
+import { type TestHistory, makeHistory } from '#testing/history.ts';
 
 const PAGE =
   '<!doctype html><html lang="en"><head><title>Rollcall</title><script>start()</script></head>' +

@@ -1,17 +1,17 @@
 import fastify, { type FastifyInstance } from 'fastify';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { listen, makeApp } from '../../../testing/app.ts';
-import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
-import { type Dist, makeDist } from '../../../testing/dist.ts';
-import { type TestHistory, makeHistory } from '../../../testing/history.ts';
-import { openStream } from '../../../testing/stream-client.ts';
-import { createOpenAuthenticator } from '../../auth/authenticator.ts';
-import { VIEWERS, VIEWER_HEADER, namedAccess } from '../../auth/testing/named-authenticator.ts';
-import { snapshotOf } from '../../domain/testing/snapshots.ts';
-import { LIFECYCLE_FRAME } from '../../lxd/redact/testing/frames.ts';
-import { ok } from '../../util/result.ts';
-import { ApiError, ClustersResponse } from '../../wire/api.ts';
+import { createOpenAuthenticator } from '#core/auth/authenticator.ts';
+import { VIEWERS, VIEWER_HEADER, namedAccess } from '#core/auth/testing/named-authenticator.ts';
+import { snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { LIFECYCLE_FRAME } from '#core/lxd/redact/testing/frames.ts';
+import { ok } from '#core/util/result.ts';
+import { ApiError, ClustersResponse } from '#core/wire/api.ts';
+import { listen, makeApp } from '#testing/app.ts';
+import { createTestClusters, type TestClusters } from '#testing/clusters.ts';
+import { type Dist, makeDist } from '#testing/dist.ts';
+import { type TestHistory, makeHistory } from '#testing/history.ts';
+import { openStream } from '#testing/stream-client.ts';
 import { registerAuthorization } from './authorize.ts';
 
 const cluster = (key: string) => snapshotOf({ cluster: { ...snapshotOf().cluster, key, name: key } });

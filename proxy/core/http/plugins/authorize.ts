@@ -2,11 +2,11 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
-import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
-import { type RouteAccess, type Viewer, allows, canSeeCluster } from '../../auth/viewer.ts';
-import { INVOCATION } from '../../util/invocation.ts';
-import { ApiError } from '../../wire/api.ts';
-import type { HeaderAuthRejection } from '../../wire/login.ts';
+import { type Authenticator, readApiToken } from '#core/auth/authenticator.ts';
+import { type RouteAccess, type Viewer, allows, canSeeCluster } from '#core/auth/viewer.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { ApiError } from '#core/wire/api.ts';
+import type { HeaderAuthRejection } from '#core/wire/login.ts';
 import { apiError, isLxdPath, isPagePath, sendError, unknownCluster } from './errors.ts';
 
 declare module 'fastify' {

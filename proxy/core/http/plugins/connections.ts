@@ -1,7 +1,7 @@
 /** Limits connections per client, so that one client cannot exhaust them with idle sockets. */
 
 import type { Server, Socket } from 'node:net';
-import type { ClientOf } from '../../auth/client-address.ts';
+import type { ClientOf } from '#core/auth/client-address.ts';
 import type { Quota } from '../quota.ts';
 
 /** An address reserved for documentation (RFC 5737), so no real client has it. */

@@ -2,9 +2,9 @@ import { connect } from 'node:net';
 import fastify, { type FastifyBaseLogger, type FastifyInstance } from 'fastify';
 import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { error } from '../../../sim/testing/client.ts';
-import { listen, makeApp } from '../../../testing/app.ts';
-import { openStream } from '../../../testing/stream-client.ts';
+import { error } from '#sim/testing/client.ts';
+import { listen, makeApp } from '#testing/app.ts';
+import { openStream } from '#testing/stream-client.ts';
 import { isLxdPath, registerErrors } from './errors.ts';
 import { registerHeaders } from './headers.ts';
 

@@ -6,8 +6,8 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import { errorEnvelope } from '../../lxd/envelope.ts';
-import type { ApiError } from '../../wire/api.ts';
+import { errorEnvelope } from '#core/lxd/envelope.ts';
+import type { ApiError } from '#core/wire/api.ts';
 import { SECURITY_HEADERS } from './headers.ts';
 
 export const isLxdPath = (rawUrl: string): boolean => /^\/+(?:1\.0|lxd)(?:[/?#;%\\]|$)/.test(rawUrl);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { listen, makeApp, makeForwardingApp } from '../../../testing/app.ts';
-import { makeDist } from '../../../testing/dist.ts';
-import { exchange } from '../../../testing/raw-http.ts';
-import { openStream } from '../../../testing/stream-client.ts';
-import { startUpstream } from '../../../testing/upstream.ts';
+import { listen, makeApp, makeForwardingApp } from '#testing/app.ts';
+import { makeDist } from '#testing/dist.ts';
+import { exchange } from '#testing/raw-http.ts';
+import { openStream } from '#testing/stream-client.ts';
+import { startUpstream } from '#testing/upstream.ts';
 import { SECURITY_HEADERS } from './headers.ts';
 
 it('sets security headers on every kind of response', async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
+import { makeApp } from '#testing/app.ts';
 import { isAllowedHost } from './host.ts';
 
 const names = new Set(['rollcall.example.org', 'board']);

@@ -1,8 +1,8 @@
 /** Explains a refused Origin to the user and in the log. Its usual cause is a reverse proxy, not an attack. */
 
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { MINUTE_MS } from '../../domain/time.ts';
-import { monotonicMs } from '../../util/monotonic-clock.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { monotonicMs } from '#core/util/monotonic-clock.ts';
 
 declare module 'fastify' {
   interface FastifyInstance {

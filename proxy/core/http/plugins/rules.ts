@@ -5,7 +5,7 @@
 
 import type { FastifyInstance, RouteOptions } from 'fastify';
 import * as z from 'zod/mini';
-import { ApiError } from '../../wire/api.ts';
+import { ApiError } from '#core/wire/api.ts';
 import { requireJson } from '../request/body.ts';
 import { rejectUnknownParams } from '../request/query.ts';
 import { requireSameOrigin } from './same-origin.ts';

@@ -1,10 +1,10 @@
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { listen, makeApp } from '../../../testing/app.ts';
-import { type Dist, PAGE, SCRIPT, SECRET, makeDist } from '../../../testing/dist.ts';
-import { exchange } from '../../../testing/raw-http.ts';
-import { ApiError } from '../../wire/api.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { listen, makeApp } from '#testing/app.ts';
+import { type Dist, PAGE, SCRIPT, SECRET, makeDist } from '#testing/dist.ts';
+import { exchange } from '#testing/raw-http.ts';
 
 let dist: Dist;
 let app: FastifyInstance;

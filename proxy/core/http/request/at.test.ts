@@ -1,13 +1,13 @@
 import type { FastifyInstance } from 'fastify';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../../testing/history.ts';
-import { MINUTE, NOW_MS, SECOND, pendingPart } from '../../domain/testing/snapshots.ts';
-import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
-import { ok } from '../../util/result.ts';
-import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
-import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
-import { Series } from '../../wire/series.ts';
+import { MINUTE, NOW_MS, SECOND, pendingPart } from '#core/domain/testing/snapshots.ts';
+import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
+import { ok } from '#core/util/result.ts';
+import { ApiError, ClusterResponse, ClustersResponse } from '#core/wire/api.ts';
+import { HardwareResponse, InstancesResponse, MemberDetail } from '#core/wire/detail.ts';
+import { Series } from '#core/wire/series.ts';
+import { makeApp } from '#testing/app.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '#testing/history.ts';
 
 const empty = { part: pendingPart, value: null };
 const detail: MemberDetail = { server_name: 'node-1', server: empty, state: empty, pools: empty };

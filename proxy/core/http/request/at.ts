@@ -1,11 +1,11 @@
 /** Parses `?at=` and defines caching and errors for history responses. */
 
-import { formatRfc3339, parseRfc3339 } from '../../domain/text/rfc3339.ts';
-import { remedyFor } from '../../history/remedy.ts';
-import type { StoreFailure } from '../../history/store.ts';
-import { err, ok } from '../../util/result.ts';
-import type { ApiError } from '../../wire/api.ts';
-import type { DataGap } from '../../wire/history-point.ts';
+import { formatRfc3339, parseRfc3339 } from '#core/domain/text/rfc3339.ts';
+import { remedyFor } from '#core/history/remedy.ts';
+import type { StoreFailure } from '#core/history/store.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { ApiError } from '#core/wire/api.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
 import { apiError } from '../plugins/errors.ts';
 import { type ApiResult, quoted } from './query.ts';
 

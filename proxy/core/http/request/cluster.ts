@@ -1,8 +1,8 @@
 import type { FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { err, ok } from '../../util/result.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { err, ok } from '#core/util/result.ts';
 import { unknownCluster } from '../plugins/errors.ts';
 import type { ApiResult } from './query.ts';
 

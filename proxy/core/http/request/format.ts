@@ -1,5 +1,5 @@
 import type { FastifyRequest } from 'fastify';
-import { err, ok } from '../../util/result.ts';
+import { err, ok } from '#core/util/result.ts';
 import { apiError } from '../plugins/errors.ts';
 import { type ApiResult, quoted } from './query.ts';
 

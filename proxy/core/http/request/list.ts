@@ -2,12 +2,12 @@
 
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import { type Csv, csvOf } from '../../domain/text/csv.ts';
-import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
-import type { StoreFailure } from '../../history/store.ts';
-import { err, ok } from '../../util/result.ts';
-import { ApiError } from '../../wire/api.ts';
-import type { DataGap } from '../../wire/history-point.ts';
+import { type Csv, csvOf } from '#core/domain/text/csv.ts';
+import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
+import type { StoreFailure } from '#core/history/store.ts';
+import { err, ok } from '#core/util/result.ts';
+import { ApiError } from '#core/wire/api.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
 import { apiError } from '../plugins/errors.ts';
 import { cacheControlFor, historyUnavailable } from './at.ts';
 import { type Body, jsonBody, sendWithEtag } from './conditional.ts';

@@ -2,11 +2,11 @@
 
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import type { StoreFailure } from '../../history/store.ts';
-import type { Result } from '../../util/result.ts';
-import type { ApiError } from '../../wire/api.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import type { StoreFailure } from '#core/history/store.ts';
+import type { Result } from '#core/util/result.ts';
+import type { ApiError } from '#core/wire/api.ts';
 import { cacheControlFor, historyUnavailable, parseAtParam } from './at.ts';
 import { resolveCluster } from './cluster.ts';
 import { jsonBody, sendWithEtag } from './conditional.ts';

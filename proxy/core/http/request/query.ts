@@ -1,7 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Result } from '../../util/result.ts';
-import type { ApiError } from '../../wire/api.ts';
+import type { Result } from '#core/util/result.ts';
+import type { ApiError } from '#core/wire/api.ts';
 import { apiError, sendError } from '../plugins/errors.ts';
 
 export type ApiResult<T> = Result<T, ApiError>;

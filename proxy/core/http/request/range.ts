@@ -1,6 +1,6 @@
-import { parseRfc3339 } from '../../domain/text/rfc3339.ts';
-import { DAY_MS, MAX_RANGE_MS } from '../../domain/time.ts';
-import { err, ok } from '../../util/result.ts';
+import { parseRfc3339 } from '#core/domain/text/rfc3339.ts';
+import { DAY_MS, MAX_RANGE_MS } from '#core/domain/time.ts';
+import { err, ok } from '#core/util/result.ts';
 import { apiError } from '../plugins/errors.ts';
 import { type ApiResult, quoted } from './query.ts';
 

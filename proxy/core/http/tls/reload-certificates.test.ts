@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { TlsPair } from '../../config/config.ts';
-import { systemFiles } from '../../config/files.ts';
+import type { TlsPair } from '#core/config/config.ts';
+import { systemFiles } from '#core/config/files.ts';
 import { type CertificateReloader, startCertificateReloader } from './reload-certificates.ts';
 import { DAY_MS, makeTlsPair } from './testing/pairs.ts';
 

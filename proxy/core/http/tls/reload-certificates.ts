@@ -1,12 +1,12 @@
 /** Reloads the TLS certificate when its files change, and warns before it expires. */
 
 import type { FastifyBaseLogger } from 'fastify';
-import { toDay, toFingerprint } from '../../config/certificates.ts';
-import type { TlsConfig, TlsPair, TlsPaths } from '../../config/config.ts';
-import type { Files } from '../../config/files.ts';
-import { validateTlsPair, expiresSoon, readTlsFiles, validityProblem } from '../../config/options/tls.ts';
-import { ConfigDiagnostics, formatProblem } from '../../config/problems.ts';
-import { DAY_MS } from '../../domain/time.ts';
+import { toDay, toFingerprint } from '#core/config/certificates.ts';
+import type { TlsConfig, TlsPair, TlsPaths } from '#core/config/config.ts';
+import type { Files } from '#core/config/files.ts';
+import { validateTlsPair, expiresSoon, readTlsFiles, validityProblem } from '#core/config/options/tls.ts';
+import { ConfigDiagnostics, formatProblem } from '#core/config/problems.ts';
+import { DAY_MS } from '#core/domain/time.ts';
 
 export type CertificateReloaderDeps = {
   tls: TlsConfig;

@@ -4,7 +4,7 @@ import type { RequestListener } from 'node:http';
 import { Server, type ServerOptions } from 'node:https';
 import type { Socket } from 'node:net';
 import type { SecureContextOptions } from 'node:tls';
-import type { TlsPair } from '../../config/config.ts';
+import type { TlsPair } from '#core/config/config.ts';
 
 export type TlsServer = {
   /** Creates the server for Fastify's `serverFactory` option. Call it only once. */

@@ -1,7 +1,7 @@
 /** Reads whether a storage pool or network is available on one member. */
 
 import { z } from 'zod';
-import type { UnavailableResource } from '../../wire/unavailable.ts';
+import type { UnavailableResource } from '#core/wire/unavailable.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, read, responseListOf, text } from './read.ts';
 

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { type Sim, startSim } from '../../../sim/sim.ts';
-import type { VersionName } from '../../../sim/versions.ts';
-import { ok } from '../../util/result.ts';
-import { type CertifiedKey, selfSigned } from '../../util/self-signed.ts';
+import { ok } from '#core/util/result.ts';
+import { type CertifiedKey, selfSigned } from '#core/util/self-signed.ts';
+import { type Sim, startSim } from '#sim/sim.ts';
+import type { VersionName } from '#sim/versions.ts';
 import type { LxdClient } from '../client.ts';
 import { connectAs, identityFor } from '../testing/connect.ts';
 import { httpResponse, startTlsServer } from '../testing/servers.ts';

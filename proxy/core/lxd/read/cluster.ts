@@ -1,9 +1,9 @@
 /** The endpoints used by the member list poll. Each schema covers only the fields that Rollcall uses. */
 
 import { z } from 'zod';
-import { err, ok } from '../../util/result.ts';
-import type { ServerFacts } from '../../wire/detail.ts';
-import type { ClusterGroup, LxdMember } from '../../wire/snapshot.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { ServerFacts } from '#core/wire/detail.ts';
+import type { ClusterGroup, LxdMember } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import {
   type ReadResult,

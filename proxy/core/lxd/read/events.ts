@@ -4,9 +4,9 @@
  */
 
 import { z } from 'zod';
-import { CLOCK_SKEW_MS } from '../../domain/server-timings.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Operation } from '../../wire/operation.ts';
+import { CLOCK_SKEW_MS } from '#core/domain/server-timings.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { parseLenient } from '../parse-lenient.ts';
 import { OperationSchema } from './operations.ts';
 import { instant, text } from './read.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { SCRIPTLET_EXTENSION } from '../../domain/access/grant.ts';
-import { ok } from '../../util/result.ts';
+import { SCRIPTLET_EXTENSION } from '#core/domain/access/grant.ts';
+import { ok } from '#core/util/result.ts';
 import type { LxdClient } from '../client.ts';
 import { IDENTITIES_EXTENSION, fetchGrant } from './grant.ts';
 

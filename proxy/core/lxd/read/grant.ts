@@ -1,10 +1,10 @@
 /** Reads the permissions that the cluster grants to the client's own certificate. */
 
 import { z } from 'zod';
-import { SCRIPTLET_EXTENSION } from '../../domain/access/grant.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { Grant } from '../../wire/grant.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { SCRIPTLET_EXTENSION } from '#core/domain/access/grant.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Grant } from '#core/wire/grant.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { fetchProjects } from './projects.ts';
 import { type ReadResult, listOf, read, strings } from './read.ts';

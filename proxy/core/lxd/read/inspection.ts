@@ -1,7 +1,7 @@
 /** Reads the addresses and snapshots of one instance. Listing them for all instances is too expensive. */
 
 import { z } from 'zod';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, instant, listOf, orNull, read, responseListOf, text } from './read.ts';
 

@@ -1,9 +1,9 @@
 /** Reduces the configuration and the devices of an instance to what shows the difference that an edit made. */
 
 import { createHmac, createSecretKey, randomBytes } from 'node:crypto';
-import type { Setting, Settings } from '../../domain/edits/differences.ts';
-import { isHarmlessDeviceOption, isHarmlessKey } from '../../domain/edits/harmless-keys.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { Setting, Settings } from '#core/domain/edits/differences.ts';
+import { isHarmlessDeviceOption, isHarmlessKey } from '#core/domain/edits/harmless-keys.ts';
+import type { Instance } from '#core/wire/instance.ts';
 
 /** A symbol survives copies of an instance, but JSON omits it, so the digests cannot leave the process. */
 const SETTINGS = Symbol('settings');

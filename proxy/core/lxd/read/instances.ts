@@ -6,16 +6,16 @@
 import { posix } from 'node:path';
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
-import type { Settings } from '../../domain/edits/differences.ts';
-import { frozenInTests } from '../../util/freeze.ts';
-import type { Instance } from '../../wire/instance.ts';
+import type { Settings } from '#core/domain/edits/differences.ts';
+import { frozenInTests } from '#core/util/freeze.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import type {
   DiskDevice,
   InstancePlacement,
   MonitoredInstance,
   PlacementDevice,
   SnapshotPolicy,
-} from '../../wire/placement.ts';
+} from '#core/wire/placement.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import type { UserKeys } from '../user-keys.ts';
 import { withSettings, reduceSettings } from './instance-settings.ts';

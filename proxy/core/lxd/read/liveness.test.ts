@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { err, ok } from '../../util/result.ts';
+import { err, ok } from '#core/util/result.ts';
 import type { LxdClient } from '../client.ts';
 import { errorEnvelope } from '../envelope.ts';
 import { fetchServerWithLiveness } from './liveness.ts';

@@ -2,9 +2,9 @@
 
 import { once } from 'node:events';
 import { z } from 'zod';
-import type { Clock } from '../../util/clock.ts';
-import { err } from '../../util/result.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import type { Clock } from '#core/util/clock.ts';
+import { err } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { atDeadline } from '../deadline.ts';
 import type { Semaphore } from '../semaphore.ts';

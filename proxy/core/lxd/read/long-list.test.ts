@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { ok } from '../../util/result.ts';
+import { ok } from '#core/util/result.ts';
 import type { LxdClient } from '../client.ts';
 import { createLongListReader } from './long-list.ts';
 

@@ -1,9 +1,9 @@
 /** Reads the keys that a joining member must provide. The member list poll ignores them. */
 
 import { z } from 'zod';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { LxdCluster } from '../../wire/cluster-details.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { LxdCluster } from '#core/wire/cluster-details.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import { parseEnvelopeParts } from '../envelope.ts';
 import type { LxdResponse } from '../exchange.ts';
 import { listOf, text } from './read.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Result, ok } from '../../util/result.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { LxdClient } from '../client.ts';
 import { errorEnvelope } from '../envelope.ts';
 import { type InstanceCounters, fetchInstanceCounters } from './metrics.ts';

@@ -1,9 +1,9 @@
 /** Reads the instance counters from `GET /1.0/metrics` (API extension `metrics`), in OpenMetrics text format. */
 
 import { z } from 'zod';
-import { type Disk, type Mount, classOf } from '../../domain/resources/file-systems.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { type Disk, type Mount, classOf } from '#core/domain/resources/file-systems.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { parseEnvelope } from '../envelope.ts';
 

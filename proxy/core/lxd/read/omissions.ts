@@ -1,8 +1,8 @@
 /** A list that is filtered by permission can be incomplete although it succeeds. A request for one object cannot. */
 
 import { z } from 'zod';
-import { PERMISSION_LOOKUP_MS } from '../../domain/server-timings.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { PERMISSION_LOOKUP_MS } from '#core/domain/server-timings.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { read } from './read.ts';
 

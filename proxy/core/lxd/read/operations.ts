@@ -1,9 +1,9 @@
 /** Reads `GET /1.0/operations`. Events of type `operation` use the same schema. */
 
 import { z } from 'zod';
-import { abridge } from '../../domain/text/abridge.ts';
-import type { Operation } from '../../wire/operation.ts';
-import { errorOfOperation } from '../../wire/rejected-values.ts';
+import { abridge } from '#core/domain/text/abridge.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import { errorOfOperation } from '#core/wire/rejected-values.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { withoutGoValues } from '../go-values.ts';
 import { progressOf } from './progress.ts';

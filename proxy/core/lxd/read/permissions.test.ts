@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ok } from '../../util/result.ts';
+import { ok } from '#core/util/result.ts';
 import { onlyGets } from '../testing/only-gets.ts';
 import { IDENTITIES_EXTENSION } from './grant.ts';
 import { checkPermissions } from './permissions.ts';

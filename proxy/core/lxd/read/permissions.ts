@@ -1,9 +1,9 @@
 /** Tests a certificate's read and write permissions on the cluster, using requests that change no data. */
 
 import { randomBytes } from 'node:crypto';
-import { SCRIPTLET_EXTENSION } from '../../domain/access/grant.ts';
-import { ok } from '../../util/result.ts';
-import type { Grant } from '../../wire/grant.ts';
+import { SCRIPTLET_EXTENSION } from '#core/domain/access/grant.ts';
+import { ok } from '#core/util/result.ts';
+import type { Grant } from '#core/wire/grant.ts';
 import type { LxdClient } from '../client.ts';
 import { IDENTITIES_EXTENSION, type Permission, fetchPermissions } from './grant.ts';
 import { fetchProjects } from './projects.ts';

@@ -1,10 +1,10 @@
 /** Reads the cluster-wide settings that decide where instances can move. All other options are dropped. */
 
 import { z } from 'zod';
-import { DEFAULT_OFFLINE_THRESHOLD_S } from '../../domain/server-timings.ts';
-import { ok } from '../../util/result.ts';
-import type { PlacementSettings } from '../../wire/placement.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { DEFAULT_OFFLINE_THRESHOLD_S } from '#core/domain/server-timings.ts';
+import { ok } from '#core/util/result.ts';
+import type { PlacementSettings } from '#core/wire/placement.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { networkPath } from './availability.ts';
 import { withOmitted } from './omissions.ts';

@@ -1,11 +1,11 @@
 /** Reads storage pools and their usage on the queried server. API extension `storage`. */
 
 import { z } from 'zod';
-import { isValidUsage } from '../../domain/resources/usage.ts';
-import { ok } from '../../util/result.ts';
-import type { StoragePool } from '../../wire/detail.ts';
-import { Amount } from '../../wire/hardware.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { isValidUsage } from '#core/domain/resources/usage.ts';
+import { ok } from '#core/util/result.ts';
+import type { StoragePool } from '#core/wire/detail.ts';
+import { Amount } from '#core/wire/hardware.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { withOmitted } from './omissions.ts';
 import { type Fetched, type ReadResult, responseListOf, orNull, read, text } from './read.ts';

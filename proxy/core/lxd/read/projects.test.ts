@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { Failure, FailureKind } from '../../wire/snapshot.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Failure, FailureKind } from '#core/wire/snapshot.ts';
 import type { LxdClient } from '../client.ts';
 import { onlyGets } from '../testing/only-gets.ts';
 import { fetchProjects, inProject, readAllProjects } from './projects.ts';

@@ -1,8 +1,8 @@
 /** Lists the projects that the certificate can access, and reads lists project by project when necessary. */
 
 import { z } from 'zod';
-import { err, ok } from '../../util/result.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { mayBeCutShort } from './omissions.ts';
 import { type ReadResult, read } from './read.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { ok } from '../../util/result.ts';
+import { ok } from '#core/util/result.ts';
 import { onlyGets } from '../testing/only-gets.ts';
 import { createUserKeys } from '../user-keys.ts';
 import { fetchAllInstances, fetchInstance } from './instances.ts';

@@ -4,8 +4,8 @@
  */
 
 import { z } from 'zod';
-import { type Result, ok } from '../../util/result.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { parseEnvelopeParts } from '../envelope.ts';
 import type { LenientResult } from '../parse-lenient.ts';

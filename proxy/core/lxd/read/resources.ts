@@ -1,8 +1,8 @@
 /** `GET /1.0/resources`: a server's hardware and memory usage. API extension `resources`. */
 
 import { z } from 'zod';
-import { validUsage } from '../../domain/resources/usage.ts';
-import { Hardware } from '../../wire/hardware.ts';
+import { validUsage } from '#core/domain/resources/usage.ts';
+import { Hardware } from '#core/wire/hardware.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, read } from './read.ts';
 

@@ -1,9 +1,9 @@
 /** `GET /1.0/cluster/members/NAME/state`: load, memory and storage of a member. API extension `cluster_member_state`. */
 
 import { z } from 'zod';
-import { isValidUsage } from '../../domain/resources/usage.ts';
-import { type MemberState, NO_SYSINFO } from '../../wire/detail.ts';
-import { Amount } from '../../wire/hardware.ts';
+import { isValidUsage } from '#core/domain/resources/usage.ts';
+import { type MemberState, NO_SYSINFO } from '#core/wire/detail.ts';
+import { Amount } from '#core/wire/hardware.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { PoolUsage } from './pools.ts';
 import { type ReadResult, orNull, read } from './read.ts';

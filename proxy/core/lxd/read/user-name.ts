@@ -1,8 +1,8 @@
 /** Looks up the name of the client certificate or TLS identity that an event gives only as a fingerprint. */
 
 import { z } from 'zod';
-import { type Result, ok } from '../../util/result.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { read, text } from './read.ts';
 

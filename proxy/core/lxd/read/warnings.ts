@@ -1,8 +1,8 @@
 /** `GET /1.0/warnings` (API extension `warnings`). Denied to restricted certificates. */
 
 import { z } from 'zod';
-import { withoutRejectedValues } from '../../wire/rejected-values.ts';
-import type { Warning } from '../../wire/warning.ts';
+import { withoutRejectedValues } from '#core/wire/rejected-values.ts';
+import type { Warning } from '#core/wire/warning.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, responseListOf, instant, read, text } from './read.ts';
 

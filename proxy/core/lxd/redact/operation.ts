@@ -5,7 +5,7 @@
  */
 
 import { z } from 'zod';
-import { errorOfOperation } from '../../wire/rejected-values.ts';
+import { errorOfOperation } from '#core/wire/rejected-values.ts';
 import { MAX_NAME, clip, toApiPath } from './text.ts';
 
 export const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;

@@ -4,18 +4,18 @@
  */
 
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import type { DisplayLoginError } from '../../auth/tokens.ts';
-import { DISPLAYS_UNREADABLE, DISPLAY_REVOKED } from '../../http/plugins/authorize.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { ApiError } from '../../wire/api.ts';
+import type { DisplayLoginError } from '#core/auth/tokens.ts';
+import { DISPLAYS_UNREADABLE, DISPLAY_REVOKED } from '#core/http/plugins/authorize.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { ApiError } from '#core/wire/api.ts';
 import {
   Display,
   DisplayDraft,
   DisplayLoginRequest,
   CreateDisplayResponse,
   DisplaysResponse,
-} from '../../wire/display.ts';
-import { SessionResponse } from '../../wire/login.ts';
+} from '#core/wire/display.ts';
+import { SessionResponse } from '#core/wire/login.ts';
 import { sendSession, setCookies } from './session-response.ts';
 import {
   BODY_LIMIT,

@@ -1,4 +1,4 @@
-import type { Feature } from '../../http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { registerDisplays } from './display-routes.ts';
 import { registerOidcLogin } from './oidc-routes.ts';
 import { registerSession } from './session-routes.ts';

@@ -1,7 +1,12 @@
 /** Tests OIDC login with an unreachable, slow, broken or impersonated provider, and with forged callbacks. */
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type TestHistory, makeHistory } from '../../../testing/history.ts';
+import { pendingCookieOf } from '#core/auth/cookie.ts';
+import { OIDC_CALLBACK_PATH, OIDC_PATH } from '#core/auth/oidc/settings.ts';
+import { type HostileProvider, startHostileProvider } from '#core/auth/oidc/testing/hostile-provider.ts';
+import { seal } from '#core/auth/seal.ts';
+import { SessionResponse } from '#core/wire/login.ts';
+import { type TestHistory, makeHistory } from '#testing/history.ts';
 import {
   CALLBACK,
   CLIENT,
@@ -11,12 +16,7 @@ import {
   HOME,
   makeLogInApp,
   settingsFor,
-} from '../../../testing/login-app.ts';
-import { pendingCookieOf } from '../../auth/cookie.ts';
-import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
-import { type HostileProvider, startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
-import { seal } from '../../auth/seal.ts';
-import { SessionResponse } from '../../wire/login.ts';
+} from '#testing/login-app.ts';
 
 const { clientId, clientSecret } = CLIENT;
 /** Long enough that a responsive provider never times out on a busy machine. */

@@ -1,7 +1,13 @@
 /** Tests OIDC login against a real provider implementation. */
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type TestHistory, makeHistory } from '../../../testing/history.ts';
+import { pendingCookieOf } from '#core/auth/cookie.ts';
+import { OIDC_CALLBACK_PATH, OIDC_PATH } from '#core/auth/oidc/settings.ts';
+import { type RealProvider, startRealProvider } from '#core/auth/oidc/testing/real-provider.ts';
+import { createVisitor } from '#core/auth/oidc/testing/visitor.ts';
+import { AuditResponse } from '#core/wire/audit.ts';
+import { SessionResponse } from '#core/wire/login.ts';
+import { type TestHistory, makeHistory } from '#testing/history.ts';
 import {
   CALLBACK,
   CLIENT,
@@ -10,13 +16,7 @@ import {
   createBrowser,
   makeLogInApp,
   settingsFor,
-} from '../../../testing/login-app.ts';
-import { pendingCookieOf } from '../../auth/cookie.ts';
-import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
-import { type RealProvider, startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
-import { createVisitor } from '../../auth/oidc/testing/visitor.ts';
-import { AuditResponse } from '../../wire/audit.ts';
-import { SessionResponse } from '../../wire/login.ts';
+} from '#testing/login-app.ts';
 
 const PEOPLE = {
   ana: { preferred_username: 'Ana', groups: ['staff', 'operators'] },

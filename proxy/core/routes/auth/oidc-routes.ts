@@ -5,15 +5,15 @@
 
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Authenticator } from '../../auth/authenticator.ts';
-import { clearCookie, pendingCookieOf, readCookie, writeCookie } from '../../auth/cookie.ts';
-import type { Oidc } from '../../auth/oidc/login.ts';
-import { OIDC_CALLBACK_PATH, OIDC_PATH, PENDING_MS } from '../../auth/oidc/settings.ts';
-import { safeRedirectPath } from '../../domain/access/login-redirect.ts';
-import type { Audit } from '../../http/audit.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { ApiError } from '../../wire/api.ts';
-import type { LoginProblem } from '../../wire/login.ts';
+import type { Authenticator } from '#core/auth/authenticator.ts';
+import { clearCookie, pendingCookieOf, readCookie, writeCookie } from '#core/auth/cookie.ts';
+import type { Oidc } from '#core/auth/oidc/login.ts';
+import { OIDC_CALLBACK_PATH, OIDC_PATH, PENDING_MS } from '#core/auth/oidc/settings.ts';
+import { safeRedirectPath } from '#core/domain/access/login-redirect.ts';
+import type { Audit } from '#core/http/audit.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { ApiError } from '#core/wire/api.ts';
+import type { LoginProblem } from '#core/wire/login.ts';
 
 /** `oidc` is null if no provider is configured. */
 export type OidcRoutesDeps = { access: Authenticator; oidc: Oidc | null; audit: Audit };

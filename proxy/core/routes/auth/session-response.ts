@@ -1,7 +1,7 @@
 import type { FastifyReply } from 'fastify';
-import type { Authenticator } from '../../auth/authenticator.ts';
-import { type Viewer, toSessionViewer } from '../../auth/viewer.ts';
-import type { SessionResponse } from '../../wire/login.ts';
+import type { Authenticator } from '#core/auth/authenticator.ts';
+import { type Viewer, toSessionViewer } from '#core/auth/viewer.ts';
+import type { SessionResponse } from '#core/wire/login.ts';
 
 export const sendSession = (
   reply: FastifyReply,

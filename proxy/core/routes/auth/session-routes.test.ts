@@ -4,24 +4,19 @@ import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { listen, makeApp } from '../../../testing/app.ts';
-import { type TestHistory, makeHistory } from '../../../testing/history.ts';
-import {
-  CSRF_HEADERS,
-  type TestRequestOptions,
-  createRequester,
-  cookieOf,
-} from '../../../testing/requests.ts';
-import { openStream } from '../../../testing/stream-client.ts';
-import { type AuthenticatorDeps, startAuthenticator } from '../../auth/login-authenticator.ts';
-import { cheapHash } from '../../auth/testing/cheap-hash.ts';
-import { openTokens } from '../../auth/tokens.ts';
-import { NOW_MS } from '../../domain/testing/snapshots.ts';
-import type { SessionRevocation } from '../../history/store.ts';
-import { ApiError } from '../../wire/api.ts';
-import { AuditResponse } from '../../wire/audit.ts';
-import { Note } from '../../wire/history.ts';
-import { SessionResponse } from '../../wire/login.ts';
+import { type AuthenticatorDeps, startAuthenticator } from '#core/auth/login-authenticator.ts';
+import { cheapHash } from '#core/auth/testing/cheap-hash.ts';
+import { openTokens } from '#core/auth/tokens.ts';
+import { NOW_MS } from '#core/domain/testing/snapshots.ts';
+import type { SessionRevocation } from '#core/history/store.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { AuditResponse } from '#core/wire/audit.ts';
+import { Note } from '#core/wire/history.ts';
+import { SessionResponse } from '#core/wire/login.ts';
+import { listen, makeApp } from '#testing/app.ts';
+import { type TestHistory, makeHistory } from '#testing/history.ts';
+import { CSRF_HEADERS, type TestRequestOptions, createRequester, cookieOf } from '#testing/requests.ts';
+import { openStream } from '#testing/stream-client.ts';
 
 const HOUR = 3_600_000;
 const LIMITS = { idleMs: 10 * HOUR, longestMs: 48 * HOUR };

@@ -1,12 +1,12 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import type { Authenticator } from '../../auth/authenticator.ts';
-import type { LoginRejection, Passwords } from '../../auth/password-login.ts';
-import { type Viewer } from '../../auth/viewer.ts';
-import type { Audit } from '../../http/audit.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { ApiError } from '../../wire/api.ts';
-import { LoginRequest, SessionResponse } from '../../wire/login.ts';
+import type { Authenticator } from '#core/auth/authenticator.ts';
+import type { LoginRejection, Passwords } from '#core/auth/password-login.ts';
+import { type Viewer } from '#core/auth/viewer.ts';
+import type { Audit } from '#core/http/audit.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { LoginRequest, SessionResponse } from '#core/wire/login.ts';
 import { sendSession, setCookies } from './session-response.ts';
 
 export type SessionRoutesDeps = { access: Authenticator; passwords: Passwords | null; audit: Audit };

@@ -1,9 +1,9 @@
-import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
-import { DAY_MS, SECOND_MS } from '../../domain/time.ts';
-import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
-import type { ApiResult } from '../../http/request/query.ts';
-import { err, ok } from '../../util/result.ts';
-import type { DisplayDraft } from '../../wire/display.ts';
+import { type VisibleClusters, canSeeCluster } from '#core/auth/viewer.ts';
+import { DAY_MS, SECOND_MS } from '#core/domain/time.ts';
+import { apiError, unknownCluster } from '#core/http/plugins/errors.ts';
+import type { ApiResult } from '#core/http/request/query.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { DisplayDraft } from '#core/wire/display.ts';
 
 /** The allowed lifetime of a token that expires. */
 export const TOKEN_LIFETIME = { shortestMs: SECOND_MS, longestMs: 3650 * DAY_MS } as const;

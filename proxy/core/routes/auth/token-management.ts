@@ -2,15 +2,15 @@
 
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
-import { type IssuedToken, type CreateTokenError, MAX_TOKENS, type Tokens } from '../../auth/tokens.ts';
-import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
-import { remedyFor } from '../../history/remedy.ts';
-import type { Audit } from '../../http/audit.ts';
-import { DISPLAYS_UNREADABLE, NOT_ALLOWED, TOKEN_REFUSED, viewerOf } from '../../http/plugins/authorize.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import type { ApiError } from '../../wire/api.ts';
-import type { DisplayDraft } from '../../wire/display.ts';
+import { type Authenticator, readApiToken } from '#core/auth/authenticator.ts';
+import { type IssuedToken, type CreateTokenError, MAX_TOKENS, type Tokens } from '#core/auth/tokens.ts';
+import { type VisibleClusters, canSeeCluster } from '#core/auth/viewer.ts';
+import { remedyFor } from '#core/history/remedy.ts';
+import type { Audit } from '#core/http/audit.ts';
+import { DISPLAYS_UNREADABLE, NOT_ALLOWED, TOKEN_REFUSED, viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import type { ApiError } from '#core/wire/api.ts';
+import type { DisplayDraft } from '#core/wire/display.ts';
 import { TOKEN_LIFETIME, validateTokenDraft } from './token-draft.ts';
 
 /** `tokens` is null if login is disabled. */

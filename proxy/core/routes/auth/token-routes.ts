@@ -1,10 +1,10 @@
 /** `/api/tokens` manages API tokens for clients that cannot log in interactively. */
 
 import type { FastifyInstance } from 'fastify';
-import type { IssuedToken } from '../../auth/tokens.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { ApiError } from '../../wire/api.ts';
-import { Token, TokenDraft, CreateTokenResponse, TokensResponse } from '../../wire/token.ts';
+import type { IssuedToken } from '#core/auth/tokens.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { Token, TokenDraft, CreateTokenResponse, TokensResponse } from '#core/wire/token.ts';
 import {
   BODY_LIMIT,
   type TokenKind,

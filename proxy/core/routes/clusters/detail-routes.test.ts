@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { createMemberDetails } from '../../cluster/state/member-details.ts';
-import { NOW_MS, POLL_INTERVAL_MS } from '../../domain/testing/snapshots.ts';
-import { errorEnvelope } from '../../lxd/envelope.ts';
-import { err, ok } from '../../util/result.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { NOW_MS, POLL_INTERVAL_MS } from '#core/domain/testing/snapshots.ts';
+import { errorEnvelope } from '#core/lxd/envelope.ts';
+import { err, ok } from '#core/util/result.ts';
+import { makeApp } from '#testing/app.ts';
 
 const MEMBER_CONFIG = '/api/clusters/prod/member-config';
 const SOURCE = { entity: 'storage-pool', name: 'local', key: 'source', value: '/srv', description: 'A path' };

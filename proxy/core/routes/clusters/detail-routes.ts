@@ -2,16 +2,16 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
-import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
-import { rejectUnknownParams } from '../../http/request/query.ts';
-import { fetchMemberConfig } from '../../lxd/read/member-config.ts';
-import { ok } from '../../util/result.ts';
-import { ApiError } from '../../wire/api.ts';
-import { ClusterThresholds, MemberConfigResponse } from '../../wire/cluster-details.ts';
-import type { PlacementSettings } from '../../wire/placement.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
+import { AtQuery, sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
+import { rejectUnknownParams } from '#core/http/request/query.ts';
+import { fetchMemberConfig } from '#core/lxd/read/member-config.ts';
+import { ok } from '#core/util/result.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { ClusterThresholds, MemberConfigResponse } from '#core/wire/cluster-details.ts';
+import type { PlacementSettings } from '#core/wire/placement.ts';
 import { createResponseCache } from '../forward/cache.ts';
 
 export type DetailRoutesDeps = { clusters: Clusters; now(): number };

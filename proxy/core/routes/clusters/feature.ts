@@ -1,4 +1,4 @@
-import type { Feature } from '../../http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { registerDetails } from './detail-routes.ts';
 import { registerHealth } from './health-routes.ts';
 import { registerInstanceDetails } from './instance-detail-routes.ts';

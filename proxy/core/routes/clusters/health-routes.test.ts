@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { createTestClusters } from '../../../testing/clusters.ts';
-import { firstSnapshot } from '../../cluster/state/snapshot.ts';
-import { NOW_MS, STILL_FRESH_MS, TOO_OLD_MS, failed, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { firstSnapshot } from '#core/cluster/state/snapshot.ts';
+import { NOW_MS, STILL_FRESH_MS, TOO_OLD_MS, failed, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { makeApp } from '#testing/app.ts';
+import { createTestClusters } from '#testing/clusters.ts';
 
 const cold = firstSnapshot(
   { key: 'lab', name: 'lab', demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 },

@@ -2,12 +2,12 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { canSeeCluster } from '../../auth/viewer.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { isFresh } from '../../domain/freshness.ts';
-import { failureLabel } from '../../domain/members/member-status.ts';
-import { formatDuration } from '../../domain/text/duration.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { canSeeCluster } from '#core/auth/viewer.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { isFresh } from '#core/domain/freshness.ts';
+import { failureLabel } from '#core/domain/members/member-status.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 const Healthy = z.object({ status: z.literal('ok') });
 const Unready = z.object({ status: z.literal('unready'), reasons: z.array(z.string()) });

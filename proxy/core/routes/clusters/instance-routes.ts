@@ -2,19 +2,19 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { MAX_USER_TERMS, isUserKey } from '../../domain/instances/user-filter.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
-import { compressResponse } from '../../http/request/compress.ts';
-import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
-import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
-import { rejectUnknownParams } from '../../http/request/query.ts';
-import { ApiError } from '../../wire/api.ts';
-import { InstancesResponse } from '../../wire/detail.ts';
-import { InstanceMatches } from '../../wire/instance-matches.ts';
-import { InstanceStates } from '../../wire/instance-states.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { MAX_USER_TERMS, isUserKey } from '#core/domain/instances/user-filter.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
+import { compressResponse } from '#core/http/request/compress.ts';
+import { jsonBody, sendWithEtag } from '#core/http/request/conditional.ts';
+import { AtQuery, sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
+import { rejectUnknownParams } from '#core/http/request/query.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { InstancesResponse } from '#core/wire/detail.ts';
+import { InstanceMatches } from '#core/wire/instance-matches.ts';
+import { InstanceStates } from '#core/wire/instance-states.ts';
 import { withWatched } from './with-watched.ts';
 
 const MatchQuery = z.object({ filter: z.optional(z.union([z.string(), z.array(z.string())])) });

@@ -2,17 +2,17 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { parseQualifiedName } from '../../domain/instances/instance-name.ts';
-import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
-import { compressResponse } from '../../http/request/compress.ts';
-import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
-import { LIST_RESPONSES, sendReadError } from '../../http/request/list.ts';
-import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '../../http/request/query.ts';
-import { parseRangeParams } from '../../http/request/range.ts';
-import { InstanceSpans } from '../../wire/instance-history.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
+import { MAX_SPAN_INSTANCES } from '#core/domain/instances/spans.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
+import { compressResponse } from '#core/http/request/compress.ts';
+import { jsonBody, sendWithEtag } from '#core/http/request/conditional.ts';
+import { LIST_RESPONSES, sendReadError } from '#core/http/request/list.ts';
+import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '#core/http/request/query.ts';
+import { parseRangeParams } from '#core/http/request/range.ts';
+import { InstanceSpans } from '#core/wire/instance-history.ts';
 
 const SpansQuery = z.object({ from: SingleParam, to: SingleParam, instance: MultiParam });
 

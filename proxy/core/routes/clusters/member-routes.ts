@@ -5,20 +5,20 @@
 
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import type { HistoryReader } from '../../history/history.ts';
-import { unknownMember } from '../../http/plugins/errors.ts';
-import { compressResponse } from '../../http/request/compress.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { unknownMember } from '#core/http/plugins/errors.ts';
+import { compressResponse } from '#core/http/request/compress.ts';
 import {
   AtQuery,
   type LiveOrHistoricalReaders,
   sendLiveOrHistorical,
-} from '../../http/request/live-or-historical.ts';
-import { SingleParam, rejectUnknownParams } from '../../http/request/query.ts';
-import { ApiError } from '../../wire/api.ts';
-import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
-import { Series, SeriesRange } from '../../wire/series.ts';
+} from '#core/http/request/live-or-historical.ts';
+import { SingleParam, rejectUnknownParams } from '#core/http/request/query.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { HardwareResponse, InstancesResponse, MemberDetail } from '#core/wire/detail.ts';
+import { Series, SeriesRange } from '#core/wire/series.ts';
 import { recentSeries } from './recent-series.ts';
 import { withWatched } from './with-watched.ts';
 

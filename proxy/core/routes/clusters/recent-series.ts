@@ -3,9 +3,9 @@
  * started.
  */
 
-import type { Cluster } from '../../cluster/cluster.ts';
-import { fillGaps, stepsOf } from '../../history/read/series.ts';
-import type { Series } from '../../wire/series.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { fillGaps, stepsOf } from '#core/history/read/series.ts';
+import type { Series } from '#core/wire/series.ts';
 
 /** If reading the history takes longer than this, respond with the in-memory samples only. */
 const HISTORY_TIMEOUT_MS = 1000;

@@ -1,11 +1,11 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { RUN, makeApp } from '../../../testing/app.ts';
-import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
-import { NOW_MS, offline, online, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { assess } from '../../domain/verdict/assess.ts';
-import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
-import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
+import { NOW_MS, offline, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import { summariesOf } from '#core/domain/verdict/cluster-summary.ts';
+import { ApiError, ClusterResponse, ClustersResponse } from '#core/wire/api.ts';
+import { RUN, makeApp } from '#testing/app.ts';
+import { createTestClusters, type TestClusters } from '#testing/clusters.ts';
 
 let clusters: TestClusters;
 let app: FastifyInstance;

@@ -2,21 +2,21 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { listVisibleClusters } from '../../auth/viewer.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { assessmentAtTime, assessmentOf } from '../../domain/briefing/assessment.ts';
-import { assessAtTime } from '../../domain/verdict/assess.ts';
-import { summariesOf, summaryOf } from '../../domain/verdict/cluster-summary.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { cacheControlFor, historyUnavailable, parseAtParam } from '../../http/request/at.ts';
-import { resolveCluster, ClusterParams } from '../../http/request/cluster.ts';
-import { jsonBody, matchesEtag, sendWithEtag } from '../../http/request/conditional.ts';
-import { AtQuery } from '../../http/request/live-or-historical.ts';
-import { rejectUnknownParams } from '../../http/request/query.ts';
-import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
-import type { ClusterView } from '../../wire/delta.ts';
-import type { DataGap } from '../../wire/history-point.ts';
+import { listVisibleClusters } from '#core/auth/viewer.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { assessmentAtTime, assessmentOf } from '#core/domain/briefing/assessment.ts';
+import { assessAtTime } from '#core/domain/verdict/assess.ts';
+import { summariesOf, summaryOf } from '#core/domain/verdict/cluster-summary.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { cacheControlFor, historyUnavailable, parseAtParam } from '#core/http/request/at.ts';
+import { resolveCluster, ClusterParams } from '#core/http/request/cluster.ts';
+import { jsonBody, matchesEtag, sendWithEtag } from '#core/http/request/conditional.ts';
+import { AtQuery } from '#core/http/request/live-or-historical.ts';
+import { rejectUnknownParams } from '#core/http/request/query.ts';
+import { ApiError, ClusterResponse, ClustersResponse } from '#core/wire/api.ts';
+import type { ClusterView } from '#core/wire/delta.ts';
+import type { DataGap } from '#core/wire/history-point.ts';
 
 export type ClusterRoutesDeps = {
   clusters: Clusters;

@@ -1,6 +1,6 @@
-import type { Cluster } from '../../cluster/cluster.ts';
-import { isWatched } from '../../domain/instances/instance-watch.ts';
-import type { InstancesResponse } from '../../wire/detail.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { isWatched } from '#core/domain/instances/instance-watch.ts';
+import type { InstancesResponse } from '#core/wire/detail.ts';
 
 /** Adds `watched` to each instance of a live list. */
 export function withWatched({ members, monitoring }: Cluster, list: InstancesResponse): InstancesResponse {

@@ -3,8 +3,8 @@
  * validated names and parameters reach the server.
  */
 
-import { isName } from '../../lxd/names.ts';
-import { UUID } from '../../lxd/redact/operation.ts';
+import { isName } from '#core/lxd/names.ts';
+import { UUID } from '#core/lxd/redact/operation.ts';
 import { type Parameter, formatQuery, parseParameters } from './query.ts';
 
 /** The kind, path and allowed query parameters of each endpoint. NAME and UUID are placeholders. */

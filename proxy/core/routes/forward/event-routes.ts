@@ -5,18 +5,18 @@
 
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import type { Authenticator } from '../../auth/authenticator.ts';
-import { type Viewer, allows, findVisibleCluster } from '../../auth/viewer.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import type { EventFrames } from '../../cluster/event-frames.ts';
-import { EVENT_PING_INTERVAL_MS } from '../../domain/server-timings.ts';
-import { NOT_ALLOWED, unauthenticatedError } from '../../http/plugins/authorize.ts';
-import { respondOnSocket } from '../../http/plugins/errors.ts';
-import { MISDIRECTED, unknownHostMessage, isAllowedHost, hasSingleHost } from '../../http/plugins/host.ts';
-import { isSameOrigin } from '../../http/plugins/same-origin.ts';
-import { createQuota } from '../../http/quota.ts';
-import { errorEnvelope } from '../../lxd/envelope.ts';
-import { type Result, err, ok } from '../../util/result.ts';
+import type { Authenticator } from '#core/auth/authenticator.ts';
+import { type Viewer, allows, findVisibleCluster } from '#core/auth/viewer.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import type { EventFrames } from '#core/cluster/event-frames.ts';
+import { EVENT_PING_INTERVAL_MS } from '#core/domain/server-timings.ts';
+import { NOT_ALLOWED, unauthenticatedError } from '#core/http/plugins/authorize.ts';
+import { respondOnSocket } from '#core/http/plugins/errors.ts';
+import { MISDIRECTED, unknownHostMessage, isAllowedHost, hasSingleHost } from '#core/http/plugins/host.ts';
+import { isSameOrigin } from '#core/http/plugins/same-origin.ts';
+import { createQuota } from '#core/http/quota.ts';
+import { errorEnvelope } from '#core/lxd/envelope.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { type EventFilter, type ForwardRejection, parseForward } from './allow-list.ts';
 import { createEventSockets } from './event-sockets.ts';
 

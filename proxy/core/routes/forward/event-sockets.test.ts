@@ -6,8 +6,8 @@ import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
-import { type EventSource, createEventFrames } from '../../cluster/event-frames.ts';
-import { LIFECYCLE_FRAME, OPERATION_FRAME, UNPACKING } from '../../lxd/redact/testing/frames.ts';
+import { type EventSource, createEventFrames } from '#core/cluster/event-frames.ts';
+import { LIFECYCLE_FRAME, OPERATION_FRAME, UNPACKING } from '#core/lxd/redact/testing/frames.ts';
 import type { EventFilter } from './allow-list.ts';
 import { type EventSockets, type EventSocketsOptions, createEventSockets } from './event-sockets.ts';
 

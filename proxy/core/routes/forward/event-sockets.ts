@@ -6,8 +6,8 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer } from 'ws';
-import type { EventFrames } from '../../cluster/event-frames.ts';
-import { type RedactedFrame, redactFrame } from '../../lxd/redact/event.ts';
+import type { EventFrames } from '#core/cluster/event-frames.ts';
+import { type RedactedFrame, redactFrame } from '#core/lxd/redact/event.ts';
 import type { EventFilter } from './allow-list.ts';
 
 export type EventSocketsOptions = {

@@ -1,4 +1,4 @@
-import type { Feature } from '../../http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { createEventsEndpoint } from './event-routes.ts';
 import { registerForward } from './routes.ts';
 

@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { error } from '../../../sim/testing/client.ts';
-import { versions } from '../../../sim/versions.ts';
-import { type TestTime, startTime } from '../../../testing/time.ts';
-import { type Upstream, type UpstreamOptions, startUpstream } from '../../../testing/upstream.ts';
-import type { ClusterCalls } from '../../cluster/calls.ts';
-import { JOIN_TOKEN, SECRET } from '../../lxd/redact/testing/frames.ts';
-import { ok } from '../../util/result.ts';
+import type { ClusterCalls } from '#core/cluster/calls.ts';
+import { JOIN_TOKEN, SECRET } from '#core/lxd/redact/testing/frames.ts';
+import { ok } from '#core/util/result.ts';
+import { error } from '#sim/testing/client.ts';
+import { versions } from '#sim/versions.ts';
+import { type TestTime, startTime } from '#testing/time.ts';
+import { type Upstream, type UpstreamOptions, startUpstream } from '#testing/upstream.ts';
 import { type ForwardRequest, parseForward } from './allow-list.ts';
 import { type Forwarder, createForwarder } from './forwarder.ts';
 

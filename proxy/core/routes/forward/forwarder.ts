@@ -1,9 +1,9 @@
 /** Forwards requests to one cluster. Responses use LXD's envelope and status codes. */
 
-import type { Cluster } from '../../cluster/cluster.ts';
-import { areGroupsFresh, isFresh } from '../../domain/freshness.ts';
-import { errorEnvelope } from '../../lxd/envelope.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { areGroupsFresh, isFresh } from '#core/domain/freshness.ts';
+import { errorEnvelope } from '#core/lxd/envelope.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { ForwardRequest, Resource } from './allow-list.ts';
 import { createResponseCache } from './cache.ts';
 import { REDACTIONS, redactBody } from './redact/response.ts';

@@ -1,7 +1,7 @@
 /** Validates and normalizes the query parameters of forwarded requests. */
 
-import { isName } from '../../lxd/names.ts';
-import { type Result, err, ok } from '../../util/result.ts';
+import { isName } from '#core/lxd/names.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 
 export type Parameter = 'recursion' | 'filter' | 'all-projects' | 'target' | 'type' | 'project';
 

@@ -1,8 +1,8 @@
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import { error } from '../../../sim/testing/client.ts';
-import { makeForwardingApp } from '../../../testing/app.ts';
-import { type Upstream, startUpstream } from '../../../testing/upstream.ts';
+import { error } from '#sim/testing/client.ts';
+import { makeForwardingApp } from '#testing/app.ts';
+import { type Upstream, startUpstream } from '#testing/upstream.ts';
 
 let prod: Upstream;
 let lab: Upstream;

@@ -4,11 +4,11 @@
  */
 
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { findVisibleCluster } from '../../auth/viewer.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { isLxdPath } from '../../http/plugins/errors.ts';
+import { findVisibleCluster } from '#core/auth/viewer.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { isLxdPath } from '#core/http/plugins/errors.ts';
 import { parseForward } from './allow-list.ts';
 import type { EventsEndpoint } from './event-routes.ts';
 import { type ForwardResponse, type Forwarder, envelope, createForwarder } from './forwarder.ts';

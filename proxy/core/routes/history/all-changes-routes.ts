@@ -2,10 +2,10 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { listVisibleClusters } from '../../auth/viewer.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
+import { listVisibleClusters } from '#core/auth/viewer.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError, unknownCluster } from '#core/http/plugins/errors.ts';
 import {
   LIST_RESPONSES,
   ListQuery,
@@ -13,7 +13,7 @@ import {
   parseListParams,
   sendReadError,
   sendPage,
-} from '../../http/request/list.ts';
+} from '#core/http/request/list.ts';
 import {
   type ApiResult,
   MultiParam,
@@ -21,11 +21,11 @@ import {
   rejectUnknownParams,
   quoted,
   valuesOf,
-} from '../../http/request/query.ts';
-import { err, ok } from '../../util/result.ts';
-import { ChangeKind } from '../../wire/change.ts';
-import { AllChangesResponse } from '../../wire/history.ts';
-import { Level } from '../../wire/verdict.ts';
+} from '#core/http/request/query.ts';
+import { err, ok } from '#core/util/result.ts';
+import { ChangeKind } from '#core/wire/change.ts';
+import { AllChangesResponse } from '#core/wire/history.ts';
+import { Level } from '#core/wire/verdict.ts';
 import { allChanges } from './all-changes.ts';
 import { CHANGE_COLUMNS, cellsOfChange } from './changes-routes.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';

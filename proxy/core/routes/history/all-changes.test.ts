@@ -1,14 +1,14 @@
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../../testing/history.ts';
-import { createOpenAuthenticator } from '../../auth/authenticator.ts';
-import { OPEN_VIEWER } from '../../auth/viewer.ts';
-import { change } from '../../domain/testing/history.ts';
-import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { ApiError } from '../../wire/api.ts';
-import type { RecordedChange } from '../../wire/change.ts';
-import { AllChangesResponse } from '../../wire/history.ts';
+import { createOpenAuthenticator } from '#core/auth/authenticator.ts';
+import { OPEN_VIEWER } from '#core/auth/viewer.ts';
+import { change } from '#core/domain/testing/history.ts';
+import { MINUTE, NOW_MS, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { ApiError } from '#core/wire/api.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import { AllChangesResponse } from '#core/wire/history.ts';
+import { makeApp } from '#testing/app.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '#testing/history.ts';
 
 const LABELS: Readonly<Record<string, Record<string, string>>> = {
   graz: { site: 'graz', tier: '1' },

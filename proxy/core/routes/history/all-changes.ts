@@ -1,12 +1,12 @@
 /** Merges the changes of several clusters into one paginated list. */
 
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { HistoryReader } from '../../history/history.ts';
-import { type CursorPosition, formatCursor, parseCursor } from '../../history/sql/cursor.ts';
-import type { StoreFailure } from '../../history/store.ts';
-import { type Result, ok } from '../../util/result.ts';
-import type { ClusterChange } from '../../wire/history.ts';
-import type { Level } from '../../wire/verdict.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { type CursorPosition, formatCursor, parseCursor } from '#core/history/sql/cursor.ts';
+import type { StoreFailure } from '#core/history/store.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { ClusterChange } from '#core/wire/history.ts';
+import type { Level } from '#core/wire/verdict.ts';
 
 type ChangesQuery = Parameters<HistoryReader['changes']>[0];
 type Page = { changes: ClusterChange[]; next: string | null; unreadable: number };

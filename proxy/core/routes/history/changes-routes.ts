@@ -1,10 +1,10 @@
 /** `/api/clusters/:cluster/changes`: the changes in a cluster, newest first. */
 
 import type { FastifyInstance } from 'fastify';
-import { type CsvCell, timeCell } from '../../domain/text/csv.ts';
-import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
-import { ChangeKind, type RecordedChange } from '../../wire/change.ts';
-import { ChangesResponse } from '../../wire/history.ts';
+import { type CsvCell, timeCell } from '#core/domain/text/csv.ts';
+import { LIST_RESPONSES, ListQuery, csvOr } from '#core/http/request/list.ts';
+import { ChangeKind, type RecordedChange } from '#core/wire/change.ts';
+import { ChangesResponse } from '#core/wire/history.ts';
 import { type HistoryRoutesDeps, sendHistoryList } from './history-list.ts';
 
 export function registerChanges(app: FastifyInstance, deps: HistoryRoutesDeps): void {

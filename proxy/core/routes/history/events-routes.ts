@@ -4,11 +4,11 @@
  */
 
 import type { FastifyInstance } from 'fastify';
-import { describeAction } from '../../domain/activity/action.ts';
-import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
-import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
-import { EventsResponse } from '../../wire/history.ts';
-import { OCCURRENCE_KINDS, type Occurrence } from '../../wire/occurrence.ts';
+import { describeAction } from '#core/domain/activity/action.ts';
+import { type CsvCell, type Csv, timeCell } from '#core/domain/text/csv.ts';
+import { LIST_RESPONSES, ListQuery, csvOr } from '#core/http/request/list.ts';
+import { EventsResponse } from '#core/wire/history.ts';
+import { OCCURRENCE_KINDS, type Occurrence } from '#core/wire/occurrence.ts';
 import { type HistoryRoutesDeps, sendHistoryList } from './history-list.ts';
 
 export function registerEvents(app: FastifyInstance, deps: HistoryRoutesDeps): void {

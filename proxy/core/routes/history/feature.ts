@@ -1,4 +1,4 @@
-import type { Feature } from '../../http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { registerAllChanges } from './all-changes-routes.ts';
 import { registerChanges } from './changes-routes.ts';
 import { registerEvents } from './events-routes.ts';

@@ -1,12 +1,12 @@
 /** The shared handler for paginated lists of a cluster's history. */
 
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { Clusters } from '../../cluster/clusters.ts';
-import type { Csv } from '../../domain/text/csv.ts';
-import type { HistoryReader, RangeQuery } from '../../history/history.ts';
-import type { Page, ParsedRows, StoreResult } from '../../history/store.ts';
-import { resolveCluster } from '../../http/request/cluster.ts';
-import { parseListParams, sendReadError, sendPage } from '../../http/request/list.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import type { Csv } from '#core/domain/text/csv.ts';
+import type { HistoryReader, RangeQuery } from '#core/history/history.ts';
+import type { Page, ParsedRows, StoreResult } from '#core/history/store.ts';
+import { resolveCluster } from '#core/http/request/cluster.ts';
+import { parseListParams, sendReadError, sendPage } from '#core/http/request/list.ts';
 
 export type HistoryRoutesDeps = { clusters: Clusters; now(): number };
 

@@ -1,14 +1,14 @@
 import type { FastifyInstance } from 'fastify';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../../testing/history.ts';
-import { change, happened, operationEnded, warned } from '../../domain/testing/history.ts';
-import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/snapshots.ts';
-import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
-import type { NewOccurrence } from '../../history/store.ts';
-import { ApiError } from '../../wire/api.ts';
-import { ChangesResponse, EventsResponse } from '../../wire/history.ts';
-import { StatusHistory } from '../../wire/series.ts';
+import { change, happened, operationEnded, warned } from '#core/domain/testing/history.ts';
+import { DAY, MINUTE, NOW_MS, SECOND } from '#core/domain/testing/snapshots.ts';
+import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
+import type { NewOccurrence } from '#core/history/store.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { ChangesResponse, EventsResponse } from '#core/wire/history.ts';
+import { StatusHistory } from '#core/wire/series.ts';
+import { makeApp } from '#testing/app.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '#testing/history.ts';
 
 const START_MS = NOW_MS - 30 * MINUTE;
 

@@ -1,12 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { makeHistory } from '../../../testing/history.ts';
-import { createSamples } from '../../cluster/state/samples.ts';
-import { NOW_MS, member, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
-import { createHistoryReader } from '../../history/read/reader.ts';
-import { fillGaps } from '../../history/read/series.ts';
-import { unwrap } from '../../history/read/store-reads.ts';
+import { createSamples } from '#core/cluster/state/samples.ts';
+import { NOW_MS, member, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
+import { createHistoryReader } from '#core/history/read/reader.ts';
+import { fillGaps } from '#core/history/read/series.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
 import {
   DAY,
   HOUR,
@@ -16,10 +14,12 @@ import {
   fact,
   sample,
   usageSample,
-} from '../../history/testing/batches.ts';
-import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
-import { SamplesResponse } from '../../wire/history.ts';
-import { NO_METRICS } from '../../wire/member-metrics.ts';
+} from '#core/history/testing/batches.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
+import { SamplesResponse } from '#core/wire/history.ts';
+import { NO_METRICS } from '#core/wire/member-metrics.ts';
+import { makeApp } from '#testing/app.ts';
+import { makeHistory } from '#testing/history.ts';
 
 const [RAW, QUARTER] = [10 * SECOND, 15 * MINUTE];
 

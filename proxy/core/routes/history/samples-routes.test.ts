@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../../testing/history.ts';
-import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/snapshots.ts';
-import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
-import type { Sample } from '../../history/store.ts';
-import { ApiError } from '../../wire/api.ts';
-import { SamplesResponse } from '../../wire/history.ts';
+import { DAY, MINUTE, NOW_MS, SECOND } from '#core/domain/testing/snapshots.ts';
+import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
+import type { Sample } from '#core/history/store.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { SamplesResponse } from '#core/wire/history.ts';
+import { makeApp } from '#testing/app.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '#testing/history.ts';
 
 const STEP = 10 * SECOND;
 /** Half an hour ago, rounded down to the minute. */

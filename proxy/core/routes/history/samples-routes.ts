@@ -2,20 +2,20 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { METRICS, fromStoredValue, isMetric } from '../../domain/resources/metrics.ts';
-import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
-import { coveringSteps } from '../../history/read/steps.ts';
-import type { SampleRow, Steps } from '../../history/store.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { historyUnavailable } from '../../http/request/at.ts';
-import { resolveCluster } from '../../http/request/cluster.ts';
-import { parseResponseFormat } from '../../http/request/format.ts';
-import { LIST_RESPONSES, badCursor, csvOr, sendPage } from '../../http/request/list.ts';
-import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../http/request/query.ts';
-import { type Range, parseRangeParams } from '../../http/request/range.ts';
-import { err, ok } from '../../util/result.ts';
-import { type SampleColumns, SamplesResponse } from '../../wire/history.ts';
+import { METRICS, fromStoredValue, isMetric } from '#core/domain/resources/metrics.ts';
+import { type CsvCell, type Csv, timeCell } from '#core/domain/text/csv.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { coveringSteps } from '#core/history/read/steps.ts';
+import type { SampleRow, Steps } from '#core/history/store.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { historyUnavailable } from '#core/http/request/at.ts';
+import { resolveCluster } from '#core/http/request/cluster.ts';
+import { parseResponseFormat } from '#core/http/request/format.ts';
+import { LIST_RESPONSES, badCursor, csvOr, sendPage } from '#core/http/request/list.ts';
+import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '#core/http/request/query.ts';
+import { type Range, parseRangeParams } from '#core/http/request/range.ts';
+import { err, ok } from '#core/util/result.ts';
+import { type SampleColumns, SamplesResponse } from '#core/wire/history.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';
 
 const SamplesQuery = z.object({

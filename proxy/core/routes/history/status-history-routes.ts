@@ -5,15 +5,15 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
-import { unknownMember } from '../../http/plugins/errors.ts';
-import { historyUnavailable } from '../../http/request/at.ts';
-import { resolveCluster } from '../../http/request/cluster.ts';
-import { parseResponseFormat } from '../../http/request/format.ts';
-import { LIST_RESPONSES, csvOr, sendPage } from '../../http/request/list.ts';
-import { SingleParam } from '../../http/request/query.ts';
-import { parseRangeParams } from '../../http/request/range.ts';
-import { StatusHistory } from '../../wire/series.ts';
+import { type CsvCell, type Csv, timeCell } from '#core/domain/text/csv.ts';
+import { unknownMember } from '#core/http/plugins/errors.ts';
+import { historyUnavailable } from '#core/http/request/at.ts';
+import { resolveCluster } from '#core/http/request/cluster.ts';
+import { parseResponseFormat } from '#core/http/request/format.ts';
+import { LIST_RESPONSES, csvOr, sendPage } from '#core/http/request/list.ts';
+import { SingleParam } from '#core/http/request/query.ts';
+import { parseRangeParams } from '#core/http/request/range.ts';
+import { StatusHistory } from '#core/wire/series.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';
 
 const StatusHistoryQuery = z.object({

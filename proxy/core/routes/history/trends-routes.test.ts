@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { makeHistory } from '../../../testing/history.ts';
-import { MINUTE, NOW_MS } from '../../domain/testing/snapshots.ts';
-import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
+import { MINUTE, NOW_MS } from '#core/domain/testing/snapshots.ts';
+import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
+import { makeApp } from '#testing/app.ts';
+import { makeHistory } from '#testing/history.ts';
 
 it('shares one read among viewers, unless it failed or they ask for an earlier time', async () => {
   const history = await makeHistory();

@@ -2,22 +2,22 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
 import {
   MAX_DETAILED_MEMBERS,
   TREND_RANGE_NAMES,
   type TrendRange,
   fittingRange,
-} from '../../domain/trend-ranges.ts';
-import { loadTrendsOf, trendRange } from '../../history/read/trends.ts';
-import type { StoreFailure } from '../../history/store.ts';
-import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
-import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
-import { sendReadError } from '../../http/request/list.ts';
-import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
-import type { Result } from '../../util/result.ts';
-import { ApiError } from '../../wire/api.ts';
-import { LoadTrends, Trends } from '../../wire/trends.ts';
+} from '#core/domain/trend-ranges.ts';
+import { loadTrendsOf, trendRange } from '#core/history/read/trends.ts';
+import type { StoreFailure } from '#core/history/store.ts';
+import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
+import { jsonBody, sendWithEtag } from '#core/http/request/conditional.ts';
+import { sendReadError } from '#core/http/request/list.ts';
+import { AtQuery, sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
+import type { Result } from '#core/util/result.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { LoadTrends, Trends } from '#core/wire/trends.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';
 
 /**

@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, expect, it } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { createTestClusters } from '../../../testing/clusters.ts';
-import { makeHistory } from '../../../testing/history.ts';
-import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
-import { ok } from '../../util/result.ts';
-import { Uptime } from '../../wire/uptime.ts';
+import { NOW_MS, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { span, statusHistoryOf } from '#core/domain/testing/status-history.ts';
+import { ok } from '#core/util/result.ts';
+import { Uptime } from '#core/wire/uptime.ts';
+import { makeApp } from '#testing/app.ts';
+import { createTestClusters } from '#testing/clusters.ts';
+import { makeHistory } from '#testing/history.ts';
 
 const DAY = 24 * 3_600_000;
 const HOUR = 3_600_000;

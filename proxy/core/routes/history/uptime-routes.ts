@@ -2,15 +2,15 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { availability, lowerBoundOf } from '../../domain/summary/availability.ts';
-import { DAY_MS } from '../../domain/time.ts';
-import type { StoreFailure } from '../../history/store.ts';
-import { NO_HISTORY } from '../../http/request/at.ts';
-import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import { ApiError } from '../../wire/api.ts';
-import { Uptime } from '../../wire/uptime.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { availability, lowerBoundOf } from '#core/domain/summary/availability.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import type { StoreFailure } from '#core/history/store.ts';
+import { NO_HISTORY } from '#core/http/request/at.ts';
+import { AtQuery, sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { Uptime } from '#core/wire/uptime.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';
 
 const DAYS = [1, 30, 90];

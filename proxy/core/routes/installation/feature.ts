@@ -1,7 +1,7 @@
-import type { Feature } from '../../http/feature.ts';
-import { installationFor } from '../../http/installation.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { Installation } from '../../wire/installation.ts';
+import type { Feature } from '#core/http/feature.ts';
+import { installationFor } from '#core/http/installation.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { Installation } from '#core/wire/installation.ts';
 
 export const installationFeature: Feature = (app, deps) => {
   app.get(

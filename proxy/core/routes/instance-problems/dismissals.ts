@@ -4,12 +4,12 @@
  */
 
 import type { FastifyBaseLogger } from 'fastify';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { DAY_MS } from '../../domain/time.ts';
-import { createRecordParser } from '../../history/read/record-parser.ts';
-import type { HistoryStore, StoreResult } from '../../history/store.ts';
-import { StoredDismissal } from '../../history/stored/instance-problem.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import { createRecordParser } from '#core/history/read/record-parser.ts';
+import type { HistoryStore, StoreResult } from '#core/history/store.ts';
+import { StoredDismissal } from '#core/history/stored/instance-problem.ts';
 
 const RECORD_KIND = 'instance-dismissal';
 /** The record is needed only until a proxy has recorded the end of the problem. */

@@ -3,15 +3,15 @@
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { type WatchChoice, createTargetLocator, indexChoices } from '../../domain/instances/watch-choices.ts';
-import { DAY_MS } from '../../domain/time.ts';
-import { createRecordParser } from '../../history/read/record-parser.ts';
-import type { HistoryStore, StoreResult, StoredRecord } from '../../history/store.ts';
-import { StoredWatchChoice, WATCH_CHOICE_KIND } from '../../history/stored/watch-choice.ts';
-import { ok } from '../../util/result.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { type WatchChoice, createTargetLocator, indexChoices } from '#core/domain/instances/watch-choices.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import { createRecordParser } from '#core/history/read/record-parser.ts';
+import type { HistoryStore, StoreResult, StoredRecord } from '#core/history/store.ts';
+import { StoredWatchChoice, WATCH_CHOICE_KIND } from '#core/history/stored/watch-choice.ts';
+import { ok } from '#core/util/result.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 
 /** An instance also leaves the list during a move, and while the certificate cannot access its project. */
 const KEEP_MISSING_MS = 30 * DAY_MS;

@@ -1,4 +1,4 @@
-import type { Feature } from '../../http/feature.ts';
+import type { Feature } from '#core/http/feature.ts';
 import { createWatchChoices } from './choices.ts';
 import { registerWatchRoute } from './routes.ts';
 

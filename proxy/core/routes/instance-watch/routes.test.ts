@@ -1,11 +1,11 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { makeApp } from '../../../testing/app.ts';
-import { VIEWERS, VIEWER_HEADER, namedAccess } from '../../auth/testing/named-authenticator.ts';
-import { createMemberDetails } from '../../cluster/state/member-details.ts';
-import { instance, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { WATCH_CHOICE_KIND } from '../../history/stored/watch-choice.ts';
-import { type MemoryStore, openMemory } from '../../history/testing/memory-store.ts';
+import { VIEWERS, VIEWER_HEADER, namedAccess } from '#core/auth/testing/named-authenticator.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { WATCH_CHOICE_KIND } from '#core/history/stored/watch-choice.ts';
+import { type MemoryStore, openMemory } from '#core/history/testing/memory-store.ts';
+import { makeApp } from '#testing/app.ts';
 
 const DB = { project: 'default', name: 'db' };
 const WEB = { project: 'default', name: 'web' };

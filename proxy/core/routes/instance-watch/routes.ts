@@ -1,16 +1,16 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { decideWatch } from '../../domain/instances/instance-watch.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { remedyFor } from '../../history/remedy.ts';
-import type { Audit } from '../../http/audit.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
-import { quoted } from '../../http/request/query.ts';
-import { ApiError } from '../../wire/api.ts';
-import { WatchRequest, WatchResponse } from '../../wire/instance-watch.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { decideWatch } from '#core/domain/instances/instance-watch.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { remedyFor } from '#core/history/remedy.ts';
+import type { Audit } from '#core/http/audit.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
+import { quoted } from '#core/http/request/query.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { WatchRequest, WatchResponse } from '#core/wire/instance-watch.ts';
 import type { WatchChoices } from './choices.ts';
 
 /** Large enough for the most instances with the longest names. */

@@ -1,6 +1,6 @@
-import type { Feature } from '../../http/feature.ts';
-import { readBuildId } from '../../http/plugins/static.ts';
-import { createQuota } from '../../http/quota.ts';
+import type { Feature } from '#core/http/feature.ts';
+import { readBuildId } from '#core/http/plugins/static.ts';
+import { createQuota } from '#core/http/quota.ts';
 import { createHub } from './hub.ts';
 import { registerStream } from './routes.ts';
 

@@ -1,6 +1,6 @@
 /** Formats server-sent event (SSE) messages. Source: HTML standard, "Server-sent events". */
 
-import type { StreamEventName, StreamEvents } from '../../wire/api.ts';
+import type { StreamEventName, StreamEvents } from '#core/wire/api.ts';
 
 /**
  * Serialized JSON has no line breaks, so one `data:` line is enough. `id` must not contain line breaks

@@ -1,7 +1,5 @@
 import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
-import { type ReceivedSseEvent, parseEvents, viewAfter } from '../../../testing/sse.ts';
 import {
   NOW_MS,
   member,
@@ -10,8 +8,10 @@ import {
   online,
   snapshotOf,
   threeHealthy,
-} from '../../domain/testing/snapshots.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { createTestClusters, type TestClusters } from '#testing/clusters.ts';
+import { type ReceivedSseEvent, parseEvents, viewAfter } from '#testing/sse.ts';
 import { type Hub, createHub } from './hub.ts';
 
 const BEAT_MS = 2000;

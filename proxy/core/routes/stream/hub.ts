@@ -4,13 +4,13 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { type VisibleClusters, listVisibleClusters } from '../../auth/viewer.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { assessmentOf } from '../../domain/briefing/assessment.ts';
-import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
-import type { Assessment } from '../../wire/briefing.ts';
-import type { ClusterView, Delta } from '../../wire/delta.ts';
-import type { SessionViewer } from '../../wire/session.ts';
+import { type VisibleClusters, listVisibleClusters } from '#core/auth/viewer.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { assessmentOf } from '#core/domain/briefing/assessment.ts';
+import { summariesOf } from '#core/domain/verdict/cluster-summary.ts';
+import type { Assessment } from '#core/wire/briefing.ts';
+import type { ClusterView, Delta } from '#core/wire/delta.ts';
+import type { SessionViewer } from '#core/wire/session.ts';
 import { formatPosition, parsePosition, sseFrame } from './frame.ts';
 
 /** The subset of an HTTP response's methods that the hub uses. */

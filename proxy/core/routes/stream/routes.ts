@@ -2,14 +2,14 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Authenticator } from '../../auth/authenticator.ts';
-import { toSessionViewer, listVisibleClusters } from '../../auth/viewer.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
-import { SECURITY_HEADERS } from '../../http/plugins/headers.ts';
-import type { Quota } from '../../http/quota.ts';
-import { ApiError } from '../../wire/api.ts';
+import type { Authenticator } from '#core/auth/authenticator.ts';
+import { toSessionViewer, listVisibleClusters } from '#core/auth/viewer.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError, unknownCluster } from '#core/http/plugins/errors.ts';
+import { SECURITY_HEADERS } from '#core/http/plugins/headers.ts';
+import type { Quota } from '#core/http/quota.ts';
+import { ApiError } from '#core/wire/api.ts';
 import { compressInto } from './compress.ts';
 import type { Hub } from './hub.ts';
 

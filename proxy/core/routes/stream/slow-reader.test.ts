@@ -3,11 +3,11 @@
 import { type ServerResponse, createServer } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
-import { viewAfter } from '../../../testing/sse.ts';
-import { type StreamClient, openStream } from '../../../testing/stream-client.ts';
-import { NOW_MS, memberRow, online, snapshotOf } from '../../domain/testing/snapshots.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { NOW_MS, memberRow, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { createTestClusters, type TestClusters } from '#testing/clusters.ts';
+import { viewAfter } from '#testing/sse.ts';
+import { type StreamClient, openStream } from '#testing/stream-client.ts';
 import { type Hub, createHub } from './hub.ts';
 
 /** A view of about 1 MB that changes completely at every step. */

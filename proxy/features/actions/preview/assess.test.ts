@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isWorse } from '../../../core/domain/placement/risks.ts';
+import { isWorse } from '#core/domain/placement/risks.ts';
 import {
   GIB,
   SERVERS,
@@ -7,8 +7,8 @@ import {
   instance,
   member,
   stateOf,
-} from '../../../core/domain/placement/testing/state.ts';
-import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
+} from '#core/domain/placement/testing/state.ts';
+import type { PlacementInstance } from '#core/domain/placement/types.ts';
 import {
   NOW_MS,
   evacuated,
@@ -16,12 +16,12 @@ import {
   online,
   snapshotOf,
   threeHealthy,
-} from '../../../core/domain/testing/snapshots.ts';
-import type { Action } from '../../../core/wire/action.ts';
-import type { Operation } from '../../../core/wire/operation.ts';
-import type { OwnHost } from '../../../core/wire/own-host.ts';
-import type { Member } from '../../../core/wire/snapshot.ts';
-import { serverFacts } from '../../../testing/server-facts.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { OwnHost } from '#core/wire/own-host.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import { serverFacts } from '#testing/server-facts.ts';
 import { assess } from './assess.ts';
 import type { Context } from './findings.ts';
 

@@ -1,9 +1,9 @@
 /** Assembles the preview of an action from the state of the cluster. */
 
-import { instanceLabel } from '../../../core/domain/instances/instance.ts';
-import type { Plan } from '../../../core/domain/placement/types.ts';
-import type { Action, ActionPreview, Risks } from '../../../core/wire/action.ts';
-import { INSTANCE_OUTCOMES, type InstancePlan } from '../../../core/wire/instance-plan.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import type { Plan } from '#core/domain/placement/types.ts';
+import type { Action, ActionPreview, Risks } from '#core/wire/action.ts';
+import { INSTANCE_OUTCOMES, type InstancePlan } from '#core/wire/instance-plan.ts';
 import { blockingMaintenance, describeMaintenance, operationsOnInstances } from './conflicts.ts';
 import type { Blocker, Context, Effect, Findings } from './findings.ts';
 import { previewInstanceAction } from './instance-actions.ts';

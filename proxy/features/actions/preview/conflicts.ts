@@ -1,9 +1,9 @@
 /** Finds running operations that conflict with an action, whether Rollcall or another client started them. */
 
-import { memberOfAction } from '../../../core/domain/activity/action.ts';
-import { isFinal, maintenanceOf } from '../../../core/domain/activity/operation.ts';
-import type { Plan } from '../../../core/domain/placement/types.ts';
-import type { Action } from '../../../core/wire/action.ts';
+import { memberOfAction } from '#core/domain/activity/action.ts';
+import { isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
+import type { Plan } from '#core/domain/placement/types.ts';
+import type { Action } from '#core/wire/action.ts';
 import { type Context, type Effect, plain, warning } from './findings.ts';
 
 type Maintenance = { member: string; kind: 'evacuate' | 'restore' };

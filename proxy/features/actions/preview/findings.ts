@@ -1,11 +1,11 @@
 /** Types and helpers for building action previews. */
 
-import type { PlacementState, Plan } from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import type { ServerInfo } from '../../../core/lxd/read/cluster.ts';
-import type { ActionPreview, Risks } from '../../../core/wire/action.ts';
-import type { Operation } from '../../../core/wire/operation.ts';
-import type { ClusterSnapshot, Member } from '../../../core/wire/snapshot.ts';
+import type { PlacementState, Plan } from '#core/domain/placement/types.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import type { ServerInfo } from '#core/lxd/read/cluster.ts';
+import type { ActionPreview, Risks } from '#core/wire/action.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 
 /**
  * How much of the instance list is available. It is `partial` if permissions may hide some instances, and

@@ -1,6 +1,6 @@
-import { instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { isInError } from '../../../core/domain/placement/instance.ts';
-import type { PlacementState, Plan } from '../../../core/domain/placement/types.ts';
+import { instanceId, instanceLabel } from '#core/domain/instances/instance.ts';
+import { isInError } from '#core/domain/placement/instance.ts';
+import type { PlacementState, Plan } from '#core/domain/placement/types.ts';
 import { type Effect, listNames, loss } from './findings.ts';
 
 /** Advises a forced stop of the instances in Error. The preview's instance list explains the risk for each. */

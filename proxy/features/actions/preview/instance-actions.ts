@@ -1,11 +1,11 @@
 /** Previews moving instances and changing their state. */
 
-import { instanceNames } from '../../../core/domain/activity/action.ts';
-import { instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { isRunning } from '../../../core/domain/placement/instance.ts';
-import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import type { Action } from '../../../core/wire/action.ts';
+import { instanceNames } from '#core/domain/activity/action.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { isRunning } from '#core/domain/placement/instance.ts';
+import type { PlacementInstance } from '#core/domain/placement/types.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import type { Action } from '#core/wire/action.ts';
 import { planMove, planStateChange } from '../rules/instance-actions.ts';
 import { type Context, type Findings, loss, noSuchMember, plain, visibilityEffects } from './findings.ts';
 

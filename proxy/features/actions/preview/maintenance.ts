@@ -1,16 +1,16 @@
 /** Previews an evacuation, a restore or a move-back. */
 
-import { isAbsent, memberCondition } from '../../../core/domain/conditions.ts';
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { productName, shapeOf } from '../../../core/domain/members/member-status.ts';
-import { isRunning, planned, wasRunning } from '../../../core/domain/placement/instance.ts';
-import { rulesFor } from '../../../core/domain/placement/rules.ts';
-import type { PlacementInstance, Plan } from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { currentUnavailable } from '../../../core/domain/resources/unavailable.ts';
-import type { Action } from '../../../core/wire/action.ts';
-import type { Member } from '../../../core/wire/snapshot.ts';
+import { isAbsent, memberCondition } from '#core/domain/conditions.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { instanceId, instanceLabel } from '#core/domain/instances/instance.ts';
+import { productName, shapeOf } from '#core/domain/members/member-status.ts';
+import { isRunning, planned, wasRunning } from '#core/domain/placement/instance.ts';
+import { rulesFor } from '#core/domain/placement/rules.ts';
+import type { PlacementInstance, Plan } from '#core/domain/placement/types.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { currentUnavailable } from '#core/domain/resources/unavailable.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { planEvacuation } from '../rules/evacuation.ts';
 import { crashPreventionCommand } from '../rules/method.ts';
 import { type IsLeftStopped, planMoveBack, planRestore } from '../rules/restore.ts';

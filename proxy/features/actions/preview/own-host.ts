@@ -1,10 +1,10 @@
 /** Predicts what an action does to Rollcall itself. */
 
-import { instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
-import type { Plan, PlannedInstance } from '../../../core/domain/placement/types.ts';
-import { clientOf, joinArgs } from '../../../core/domain/text/shell.ts';
-import type { Action } from '../../../core/wire/action.ts';
-import type { InstanceRef } from '../../../core/wire/instance-problem.ts';
+import { instanceId, instanceLabel } from '#core/domain/instances/instance.ts';
+import type { Plan, PlannedInstance } from '#core/domain/placement/types.ts';
+import { clientOf, joinArgs } from '#core/domain/text/shell.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { type Context, type Effect, loss, warning } from './findings.ts';
 
 const RISK = 'own-host';

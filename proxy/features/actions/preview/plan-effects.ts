@@ -1,19 +1,10 @@
 /** Converts a placement plan into the table rows and messages of a preview. */
 
-import { compareInstances, instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { isRootDisk } from '../../../core/domain/placement/instance.ts';
-import { shortfallRisk } from '../../../core/domain/placement/risks.ts';
-import type {
-  MemoryShortfall,
-  PlacementState,
-  Plan,
-  PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
-import {
-  INSTANCE_OUTCOMES,
-  type InstanceOutcome,
-  type InstancePlan,
-} from '../../../core/wire/instance-plan.ts';
+import { compareInstances, instanceId, instanceLabel } from '#core/domain/instances/instance.ts';
+import { isRootDisk } from '#core/domain/placement/instance.ts';
+import { shortfallRisk } from '#core/domain/placement/risks.ts';
+import type { MemoryShortfall, PlacementState, Plan, PlannedInstance } from '#core/domain/placement/types.ts';
+import { INSTANCE_OUTCOMES, type InstanceOutcome, type InstancePlan } from '#core/wire/instance-plan.ts';
 import { type Effect, listNames, plain, risksAt, warning } from './findings.ts';
 
 const rankOf = ({ outcome }: PlannedInstance): number => INSTANCE_OUTCOMES.indexOf(outcome);

@@ -1,14 +1,14 @@
 /** Predicts the effects of an action from freshly fetched cluster data. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { withMembers } from '../../../core/cluster/state/snapshot.ts';
-import { productName } from '../../../core/domain/members/member-status.ts';
-import { isStandalone } from '../../../core/domain/members/standalone.ts';
-import { rulesFor } from '../../../core/domain/placement/rules.ts';
-import { macsOf } from '../../../core/lxd/read/instances.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
-import type { Action, ActionPreview } from '../../../core/wire/action.ts';
-import type { ClusterSnapshot, Failure } from '../../../core/wire/snapshot.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { withMembers } from '#core/cluster/state/snapshot.ts';
+import { productName } from '#core/domain/members/member-status.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { rulesFor } from '#core/domain/placement/rules.ts';
+import { macsOf } from '#core/lxd/read/instances.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Action, ActionPreview } from '#core/wire/action.ts';
+import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
 import { NO_CERTIFICATE, actAs } from '../acting.ts';
 import { readCurrentSettings } from '../current-settings.ts';
 import { fixedIn, notOffered } from '../requests.ts';

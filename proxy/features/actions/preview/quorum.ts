@@ -1,10 +1,10 @@
 /** Predicts how taking a member out of service affects database quorum. */
 
-import { type Voter, quorumWithout, votersOf, voteOf } from '../../../core/domain/conditions.ts';
-import { isStandby, isVoter } from '../../../core/domain/database/roles.ts';
-import { shapeOf } from '../../../core/domain/members/member-status.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import type { Member } from '../../../core/wire/snapshot.ts';
+import { type Voter, quorumWithout, votersOf, voteOf } from '#core/domain/conditions.ts';
+import { isStandby, isVoter } from '#core/domain/database/roles.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { type Context, type Effect, loss, plain, warning } from './findings.ts';
 
 /** LXD servers with this API extension remove the voter role from an evacuated member. */

@@ -1,10 +1,10 @@
 /** Fetches stored backups. The instance list includes them only together with the state of every instance. */
 
 import { z } from 'zod';
-import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
-import { responseListOf } from '../../../core/lxd/read/read.ts';
-import { createSemaphore } from '../../../core/lxd/semaphore.ts';
-import type { Action } from '../../../core/wire/action.ts';
+import type { PlacementInstance } from '#core/domain/placement/types.ts';
+import { responseListOf } from '#core/lxd/read/read.ts';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
+import type { Action } from '#core/wire/action.ts';
 import type { Acting } from '../acting.ts';
 import { at } from '../requests.ts';
 import { MAX_CONCURRENT_READS } from './read-capacity.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import * as z from 'zod';
-import { GIB, instance } from '../../../core/domain/placement/testing/state.ts';
-import type { InstanceUsage } from '../../../core/wire/instance-usage.ts';
+import { GIB, instance } from '#core/domain/placement/testing/state.ts';
+import type { InstanceUsage } from '#core/wire/instance-usage.ts';
 import { type Read, withMemoryUsage } from './read-capacity.ts';
 
 it('prefers the monitored memory of an instance to its state, which counts caches', async () => {

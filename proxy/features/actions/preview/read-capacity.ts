@@ -1,18 +1,18 @@
 /** Fetches the capacity data for a preview, which takes one request per member or instance. */
 
 import { z } from 'zod';
-import { isReadingFresh } from '../../../core/domain/freshness.ts';
-import { instanceId } from '../../../core/domain/instances/instance.ts';
-import { NO_LOCATION, isStandalone } from '../../../core/domain/members/standalone.ts';
-import { isRunning, poolsOf } from '../../../core/domain/placement/instance.ts';
-import { memoryNeededBy, placementMemoryOf } from '../../../core/domain/placement/memory.ts';
-import type { PlacementInstance, PlacementMember } from '../../../core/domain/placement/types.ts';
-import { memberMemoryOf } from '../../../core/domain/resources/member-memory.ts';
-import { listOf } from '../../../core/lxd/read/read.ts';
-import { createSemaphore } from '../../../core/lxd/semaphore.ts';
-import type { Action } from '../../../core/wire/action.ts';
-import type { InstanceUsage } from '../../../core/wire/instance-usage.ts';
-import type { Member } from '../../../core/wire/snapshot.ts';
+import { isReadingFresh } from '#core/domain/freshness.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { NO_LOCATION, isStandalone } from '#core/domain/members/standalone.ts';
+import { isRunning, poolsOf } from '#core/domain/placement/instance.ts';
+import { memoryNeededBy, placementMemoryOf } from '#core/domain/placement/memory.ts';
+import type { PlacementInstance, PlacementMember } from '#core/domain/placement/types.ts';
+import { memberMemoryOf } from '#core/domain/resources/member-memory.ts';
+import { listOf } from '#core/lxd/read/read.ts';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { InstanceUsage } from '#core/wire/instance-usage.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { at } from '../requests.ts';
 import type { Context } from './findings.ts';
 

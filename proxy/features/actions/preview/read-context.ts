@@ -3,19 +3,19 @@
  */
 
 import { z } from 'zod';
-import { isRemote } from '../../../core/cluster/state/member-record.ts';
-import { memberOfAction } from '../../../core/domain/activity/action.ts';
-import { instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { withLocations } from '../../../core/domain/members/standalone.ts';
-import { rulesFor } from '../../../core/domain/placement/rules.ts';
-import type { PlacementInstance, PlacementState } from '../../../core/domain/placement/types.ts';
-import type { ServerInfo } from '../../../core/lxd/read/cluster.ts';
-import { IDENTITIES_EXTENSION } from '../../../core/lxd/read/grant.ts';
-import { OperationSchema } from '../../../core/lxd/read/operations.ts';
-import { responseListOf, listOf, stringMap, text } from '../../../core/lxd/read/read.ts';
-import type { Action } from '../../../core/wire/action.ts';
-import type { InstanceUsage } from '../../../core/wire/instance-usage.ts';
-import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
+import { isRemote } from '#core/cluster/state/member-record.ts';
+import { memberOfAction } from '#core/domain/activity/action.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { withLocations } from '#core/domain/members/standalone.ts';
+import { rulesFor } from '#core/domain/placement/rules.ts';
+import type { PlacementInstance, PlacementState } from '#core/domain/placement/types.ts';
+import type { ServerInfo } from '#core/lxd/read/cluster.ts';
+import { IDENTITIES_EXTENSION } from '#core/lxd/read/grant.ts';
+import { OperationSchema } from '#core/lxd/read/operations.ts';
+import { responseListOf, listOf, stringMap, text } from '#core/lxd/read/read.ts';
+import type { Action } from '#core/wire/action.ts';
+import type { InstanceUsage } from '#core/wire/instance-usage.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Acting } from '../acting.ts';
 import { at } from '../requests.ts';
 import type { Context, Visibility } from './findings.ts';

@@ -1,6 +1,6 @@
-import { instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { planned } from '../../../core/domain/placement/instance.ts';
-import type { Action } from '../../../core/wire/action.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { planned } from '#core/domain/placement/instance.ts';
+import type { Action } from '#core/wire/action.ts';
 import {
   type Context,
   type Findings,

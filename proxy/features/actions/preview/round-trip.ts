@@ -1,8 +1,8 @@
 /** Describes the problems that an evacuation causes for stored backups and for the later restore. */
 
-import { instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
-import type { PlacementState, Plan, PlanCause } from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
+import { instanceId, instanceLabel } from '#core/domain/instances/instance.ts';
+import type { PlacementState, Plan, PlanCause } from '#core/domain/placement/types.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
 import { backupsOf } from '../rules/backups.ts';
 import { type RoundTripProblem, findRoundTripProblems } from '../rules/round-trip.ts';
 import { type Effect, listNames, loss, warning } from './findings.ts';

@@ -1,8 +1,8 @@
 /** Previews the actions that do not affect instances. */
 
-import { productName } from '../../../core/domain/members/member-status.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import type { Action } from '../../../core/wire/action.ts';
+import { productName } from '#core/domain/members/member-status.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import type { Action } from '#core/wire/action.ts';
 import { type Context, type Findings, findMember, noSuchMember, plain, warning } from './findings.ts';
 
 type SettingsAction = Exclude<

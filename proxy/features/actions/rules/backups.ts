@@ -3,9 +3,9 @@
  * but a restore does not.
  */
 
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import type { PlacementInstance, Plan } from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import type { PlacementInstance, Plan } from '#core/domain/placement/types.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
 
 export const backupsOf = ({ backups }: PlacementInstance): readonly string[] =>
   typeof backups === 'object' ? backups : [];

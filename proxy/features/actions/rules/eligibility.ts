@@ -1,12 +1,8 @@
 /** Determines which members can receive an instance. Mirrors `GetCandidateMembers` in LXD and Incus. */
 
-import { isTrue } from '../../../core/domain/placement/instance.ts';
-import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
-import type {
-  PlacementInstance,
-  PlacementMember,
-  PlacementState,
-} from '../../../core/domain/placement/types.ts';
+import { isTrue } from '#core/domain/placement/instance.ts';
+import type { PlacementRules } from '#core/domain/placement/rules.ts';
+import type { PlacementInstance, PlacementMember, PlacementState } from '#core/domain/placement/types.ts';
 
 /** Maps a host architecture to the additional architectures that it can run. */
 const PERSONALITIES: ReadonlyMap<string, readonly string[]> = new Map([

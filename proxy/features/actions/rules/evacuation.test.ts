@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rulesFor } from '../../../core/domain/placement/rules.ts';
+import { rulesFor } from '#core/domain/placement/rules.ts';
 import {
   type ServerName,
   instance,
@@ -7,12 +7,8 @@ import {
   members,
   outcomesOf,
   stateOf,
-} from '../../../core/domain/placement/testing/state.ts';
-import type {
-  EvacuationMode,
-  PlacementInstance,
-  PlacementState,
-} from '../../../core/domain/placement/types.ts';
+} from '#core/domain/placement/testing/state.ts';
+import type { EvacuationMode, PlacementInstance, PlacementState } from '#core/domain/placement/types.ts';
 import { planEvacuation } from './evacuation.ts';
 
 const ALL = ['LXD 5.0', 'LXD 5.21', 'LXD 6.9', 'Incus 6', 'Incus 7'] as const;

@@ -7,9 +7,9 @@ import {
   planned,
   plannedStop,
   shouldAutostart,
-} from '../../../core/domain/placement/instance.ts';
-import { checkMemory } from '../../../core/domain/placement/memory.ts';
-import { type PlacementRules, rulesFor } from '../../../core/domain/placement/rules.ts';
+} from '#core/domain/placement/instance.ts';
+import { checkMemory } from '#core/domain/placement/memory.ts';
+import { type PlacementRules, rulesFor } from '#core/domain/placement/rules.ts';
 import type {
   Caveat,
   EvacuationMode,
@@ -18,8 +18,8 @@ import type {
   PlacementState,
   Plan,
   PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
+} from '#core/domain/placement/types.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
 import { backupLimits } from './backups.ts';
 import { candidatesFor, clusterGroupOf } from './eligibility.ts';
 import { withErrorState } from './in-error.ts';

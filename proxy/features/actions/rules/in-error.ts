@@ -3,8 +3,8 @@
  * QEMU pauses a VM whose pool is full.
  */
 
-import { isInError } from '../../../core/domain/placement/instance.ts';
-import type { PlannedInstance } from '../../../core/domain/placement/types.ts';
+import { isInError } from '#core/domain/placement/instance.ts';
+import type { PlannedInstance } from '#core/domain/placement/types.ts';
 
 /** Replaces the prediction that was made for a stopped instance. */
 export function withErrorState(plan: PlannedInstance): PlannedInstance {

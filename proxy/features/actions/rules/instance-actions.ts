@@ -9,16 +9,16 @@ import {
   plannedStop,
   toMember,
   unavailablePoolOf,
-} from '../../../core/domain/placement/instance.ts';
-import { checkMemory } from '../../../core/domain/placement/memory.ts';
-import { rulesFor } from '../../../core/domain/placement/rules.ts';
+} from '#core/domain/placement/instance.ts';
+import { checkMemory } from '#core/domain/placement/memory.ts';
+import { rulesFor } from '#core/domain/placement/rules.ts';
 import type {
   PlacementInstance,
   PlacementMember,
   PlacementState,
   Plan,
   PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
+} from '#core/domain/placement/types.ts';
 import { backupLimits, backupObstacle } from './backups.ts';
 import { hostDeviceCaveat, sourceObstacle, targetObstacle } from './obstacles.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { memoryNeededBy } from '../../../core/domain/placement/memory.ts';
-import { GIB, instance, member, members, stateOf } from '../../../core/domain/placement/testing/state.ts';
+import { memoryNeededBy } from '#core/domain/placement/memory.ts';
+import { GIB, instance, member, members, stateOf } from '#core/domain/placement/testing/state.ts';
 import { planEvacuation } from './evacuation.ts';
 
 const limited = (name: string, limit: string, options = {}) =>

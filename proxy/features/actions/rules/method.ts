@@ -1,14 +1,14 @@
 /** Decides whether the server migrates or stops an instance. Mirrors `CanMigrate` in LXD and Incus. */
 
-import { isRootDisk, isTrue, isVirtualMachine } from '../../../core/domain/placement/instance.ts';
-import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
+import { isRootDisk, isTrue, isVirtualMachine } from '#core/domain/placement/instance.ts';
+import type { PlacementRules } from '#core/domain/placement/rules.ts';
 import type {
   EvacuationMode,
   PlacementInstance,
   PlacementState,
   StringMap,
-} from '../../../core/domain/placement/types.ts';
-import { joinArgs } from '../../../core/domain/text/shell.ts';
+} from '#core/domain/placement/types.ts';
+import { joinArgs } from '#core/domain/text/shell.ts';
 
 export type Method = { kind: 'migrate' | 'live-migrate' | 'stop' | 'unknown'; reason: string };
 

@@ -7,8 +7,8 @@ import {
   isTrue,
   isVirtualMachine,
   unavailablePoolOf,
-} from '../../../core/domain/placement/instance.ts';
-import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
+} from '#core/domain/placement/instance.ts';
+import type { PlacementRules } from '#core/domain/placement/rules.ts';
 import type {
   Caveat,
   Obstacle,
@@ -16,7 +16,7 @@ import type {
   PlacementMember,
   PlacementState,
   PlanCause,
-} from '../../../core/domain/placement/types.ts';
+} from '#core/domain/placement/types.ts';
 import { canRunOn, projectAllows } from './eligibility.ts';
 import { checkDevices } from './method.ts';
 

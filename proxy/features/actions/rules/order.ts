@@ -1,13 +1,9 @@
 /** Models the order in which the server processes instances, and how an error affects the remaining ones. */
 
-import { instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { planned } from '../../../core/domain/placement/instance.ts';
-import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
-import type {
-  PlacementInstance,
-  PlacementMember,
-  PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { planned } from '#core/domain/placement/instance.ts';
+import type { PlacementRules } from '#core/domain/placement/rules.ts';
+import type { PlacementInstance, PlacementMember, PlannedInstance } from '#core/domain/placement/types.ts';
 
 const compareBytes = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 

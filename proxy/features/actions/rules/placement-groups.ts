@@ -1,10 +1,6 @@
 /** Restricts the target members of an instance according to its placement group (LXD 6). */
 
-import type {
-  PlacementInstance,
-  PlacementState,
-  PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
+import type { PlacementInstance, PlacementState, PlannedInstance } from '#core/domain/placement/types.ts';
 
 export const placementGroupOf = ({ expanded_config }: PlacementInstance): string =>
   expanded_config['placement.group'] ?? '';

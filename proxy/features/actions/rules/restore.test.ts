@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { instance, outcomesOf, stateOf } from '../../../core/domain/placement/testing/state.ts';
+import { instance, outcomesOf, stateOf } from '#core/domain/placement/testing/state.ts';
 import { planMoveBack, planRestore } from './restore.ts';
 
 const away = (name: string, { config = {}, ...options }: Parameters<typeof instance>[1] = {}) =>

@@ -9,17 +9,17 @@ import {
   planned,
   toMember,
   wasRunning,
-} from '../../../core/domain/placement/instance.ts';
-import { checkMemory } from '../../../core/domain/placement/memory.ts';
-import { type PlacementRules, rulesFor } from '../../../core/domain/placement/rules.ts';
+} from '#core/domain/placement/instance.ts';
+import { checkMemory } from '#core/domain/placement/memory.ts';
+import { type PlacementRules, rulesFor } from '#core/domain/placement/rules.ts';
 import type {
   Obstacle,
   PlacementInstance,
   PlacementState,
   Plan,
   PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
+} from '#core/domain/placement/types.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
 import { backupLimits, backupObstacle } from './backups.ts';
 import { withErrorState } from './in-error.ts';
 import { crashesDaemon, methodOf } from './method.ts';

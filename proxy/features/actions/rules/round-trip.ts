@@ -1,18 +1,14 @@
 /** Finds the harm that follows from a successful evacuation: lost backups, and a restore that fails. */
 
-import {
-  START_PROTECTED_REASON,
-  isStartProtected,
-  wasRunning,
-} from '../../../core/domain/placement/instance.ts';
-import { rulesFor } from '../../../core/domain/placement/rules.ts';
+import { START_PROTECTED_REASON, isStartProtected, wasRunning } from '#core/domain/placement/instance.ts';
+import { rulesFor } from '#core/domain/placement/rules.ts';
 import type {
   PlacementInstance,
   PlacementState,
   Plan,
   PlanCause,
   PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
+} from '#core/domain/placement/types.ts';
 import { backupsOf } from './backups.ts';
 import { planReturn } from './restore.ts';
 

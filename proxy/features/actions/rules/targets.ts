@@ -4,7 +4,7 @@
  * that each can receive.
  */
 
-import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
+import type { PlacementInstance } from '#core/domain/placement/types.ts';
 
 /**
  * The server's instance count includes create operations, which stay listed for 5 s, so a recently moved

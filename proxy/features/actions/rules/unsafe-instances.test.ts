@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type ServerName,
-  instance,
-  outcomesOf,
-  stateOf,
-} from '../../../core/domain/placement/testing/state.ts';
-import type { PlacementInstance, Plan } from '../../../core/domain/placement/types.ts';
+import { type ServerName, instance, outcomesOf, stateOf } from '#core/domain/placement/testing/state.ts';
+import type { PlacementInstance, Plan } from '#core/domain/placement/types.ts';
 import { planEvacuation } from './evacuation.ts';
 import { planStateChange } from './instance-actions.ts';
 import { planMoveBack, planRestore } from './restore.ts';

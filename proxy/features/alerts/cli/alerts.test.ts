@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { fileWith, parse } from '../../../core/config/testing/settings.ts';
-import { startReceiver } from '../../../testing/http-receiver.ts';
+import { fileWith, parse } from '#core/config/testing/settings.ts';
+import { startReceiver } from '#testing/http-receiver.ts';
 import { testAlerts } from './alerts.ts';
 
 const CHANNELS = `alerts:

@@ -1,6 +1,6 @@
-import type { CommandArgs } from '../../../core/cli/command-line.ts';
-import { EXIT, type Output, successOutput, errorOutput } from '../../../core/cli/output.ts';
-import type { Config } from '../../../core/config/config.ts';
+import type { CommandArgs } from '#core/cli/command-line.ts';
+import { EXIT, type Output, successOutput, errorOutput } from '#core/cli/output.ts';
+import type { Config } from '#core/config/config.ts';
 import { testChannels } from '../messages.ts';
 import { send } from '../send.ts';
 

@@ -3,7 +3,7 @@
  * repeat a secret URL or password.
  */
 
-import type { Result } from '../../../core/util/result.ts';
+import type { Result } from '#core/util/result.ts';
 
 export type DeliveryError = {
   /** The cause and the fix. Never contains a secret. */

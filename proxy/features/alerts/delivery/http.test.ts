@@ -1,10 +1,10 @@
 import { createServer } from 'node:http';
 import { connect, createServer as createTcpServer } from 'node:net';
 import { describe, expect, it, vi } from 'vitest';
-import { explainConnectionError } from '../../../core/outbound/connection-errors.ts';
-import { findProxy } from '../../../core/outbound/forward-proxy.ts';
-import { testChannel } from '../../../testing/alert-channel.ts';
-import { listen, startReceiver } from '../../../testing/http-receiver.ts';
+import { explainConnectionError } from '#core/outbound/connection-errors.ts';
+import { findProxy } from '#core/outbound/forward-proxy.ts';
+import { testChannel } from '#testing/alert-channel.ts';
+import { listen, startReceiver } from '#testing/http-receiver.ts';
 import { pingUrl } from '../send.ts';
 import { certificateFor, deliver } from '../testing/delivery.ts';
 

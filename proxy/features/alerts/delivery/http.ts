@@ -1,7 +1,7 @@
 /** Sends the HTTP requests of alert channels and explains error responses. */
 
-import { type HttpOptions, type OutboundRequest, requestUrl } from '../../../core/outbound/request.ts';
-import { err, ok } from '../../../core/util/result.ts';
+import { type HttpOptions, type OutboundRequest, requestUrl } from '#core/outbound/request.ts';
+import { err, ok } from '#core/util/result.ts';
 import { type DeliveryError, type DeliveryResult, explainStatus, retryable } from './errors.ts';
 
 /** `json` is the parsed body, or undefined if the body is not JSON. */

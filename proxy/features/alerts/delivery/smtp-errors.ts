@@ -1,7 +1,7 @@
 /** Interprets the errors of nodemailer. */
 
-import type { AlertChannel } from '../../../core/config/config.ts';
-import { explainConnectionError, fieldOf } from '../../../core/outbound/connection-errors.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { explainConnectionError, fieldOf } from '#core/outbound/connection-errors.ts';
 import { type DeliveryError, permanent, retryable } from './errors.ts';
 
 /** The commands at which a server can reject the greeting, in their order. By default, Postfix waits for the last. */

@@ -1,9 +1,9 @@
 import { hostname } from 'node:os';
 import { domainToASCII } from 'node:url';
 import type { SendMailOptions } from 'nodemailer';
-import type { AlertChannel } from '../../../core/config/config.ts';
-import { fieldOf } from '../../../core/outbound/connection-errors.ts';
-import { err, ok } from '../../../core/util/result.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { fieldOf } from '#core/outbound/connection-errors.ts';
+import { err, ok } from '#core/util/result.ts';
 import { attemptOf, describeFailures, isFailure } from '../recipients.ts';
 import type { DeliveryResult } from './errors.ts';
 import { explainSmtpError, moreTelling, mayRejectGreeting } from './smtp-errors.ts';

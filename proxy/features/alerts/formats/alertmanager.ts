@@ -1,9 +1,9 @@
 /** Posts to the Alertmanager API v2. Alerts of incidents and of their later problems expire unless renewed. */
 
 import * as z from 'zod/mini';
-import type { AlertChannel } from '../../../core/config/config.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/domain/time.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { DeliveryResult } from '../delivery/errors.ts';
 import { type Format, type HttpClient, endpointOf, incidentIdOf } from './format.ts';
 import { truncate } from './text.ts';

@@ -1,9 +1,9 @@
 /** Tells a reader that a message is not as fresh as its place in the channel suggests. */
 
-import type { AlertChannel } from '../../../core/config/config.ts';
-import { formatDuration } from '../../../core/domain/text/duration.ts';
-import { MINUTE_MS } from '../../../core/domain/time.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 
 /** The other types track alerts by their IDs, and get the times as fields. */
 export const isReadByPeople = ({ type }: Pick<AlertChannel, 'type'>): boolean =>

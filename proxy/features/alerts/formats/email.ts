@@ -1,5 +1,5 @@
-import { escapeHtml } from '../../../core/http/page/fallback-html.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import { escapeHtml } from '#core/http/page/fallback-html.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { Mail } from '../delivery/smtp.ts';
 import { incidentIdOf } from './format.ts';
 import { LINK_LABEL, MAX_TITLE_LENGTH, escapeToFit, plainText, truncate } from './text.ts';

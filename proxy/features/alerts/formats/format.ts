@@ -1,7 +1,7 @@
 /** What the formats of all channel types share. */
 
-import type { AlertChannel } from '../../../core/config/config.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { DeliveryResult } from '../delivery/errors.ts';
 import type { HttpRequest, HttpResponse } from '../delivery/http.ts';
 

@@ -1,7 +1,7 @@
 /** Sends events to the PagerDuty Events API v2. */
 
-import { ok } from '../../../core/util/result.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import { ok } from '#core/util/result.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import { type DeliveryError, permanent } from '../delivery/errors.ts';
 import type { HttpResponse } from '../delivery/http.ts';
 import { type Format, endpointOf, incidentIdOf } from './format.ts';

@@ -1,4 +1,4 @@
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 
 export const MAX_TITLE_LENGTH = 250;
 export const LINK_LABEL = 'Open in Rollcall';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
-import type { IncidentSummary } from '../../../core/wire/incident.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import type { IncidentSummary } from '#core/wire/incident.ts';
 import { messageOf } from '../testing/delivery.ts';
 import { toneOf } from './tone.ts';
 

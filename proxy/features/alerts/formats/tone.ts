@@ -1,6 +1,6 @@
 /** The color of a message, for the formats that can show one. */
 
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 
 export type MessageTone = 'critical' | 'warning' | 'resolved' | 'neutral';
 

@@ -1,10 +1,10 @@
 /** Stores the missing impacts in the background, so that no search has to derive them. */
 
 import type { FastifyBaseLogger } from 'fastify';
-import type { Clusters } from '../../../core/cluster/clusters.ts';
-import { HOUR_MS, SECOND_MS } from '../../../core/domain/time.ts';
-import { catchStoreErrors, unwrap } from '../../../core/history/read/store-reads.ts';
-import { sleep, systemClock } from '../../../core/util/clock.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { HOUR_MS, SECOND_MS } from '#core/domain/time.ts';
+import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
+import { sleep, systemClock } from '#core/util/clock.ts';
 import type { ImpactSources } from './search.ts';
 
 type Deps = ImpactSources & {

@@ -1,16 +1,16 @@
 import { writeFile } from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { firstSnapshot } from '../../../core/cluster/state/snapshot.ts';
-import { DAY_MS } from '../../../core/domain/time.ts';
-import { createHistoryReader } from '../../../core/history/read/reader.ts';
-import { openSqlite } from '../../../core/history/sqlite.ts';
-import { IMPACT_KIND, StoredImpact } from '../../../core/history/stored/incident-records.ts';
-import { batch } from '../../../core/history/testing/batches.ts';
-import { makeScratch } from '../../../core/history/testing/scratch.ts';
-import { valueOf } from '../../../core/history/testing/store-suite.ts';
-import { systemClock } from '../../../core/util/clock.ts';
-import { makeApp } from '../../../testing/app.ts';
-import { readReleased } from '../../../testing/released.ts';
+import { firstSnapshot } from '#core/cluster/state/snapshot.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import { createHistoryReader } from '#core/history/read/reader.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import { IMPACT_KIND, StoredImpact } from '#core/history/stored/incident-records.ts';
+import { batch } from '#core/history/testing/batches.ts';
+import { makeScratch } from '#core/history/testing/scratch.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { systemClock } from '#core/util/clock.ts';
+import { makeApp } from '#testing/app.ts';
+import { readReleased } from '#testing/released.ts';
 
 const CLUSTER = { key: 'lxd', name: 'lxd', demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 };
 const SEARCH = '/api/incidents?state=resolved&q=bastion-2';

@@ -1,12 +1,12 @@
 /** Lists incidents with their impact, and finds them by the name of a member or an instance. */
 
-import type { Clusters } from '../../../core/cluster/clusters.ts';
-import { affects, withImpact } from '../../../core/domain/summary/incident-impact.ts';
-import { catchStoreErrors, unwrap } from '../../../core/history/read/store-reads.ts';
-import type { StoreResult } from '../../../core/history/store.ts';
-import { sleep, systemClock } from '../../../core/util/clock.ts';
-import { ok } from '../../../core/util/result.ts';
-import type { IncidentsResponse } from '../../../core/wire/incident.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { affects, withImpact } from '#core/domain/summary/incident-impact.ts';
+import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
+import type { StoreResult } from '#core/history/store.ts';
+import { sleep, systemClock } from '#core/util/clock.ts';
+import { ok } from '#core/util/result.ts';
+import type { IncidentsResponse } from '#core/wire/incident.ts';
 import { type NameMatcher, type NameStore, matchCurrentNames } from '../former-names.ts';
 import { type IncidentQueries, type IncidentsQuery, formatCursor } from '../incident-queries.ts';
 import type { ImpactReader } from './stored.ts';

@@ -1,11 +1,11 @@
 /** An incident that has ended does not change, so its impact is derived once and then stored. */
 
-import type { IncidentImpact } from '../../../core/domain/summary/incident-impact.ts';
-import type { RecordParser } from '../../../core/history/read/record-parser.ts';
-import { stopIfAborted, unwrap } from '../../../core/history/read/store-reads.ts';
-import type { HistoryStore, StoredRecord } from '../../../core/history/store.ts';
-import { IMPACT_KIND, StoredImpact } from '../../../core/history/stored/incident-records.ts';
-import type { IncidentSummary } from '../../../core/wire/incident.ts';
+import type { IncidentImpact } from '#core/domain/summary/incident-impact.ts';
+import type { RecordParser } from '#core/history/read/record-parser.ts';
+import { stopIfAborted, unwrap } from '#core/history/read/store-reads.ts';
+import type { HistoryStore, StoredRecord } from '#core/history/store.ts';
+import { IMPACT_KIND, StoredImpact } from '#core/history/stored/incident-records.ts';
+import type { IncidentSummary } from '#core/wire/incident.ts';
 import type { DeriveImpact } from './derive.ts';
 
 /** Yields the incidents in order. Call within `catchStoreErrors`. */

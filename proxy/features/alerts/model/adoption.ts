@@ -3,14 +3,14 @@
  * incidents are coarser than those of records, so each becomes a placeholder that the matching records replace.
  */
 
-import { causeOf } from '../../../core/domain/problems/describe.ts';
-import { CLUSTER, has, is, was } from '../../../core/domain/problems/kind.ts';
-import { DATABASE_KEY } from '../../../core/domain/problems/record.ts';
-import { CODES, KINDS } from '../../../core/domain/problems/registry.ts';
-import type { Situation } from '../../../core/domain/problems/situation.ts';
-import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { Alert } from '../../../core/wire/alerts.ts';
-import type { ProblemRecord } from '../../../core/wire/problem.ts';
+import { causeOf } from '#core/domain/problems/describe.ts';
+import { CLUSTER, has, is, was } from '#core/domain/problems/kind.ts';
+import { DATABASE_KEY } from '#core/domain/problems/record.ts';
+import { CODES, KINDS } from '#core/domain/problems/registry.ts';
+import type { Situation } from '#core/domain/problems/situation.ts';
+import type { IncidentState, TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Alert } from '#core/wire/alerts.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { isNotified } from './problem-update.ts';
 import { type Recipient, concerns } from './routing.ts';
 import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';

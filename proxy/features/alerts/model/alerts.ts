@@ -1,13 +1,9 @@
 /** Raises and ends the alerts of an incident, which webhooks, PagerDuty and Alertmanager track by their IDs. */
 
-import { worstSeverity } from '../../../core/domain/account/seriousness.ts';
-import { MINUTE_MS } from '../../../core/domain/time.ts';
-import type {
-  IncidentState,
-  OpenAlert,
-  TrackedProblem,
-} from '../../../core/history/stored/incident-state.ts';
-import type { Alert } from '../../../core/wire/alerts.ts';
+import { worstSeverity } from '#core/domain/account/seriousness.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { IncidentState, OpenAlert, TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Alert } from '#core/wire/alerts.ts';
 import {
   type Addressed,
   type Dispatch,

@@ -1,10 +1,10 @@
 /** Builds the informational messages about a rolling maintenance run. */
 
-import { describeRunResult } from '../../../core/domain/maintenance/maintenance-run.ts';
-import { formatDuration } from '../../../core/domain/text/duration.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
-import type { EndedMaintenanceRun, MaintenanceSummary } from '../../../core/wire/maintenance-summary.ts';
-import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
+import { describeRunResult } from '#core/domain/maintenance/maintenance-run.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import type { EndedMaintenanceRun, MaintenanceSummary } from '#core/wire/maintenance-summary.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Addressed } from './dispatch.ts';
 import { idOf } from './ids.ts';
 import { type Recipient, wantsAnnouncement } from './routing.ts';

@@ -1,9 +1,9 @@
 import { assert, describe, expect, it } from 'vitest';
-import type { ObservedSnapshot, Workload } from '../../../core/domain/instances/instance-evidence.ts';
-import { instanceId } from '../../../core/domain/instances/instance.ts';
-import { DAY, NOW_MS, failed, pendingPart } from '../../../core/domain/testing/snapshots.ts';
-import { IncidentState } from '../../../core/history/stored/incident-state.ts';
-import { Scenario, channel } from '../../../testing/incident-scenario.ts';
+import type { ObservedSnapshot, Workload } from '#core/domain/instances/instance-evidence.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { DAY, NOW_MS, failed, pendingPart } from '#core/domain/testing/snapshots.ts';
+import { IncidentState } from '#core/history/stored/incident-state.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
 import { accountOfState } from './tracked-account.ts';
 
 const withoutLeader = (cluster: Scenario): Scenario => {

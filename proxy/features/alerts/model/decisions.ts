@@ -1,6 +1,6 @@
 /** The named reasons for opening an incident and sending a message, or for staying silent. See docs/troubleshooting.md. */
 
-import type { NoFaultReason } from '../../../core/domain/problems/interval.ts';
+import type { NoFaultReason } from '#core/domain/problems/interval.ts';
 
 const OPENING = ['delay-passed', 'left-down', 'same-failure', 'joins-cause', 'found-afterward'] as const;
 

@@ -1,11 +1,11 @@
 /** What a channel knows and reads of an incident, and the form of a message to it. */
 
-import { pastTitleOf } from '../../../core/domain/account/past-title.ts';
-import { titleOf } from '../../../core/domain/account/title.ts';
-import { leading, paragraph } from '../../../core/domain/text/clause.ts';
-import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { Account, AccountProblem } from '../../../core/wire/account.ts';
-import type { Alert, AlertMessage } from '../../../core/wire/alerts.ts';
+import { pastTitleOf } from '#core/domain/account/past-title.ts';
+import { titleOf } from '#core/domain/account/title.ts';
+import { leading, paragraph } from '#core/domain/text/clause.ts';
+import type { LastSent, TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
+import type { Alert, AlertMessage } from '#core/wire/alerts.ts';
 import { summaryOf } from './record.ts';
 import { type Recipient, concerns } from './routing.ts';
 import type { Report, Wording } from './wording.ts';

@@ -1,9 +1,9 @@
 /** Decides when the end of an open problem is reported. */
 
-import { countOf } from '../../../core/domain/instances/instance-lists.ts';
-import { isMemberOutage, isOpenProblem } from '../../../core/domain/problems/record.ts';
-import { SECOND_MS } from '../../../core/domain/time.ts';
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import { countOf } from '#core/domain/instances/instance-lists.ts';
+import { isMemberOutage, isOpenProblem } from '#core/domain/problems/record.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
 import {
   type EndedProblem,
   type Moment,

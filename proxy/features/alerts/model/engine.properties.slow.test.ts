@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { formatPreciseDuration } from '../../../core/domain/text/duration.ts';
-import type { Problem } from '../../../core/wire/incident.ts';
-import { Scenario, channel } from '../../../testing/incident-scenario.ts';
+import { formatPreciseDuration } from '#core/domain/text/duration.ts';
+import type { Problem } from '#core/wire/incident.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
 
 const AFTER_MS = 3000;
 const NAMES = ['node-1', 'node-2', 'node-3', 'node-4', 'node-5'];

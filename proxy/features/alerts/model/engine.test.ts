@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { DAY, NOW_MS, failed, ok, pendingPart, silent } from '../../../core/domain/testing/snapshots.ts';
-import type { Alert, AlertMessage } from '../../../core/wire/alerts.ts';
-import { Scenario, channel } from '../../../testing/incident-scenario.ts';
+import { DAY, NOW_MS, failed, ok, pendingPart, silent } from '#core/domain/testing/snapshots.ts';
+import type { Alert, AlertMessage } from '#core/wire/alerts.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
 import { adoptAlerts, closeIncident, step } from './engine.ts';
 
 const kinds = (messages: AlertMessage[]): string[] => messages.map(({ kind }) => kind);

@@ -1,15 +1,15 @@
 /** The incident state machine of one cluster. Its functions perform no I/O and do not modify their arguments. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { trackProblems } from '../../../core/cluster/problems/tracker.ts';
-import { isFresh } from '../../../core/domain/freshness.ts';
-import { asUnobserved } from '../../../core/domain/problems/record.ts';
-import { type Situation, situationOf } from '../../../core/domain/problems/situation.ts';
-import { paragraph } from '../../../core/domain/text/clause.ts';
-import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { Alert, Silence } from '../../../core/wire/alerts.ts';
-import type { Acknowledgment, Incident } from '../../../core/wire/incident.ts';
-import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
+import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import { isFresh } from '#core/domain/freshness.ts';
+import { asUnobserved } from '#core/domain/problems/record.ts';
+import { type Situation, situationOf } from '#core/domain/problems/situation.ts';
+import { paragraph } from '#core/domain/text/clause.ts';
+import type { IncidentState, TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Alert, Silence } from '#core/wire/alerts.ts';
+import type { Acknowledgment, Incident } from '#core/wire/incident.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import {
   type LegacyAlert,
   placeholdersOf,

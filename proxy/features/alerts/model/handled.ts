@@ -1,5 +1,5 @@
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { Incident, LiveIncident } from '../../../core/wire/incident.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Incident, LiveIncident } from '#core/wire/incident.ts';
 
 type Handled = Pick<LiveIncident, 'openProblems' | 'acknowledgedProblems' | 'clearedAcknowledgment'>;
 

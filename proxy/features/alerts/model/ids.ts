@@ -1,7 +1,7 @@
 /** Derives IDs from content, so that a change that is repeated after a crash is recognizable as a duplicate. */
 
 import { createHash } from 'node:crypto';
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
 
 export const idOf = (...parts: unknown[]): string =>
   createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16);

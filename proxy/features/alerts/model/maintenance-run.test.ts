@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { failed } from '../../../core/domain/testing/snapshots.ts';
-import { assess } from '../../../core/domain/verdict/assess.ts';
-import type { EndedMaintenanceRun, MaintenanceSummary } from '../../../core/wire/maintenance-summary.ts';
-import { Scenario, channel } from '../../../testing/incident-scenario.ts';
+import { failed } from '#core/domain/testing/snapshots.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { EndedMaintenanceRun, MaintenanceSummary } from '#core/wire/maintenance-summary.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
 import { validityOf } from './announcements.ts';
 
 const evacuate = (cluster: Scenario, member: string): void => {

@@ -1,25 +1,25 @@
 /** Decides whether a channel gets a message, by comparing the account with its last message. */
 
-import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
-import { stepsOf } from '../../../core/domain/account/next-step.ts';
-import { isDaemonDown } from '../../../core/domain/account/topics.ts';
-import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import { isHostSilent } from '../../../core/domain/disruptions/outage.ts';
-import { areAllDaemonsDown } from '../../../core/domain/problems/kinds/access.ts';
-import { followsCrash } from '../../../core/domain/problems/own-crash.ts';
+import { isInstanceOutage } from '#core/domain/account/instance-groups.ts';
+import { stepsOf } from '#core/domain/account/next-step.ts';
+import { isDaemonDown } from '#core/domain/account/topics.ts';
+import { beganWithDatabase } from '#core/domain/database/cut-off.ts';
+import { isHostSilent } from '#core/domain/disruptions/outage.ts';
+import { areAllDaemonsDown } from '#core/domain/problems/kinds/access.ts';
+import { followsCrash } from '#core/domain/problems/own-crash.ts';
 import {
   UNREACHABLE_KEY,
   UPGRADE_KEY,
   isMemberOutage,
   isUnknownWorkload,
   memberDownKey,
-} from '../../../core/domain/problems/record.ts';
-import type { Situation } from '../../../core/domain/problems/situation.ts';
-import { MINUTE_MS } from '../../../core/domain/time.ts';
-import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { AccountProblem } from '../../../core/wire/account.ts';
-import type { ProblemRecord } from '../../../core/wire/problem.ts';
-import type { Member } from '../../../core/wire/snapshot.ts';
+} from '#core/domain/problems/record.ts';
+import type { Situation } from '#core/domain/problems/situation.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { LastSent, TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { AccountProblem } from '#core/wire/account.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { type MessageReason, isActedOn } from './decisions.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import { isDamped } from './tracked-problem.ts';

@@ -1,9 +1,9 @@
 /** Turns the changes of an incident into messages for each channel. */
 
-import { worstSeverity } from '../../../core/domain/account/seriousness.ts';
-import { instancesIn } from '../../../core/domain/instances/instance-lists.ts';
-import type { OpenAlert, LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { Alert } from '../../../core/wire/alerts.ts';
+import { worstSeverity } from '#core/domain/account/seriousness.ts';
+import { instancesIn } from '#core/domain/instances/instance-lists.ts';
+import type { OpenAlert, LastSent, TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Alert } from '#core/wire/alerts.ts';
 import { latestEnd, updateAlerts } from './alerts.ts';
 import { type Decision, type MessageReason, isActedOn } from './decisions.ts';
 import {

@@ -1,20 +1,20 @@
 /** Decides which problems open an incident or join one. */
 
-import { isClusterOutage } from '../../../core/domain/account/seriousness.ts';
-import { isLeader } from '../../../core/domain/database/roles.ts';
-import { namesIn } from '../../../core/domain/instances/instance-lists.ts';
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { isConsequence } from '../../../core/domain/problems/interval.ts';
+import { isClusterOutage } from '#core/domain/account/seriousness.ts';
+import { isLeader } from '#core/domain/database/roles.ts';
+import { namesIn } from '#core/domain/instances/instance-lists.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { isConsequence } from '#core/domain/problems/interval.ts';
 import {
   UPGRADE_KEY,
   isMemberOutage,
   isOpenProblem,
   isUnknownWorkload,
   memberDownKey,
-} from '../../../core/domain/problems/record.ts';
-import { KINDS } from '../../../core/domain/problems/registry.ts';
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { ProblemRecord } from '../../../core/wire/problem.ts';
+} from '#core/domain/problems/record.ts';
+import { KINDS } from '#core/domain/problems/registry.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { type Decision, type IncidentReason, aboutIncident, isActedOn } from './decisions.ts';
 import { fromRecord } from './problem-update.ts';
 import {

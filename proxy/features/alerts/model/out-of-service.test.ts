@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Scenario } from '../../../testing/incident-scenario.ts';
+import { Scenario } from '#testing/incident-scenario.ts';
 import { findOutOfService } from './out-of-service.ts';
 
 function outOfServiceIn(cluster: Scenario): ReturnType<typeof findOutOfService> {

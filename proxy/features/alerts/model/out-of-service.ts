@@ -1,7 +1,7 @@
-import type { Silence } from '../../../core/wire/alerts.ts';
-import type { Incident } from '../../../core/wire/incident.ts';
-import type { OutOfServiceMembers } from '../../../core/wire/maintenance.ts';
-import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
+import type { Silence } from '#core/wire/alerts.ts';
+import type { Incident } from '#core/wire/incident.ts';
+import type { OutOfServiceMembers } from '#core/wire/maintenance.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { activeSilences } from './silences.ts';
 
 /** A silence of the whole cluster takes no member out of service, because it does not show that an absence is intended. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Scenario, channel } from '../../../testing/incident-scenario.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
 
 function resolutionAfter(afterMs: number) {
   const cluster = new Scenario({ afterMs, channels: [channel('webhook')] });

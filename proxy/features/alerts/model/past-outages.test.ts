@@ -1,14 +1,14 @@
 import os from 'node:os';
 import { describe, expect, test, vi } from 'vitest';
-import { trackProblems } from '../../../core/cluster/problems/tracker.ts';
-import { createInstances } from '../../../core/cluster/state/instances.ts';
-import { trackDisruptions } from '../../../core/cluster/transitions/disruptions.ts';
-import { deriveInstanceFindings } from '../../../core/cluster/transitions/instance-findings.ts';
-import { trackInstanceStates } from '../../../core/cluster/transitions/instance-tracker.ts';
-import { batchReboots } from '../../../core/cluster/transitions/reboot-batches.ts';
-import { accountOf } from '../../../core/domain/account/account.ts';
-import { fromRecord } from '../../../core/domain/account/recorded.ts';
-import { availability } from '../../../core/domain/summary/availability.ts';
+import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import { createInstances } from '#core/cluster/state/instances.ts';
+import { trackDisruptions } from '#core/cluster/transitions/disruptions.ts';
+import { deriveInstanceFindings } from '#core/cluster/transitions/instance-findings.ts';
+import { trackInstanceStates } from '#core/cluster/transitions/instance-tracker.ts';
+import { batchReboots } from '#core/cluster/transitions/reboot-batches.ts';
+import { accountOf } from '#core/domain/account/account.ts';
+import { fromRecord } from '#core/domain/account/recorded.ts';
+import { availability } from '#core/domain/summary/availability.ts';
 import {
   NOW_MS,
   answering,
@@ -19,10 +19,10 @@ import {
   silent,
   snapshotOf,
   vitals,
-} from '../../../core/domain/testing/snapshots.ts';
-import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
-import { Scenario, channel } from '../../../testing/incident-scenario.ts';
-import { serverFacts } from '../../../testing/server-facts.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
+import { serverFacts } from '#testing/server-facts.ts';
 import { mergeStates } from '../merge-states.ts';
 import { initialState, step } from './engine.ts';
 

@@ -1,10 +1,10 @@
 /** Reports the outages that were over when they were recorded, such as a fast reboot, in one notification. */
 
-import { explainsClusterOutage, isPartOfFoundOutage } from '../../../core/domain/account/hosts.ts';
-import { isClusterOutage, worstSeverity } from '../../../core/domain/account/seriousness.ts';
-import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import { isFault } from '../../../core/domain/problems/interval.ts';
-import { CLUSTER_DOWN_KEY, coversReboot } from '../../../core/domain/problems/kinds/reboots.ts';
+import { explainsClusterOutage, isPartOfFoundOutage } from '#core/domain/account/hosts.ts';
+import { isClusterOutage, worstSeverity } from '#core/domain/account/seriousness.ts';
+import { beganWithDatabase } from '#core/domain/database/cut-off.ts';
+import { isFault } from '#core/domain/problems/interval.ts';
+import { CLUSTER_DOWN_KEY, coversReboot } from '#core/domain/problems/kinds/reboots.ts';
 import {
   endOf,
   isRetrospective,
@@ -13,13 +13,13 @@ import {
   isOpenProblem,
   isMemberOutage,
   memberDownKey,
-} from '../../../core/domain/problems/record.ts';
-import { spanBetween } from '../../../core/domain/summary/incident-span.ts';
-import { MINUTE_MS } from '../../../core/domain/time.ts';
-import type { IncidentState, LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { Alert } from '../../../core/wire/alerts.ts';
-import type { ProblemRecord } from '../../../core/wire/problem.ts';
-import type { ClusterSnapshot, SlowPolls } from '../../../core/wire/snapshot.ts';
+} from '#core/domain/problems/record.ts';
+import { spanBetween } from '#core/domain/summary/incident-span.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { IncidentState, LastSent, TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Alert } from '#core/wire/alerts.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot, SlowPolls } from '#core/wire/snapshot.ts';
 import {
   type Addressed,
   type Dispatch,

@@ -1,15 +1,10 @@
 /** Brings a tracked problem up to date with its record. */
 
-import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
-import { isFault } from '../../../core/domain/problems/interval.ts';
-import {
-  LEVEL_RANK,
-  isFlapping,
-  isMemberOutage,
-  isOpenProblem,
-} from '../../../core/domain/problems/record.ts';
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { ProblemRecord } from '../../../core/wire/problem.ts';
+import { isInstanceOutage } from '#core/domain/account/instance-groups.ts';
+import { isFault } from '#core/domain/problems/interval.ts';
+import { LEVEL_RANK, isFlapping, isMemberOutage, isOpenProblem } from '#core/domain/problems/record.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { createProblem, descriptionOf, hasKind, revise, severityOf } from './tracked-problem.ts';
 
 export const isNotified = (record: ProblemRecord): boolean => isOpenProblem(record) && isFault(record);

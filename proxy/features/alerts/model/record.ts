@@ -1,21 +1,21 @@
 /** Maintains the record of an incident: its summary, problems and history, all of bounded size. */
 
-import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
-import { pastTitleOf } from '../../../core/domain/account/past-title.ts';
-import { compareSeriousness, worstSeverity } from '../../../core/domain/account/seriousness.ts';
-import { titleOf } from '../../../core/domain/account/title.ts';
-import { clauseOf, predicateOf } from '../../../core/domain/problems/describe.ts';
-import { UPGRADE_KEY } from '../../../core/domain/problems/record.ts';
-import type { Situation } from '../../../core/domain/problems/situation.ts';
-import { leading, paragraph } from '../../../core/domain/text/clause.ts';
-import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import { isInstanceOutage } from '#core/domain/account/instance-groups.ts';
+import { pastTitleOf } from '#core/domain/account/past-title.ts';
+import { compareSeriousness, worstSeverity } from '#core/domain/account/seriousness.ts';
+import { titleOf } from '#core/domain/account/title.ts';
+import { clauseOf, predicateOf } from '#core/domain/problems/describe.ts';
+import { UPGRADE_KEY } from '#core/domain/problems/record.ts';
+import type { Situation } from '#core/domain/problems/situation.ts';
+import { leading, paragraph } from '#core/domain/text/clause.ts';
+import type { IncidentState, TrackedProblem } from '#core/history/stored/incident-state.ts';
 import type {
   Acknowledgment,
   Incident,
   IncidentEntry,
   IncidentSummary,
   Problem,
-} from '../../../core/wire/incident.ts';
+} from '#core/wire/incident.ts';
 import { UNMATCHED } from './adoption.ts';
 import { idOf, revisionsOf } from './ids.ts';
 import { accountOfTracked, spanOf } from './tracked-account.ts';

@@ -1,17 +1,17 @@
 /** Decides which problems concern a channel, and which are silenced. */
 
-import type { AlertChannel } from '../../../core/config/config.ts';
-import { isTotalOutage } from '../../../core/domain/account/seriousness.ts';
-import { instancesIn, namesIn } from '../../../core/domain/instances/instance-lists.ts';
-import { OUTCOMES } from '../../../core/domain/instances/workloads.ts';
-import { workloadKey } from '../../../core/domain/problems/kinds/workload.ts';
-import { isMemberOutage } from '../../../core/domain/problems/record.ts';
-import { silenceFinder } from '../../../core/domain/problems/silence.ts';
-import type { Situation } from '../../../core/domain/problems/situation.ts';
-import { POOL_USERS } from '../../../core/domain/resources/pool-users.ts';
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { AlertMessage, Silence } from '../../../core/wire/alerts.ts';
-import type { Incident } from '../../../core/wire/incident.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { isTotalOutage } from '#core/domain/account/seriousness.ts';
+import { instancesIn, namesIn } from '#core/domain/instances/instance-lists.ts';
+import { OUTCOMES } from '#core/domain/instances/workloads.ts';
+import { workloadKey } from '#core/domain/problems/kinds/workload.ts';
+import { isMemberOutage } from '#core/domain/problems/record.ts';
+import { silenceFinder } from '#core/domain/problems/silence.ts';
+import type { Situation } from '#core/domain/problems/situation.ts';
+import { POOL_USERS } from '#core/domain/resources/pool-users.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { AlertMessage, Silence } from '#core/wire/alerts.ts';
+import type { Incident } from '#core/wire/incident.ts';
 import { activeSilences } from './silences.ts';
 
 export type Recipient = Pick<

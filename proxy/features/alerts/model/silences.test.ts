@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { DAY_MS, HOUR_MS } from '../../../core/domain/time.ts';
-import { valueOf } from '../../../core/history/testing/store-suite.ts';
-import { type Recurrence, WEEKDAYS } from '../../../core/wire/alerts.ts';
-import { AlertingHarness } from '../../../testing/alerting-harness.ts';
+import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { type Recurrence, WEEKDAYS } from '#core/wire/alerts.ts';
+import { AlertingHarness } from '#testing/alerting-harness.ts';
 import { silencesAt, windowAt } from './silences.ts';
 
 const SUNDAYS: Recurrence = {

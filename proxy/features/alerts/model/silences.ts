@@ -1,8 +1,8 @@
 /** The identity of a silence and the windows of a recurring one. */
 
 import { Cron } from 'croner';
-import { MINUTE_MS } from '../../../core/domain/time.ts';
-import type { Recurrence, Silence } from '../../../core/wire/alerts.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { Recurrence, Silence } from '#core/wire/alerts.ts';
 import { idOf } from './ids.ts';
 
 export type NewSilence = Omit<Silence, 'id' | 'by'>;

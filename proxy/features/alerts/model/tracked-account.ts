@@ -1,11 +1,11 @@
 /** Builds the account of an open incident from its tracked problems. */
 
-import { accountOf } from '../../../core/domain/account/account.ts';
-import { UPGRADE_KEY } from '../../../core/domain/problems/record.ts';
-import type { Situation } from '../../../core/domain/problems/situation.ts';
-import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { Account, AccountProblem } from '../../../core/wire/account.ts';
-import type { Span } from '../../../core/wire/span.ts';
+import { accountOf } from '#core/domain/account/account.ts';
+import { UPGRADE_KEY } from '#core/domain/problems/record.ts';
+import type { Situation } from '#core/domain/problems/situation.ts';
+import type { IncidentState, TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Account, AccountProblem } from '#core/wire/account.ts';
+import type { Span } from '#core/wire/span.ts';
 import { hasKind, hasRecurred, isDamped } from './tracked-problem.ts';
 
 type Tracked = TrackedProblem & { endedAtMs?: number };

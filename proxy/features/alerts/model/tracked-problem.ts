@@ -1,15 +1,15 @@
 /** Creates tracked problems from records, and has the predicates that the alert rules share. */
 
-import { isClusterOutage } from '../../../core/domain/account/seriousness.ts';
-import { causeOf } from '../../../core/domain/problems/describe.ts';
-import type { Described } from '../../../core/domain/problems/finding.ts';
-import { UPGRADE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
-import { KINDS } from '../../../core/domain/problems/registry.ts';
-import type { Situation } from '../../../core/domain/problems/situation.ts';
-import { HOUR_MS } from '../../../core/domain/time.ts';
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { Severity } from '../../../core/wire/incident.ts';
-import type { ProblemRecord } from '../../../core/wire/problem.ts';
+import { isClusterOutage } from '#core/domain/account/seriousness.ts';
+import { causeOf } from '#core/domain/problems/describe.ts';
+import type { Described } from '#core/domain/problems/finding.ts';
+import { UPGRADE_KEY, isMemberOutage } from '#core/domain/problems/record.ts';
+import { KINDS } from '#core/domain/problems/registry.ts';
+import type { Situation } from '#core/domain/problems/situation.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Severity } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 
 export type EndedProblem = TrackedProblem & { endedAtMs: number };
 

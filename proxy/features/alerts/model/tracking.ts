@@ -1,9 +1,9 @@
 /** Takes the tracked problems one step further: updates them from their records, opens them and ends them. */
 
-import { isClusterOutage } from '../../../core/domain/account/seriousness.ts';
-import { UPGRADE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { ProblemRecord } from '../../../core/wire/problem.ts';
+import { isClusterOutage } from '#core/domain/account/seriousness.ts';
+import { UPGRADE_KEY, isMemberOutage } from '#core/domain/problems/record.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { Decision } from './decisions.ts';
 import { asEnded, findEnded } from './ending.ts';
 import { isOrphan, openDue } from './opening.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { assessmentOf } from '../../../core/domain/briefing/assessment.ts';
-import { Scenario } from '../../../testing/incident-scenario.ts';
+import { assessmentOf } from '#core/domain/briefing/assessment.ts';
+import { Scenario } from '#testing/incident-scenario.ts';
 import { waitsFor } from './waits-for.ts';
 
 function detailOf(cluster: Scenario): string | undefined {

@@ -1,12 +1,12 @@
 /** Words the conditions under which `findEnded` resolves an incident. */
 
-import { causeOf, innerClauseOf, predicateOf } from '../../../core/domain/problems/describe.ts';
-import type { Described } from '../../../core/domain/problems/finding.ts';
-import { has } from '../../../core/domain/problems/kind.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { formatDuration } from '../../../core/domain/text/duration.ts';
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { LiveIncident } from '../../../core/wire/incident.ts';
+import { causeOf, innerClauseOf, predicateOf } from '#core/domain/problems/describe.ts';
+import type { Described } from '#core/domain/problems/finding.ts';
+import { has } from '#core/domain/problems/kind.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { LiveIncident } from '#core/wire/incident.ts';
 import { dampingOf, hasKind, isDamped } from './tracked-problem.ts';
 
 /** Only one is shown. The others take its place if it ends before the next evaluation. */

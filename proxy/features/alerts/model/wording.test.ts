@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { NOW_MS } from '../../../core/domain/testing/snapshots.ts';
-import { Scenario } from '../../../testing/incident-scenario.ts';
+import { NOW_MS } from '#core/domain/testing/snapshots.ts';
+import { Scenario } from '#testing/incident-scenario.ts';
 
 const since = { atMs: NOW_MS, witnessed: true };
 

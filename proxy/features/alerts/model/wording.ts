@@ -1,18 +1,18 @@
 /** Renders the account of an incident as notifications and as the entries of its history. */
 
-import { lossesOf } from '../../../core/domain/account/losses.ts';
-import { type MessageContext, describeAccount, describeEnded } from '../../../core/domain/account/message.ts';
-import { MAX_TITLE_LENGTH, type Title, titleOf } from '../../../core/domain/account/title.ts';
-import { clauseOfAlike, groupAlike } from '../../../core/domain/account/topics.ts';
-import { predicateOf } from '../../../core/domain/problems/describe.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import type { Situation } from '../../../core/domain/problems/situation.ts';
-import { formatSpan } from '../../../core/domain/summary/incident-span.ts';
-import { type Clause, leading, paragraph } from '../../../core/domain/text/clause.ts';
-import { formatMessageTime } from '../../../core/domain/text/local-time.ts';
-import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import type { Account } from '../../../core/wire/account.ts';
-import type { Acknowledgment, Incident } from '../../../core/wire/incident.ts';
+import { lossesOf } from '#core/domain/account/losses.ts';
+import { type MessageContext, describeAccount, describeEnded } from '#core/domain/account/message.ts';
+import { MAX_TITLE_LENGTH, type Title, titleOf } from '#core/domain/account/title.ts';
+import { clauseOfAlike, groupAlike } from '#core/domain/account/topics.ts';
+import { predicateOf } from '#core/domain/problems/describe.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import type { Situation } from '#core/domain/problems/situation.ts';
+import { formatSpan } from '#core/domain/summary/incident-span.ts';
+import { type Clause, leading, paragraph } from '#core/domain/text/clause.ts';
+import { formatMessageTime } from '#core/domain/text/local-time.ts';
+import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
+import type { Account } from '#core/wire/account.ts';
+import type { Acknowledgment, Incident } from '#core/wire/incident.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracked-problem.ts';
 

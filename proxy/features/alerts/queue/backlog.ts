@@ -3,7 +3,7 @@
  * may have to be repeated, so that the receiver ends on the newest state.
  */
 
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 
 /**
  * - `new`: not attempted yet, and entitled to an attempt whatever happens to earlier messages.

@@ -1,4 +1,4 @@
-import { MINUTE_MS } from '../../../core/domain/time.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
 
 const MAX_DELAY_MS = 5 * MINUTE_MS;
 

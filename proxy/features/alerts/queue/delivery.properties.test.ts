@@ -1,9 +1,9 @@
 /** The invariants of delivery, for seeded incidents and receivers. `DELIVERY_SEEDS=1000` runs more seeds. */
 
 import { describe, expect, it } from 'vitest';
-import { HOUR_MS, MINUTE_MS } from '../../../core/domain/time.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
-import { testChannel } from '../../../testing/alert-channel.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import { testChannel } from '#testing/alert-channel.ts';
 import { type DeliveryError, explainStatus, retryable } from '../delivery/errors.ts';
 import { recipientsOf } from '../recipients.ts';
 import {

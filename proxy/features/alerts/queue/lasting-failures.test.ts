@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/domain/time.ts';
-import { testChannel } from '../../../testing/alert-channel.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { testChannel } from '#testing/alert-channel.ts';
 import { explainStatus, permanent, retryable } from '../delivery/errors.ts';
 import { type Plan, aboutAlert, play } from '../testing/delivery-world.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished as afterTest, vi } from 'vitest';
-import { DAY_MS } from '../../../core/domain/time.ts';
-import { err, ok } from '../../../core/util/result.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
-import { testChannel } from '../../../testing/alert-channel.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
+import { testChannel } from '#testing/alert-channel.ts';
 import { type DeliveryError, explainStatus } from '../delivery/errors.ts';
 import { explainSmtpError } from '../delivery/smtp-errors.ts';
 import { messageOf } from '../testing/delivery.ts';

@@ -1,7 +1,7 @@
 /** Sends the queued messages of each channel, one request at a time. Recipients share a request where they can. */
 
-import type { AlertChannel } from '../../../core/config/config.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { DeliveryError } from '../delivery/errors.ts';
 import { isReadByPeople, withDeliveryNote } from '../formats/delivery-note.ts';
 import type { Validity } from '../model/announcements.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { DAY_MS, HOUR_MS } from '../../../core/domain/time.ts';
+import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
 import { type DeliveryError, explainStatus, retryable } from '../delivery/errors.ts';
 import { aboutAlert } from '../testing/delivery-world.ts';
 import type { Progress } from './backlog.ts';

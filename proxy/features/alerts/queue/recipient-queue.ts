@@ -12,8 +12,8 @@
  * `delivery.properties.test.ts` has the invariants.
  */
 
-import { DAY_MS, MINUTE_MS } from '../../../core/domain/time.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import { DAY_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { DeliveryError } from '../delivery/errors.ts';
 import { type Attempt, attemptOf } from '../recipients.ts';
 import {

@@ -1,4 +1,4 @@
-import type { ChannelState } from '../../../core/wire/alerts.ts';
+import type { ChannelState } from '#core/wire/alerts.ts';
 
 /** A delivery to one recipient does not end the `problem` of another. */
 export const isChannelFailing = ({ problem, warning, lastError, lastDeliveredAtMs }: ChannelState): boolean =>

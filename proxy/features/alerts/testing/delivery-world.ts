@@ -1,12 +1,12 @@
 /** Plays seeded incidents against one receiver on a virtual clock, with the real queue and its stored form. */
 
 import { vi } from 'vitest';
-import type { AlertChannel } from '../../../core/config/config.ts';
-import { HOUR_MS, MINUTE_MS } from '../../../core/domain/time.ts';
-import type { StoredRecord } from '../../../core/history/store.ts';
-import { StoredChannelStatus, StoredMessage } from '../../../core/history/stored/alert-records.ts';
-import { err, ok } from '../../../core/util/result.ts';
-import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { StoredRecord } from '#core/history/store.ts';
+import { StoredChannelStatus, StoredMessage } from '#core/history/stored/alert-records.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { AlertMessage } from '#core/wire/alerts.ts';
 import { createChannelStatuses } from '../channel-status.ts';
 import type { DeliveryError } from '../delivery/errors.ts';
 import { type Dispatcher, createDispatcher } from '../dispatcher.ts';

@@ -1,9 +1,9 @@
 import 'reflect-metadata';
 import { SubjectAlternativeNameExtension } from '@peculiar/x509';
-import type { AlertChannel } from '../../../core/config/config.ts';
-import { type Pair, makePair } from '../../../core/config/testing/certificates.ts';
-import { DAY_MS } from '../../../core/domain/time.ts';
-import type { Alert, AlertMessage } from '../../../core/wire/alerts.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { type Pair, makePair } from '#core/config/testing/certificates.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import type { Alert, AlertMessage } from '#core/wire/alerts.ts';
 import type { DeliveryError } from '../delivery/errors.ts';
 import { send } from '../send.ts';
 

@@ -1,19 +1,19 @@
 /** Derives the totals of one cluster from all of its incidents in a range. Call within `catchStoreErrors`. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import type { IncidentImpact } from '../../../core/domain/summary/incident-impact.ts';
-import { lengthOf, longestOf } from '../../../core/domain/summary/incident-span.ts';
-import { knownParts, unseenTime } from '../../../core/domain/summary/known-parts.ts';
-import { subjectKey, subjectsOf } from '../../../core/domain/summary/lead-up.ts';
-import { readRenames } from '../../../core/history/read/member-names.ts';
-import type { RecordParser } from '../../../core/history/read/record-parser.ts';
-import { stopIfAborted, unwrap } from '../../../core/history/read/store-reads.ts';
-import type { HistoryStore } from '../../../core/history/store.ts';
-import { INCIDENT_KIND, PastIncident } from '../../../core/history/stored/incident-records.ts';
-import type { Range } from '../../../core/http/request/range.ts';
-import type { ClusterTotals, RepeatedSubject } from '../../../core/wire/incident-totals.ts';
-import type { Incident, IncidentSummary, ProblemSubject } from '../../../core/wire/incident.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { IncidentImpact } from '#core/domain/summary/incident-impact.ts';
+import { lengthOf, longestOf } from '#core/domain/summary/incident-span.ts';
+import { knownParts, unseenTime } from '#core/domain/summary/known-parts.ts';
+import { subjectKey, subjectsOf } from '#core/domain/summary/lead-up.ts';
+import { readRenames } from '#core/history/read/member-names.ts';
+import type { RecordParser } from '#core/history/read/record-parser.ts';
+import { stopIfAborted, unwrap } from '#core/history/read/store-reads.ts';
+import type { HistoryStore } from '#core/history/store.ts';
+import { INCIDENT_KIND, PastIncident } from '#core/history/stored/incident-records.ts';
+import type { Range } from '#core/http/request/range.ts';
+import type { ClusterTotals, RepeatedSubject } from '#core/wire/incident-totals.ts';
+import type { Incident, IncidentSummary, ProblemSubject } from '#core/wire/incident.ts';
 import { underLastName } from '../former-names.ts';
 import type { ImpactSources } from '../impact/search.ts';
 import { countInstances, coveredTime } from './sums.ts';

@@ -2,17 +2,17 @@
 
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import { canSeeCluster } from '../../../core/auth/viewer.ts';
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import type { Clusters } from '../../../core/cluster/clusters.ts';
-import { catchStoreErrors } from '../../../core/history/read/store-reads.ts';
-import { viewerOf } from '../../../core/http/plugins/authorize.ts';
-import { unknownCluster } from '../../../core/http/plugins/errors.ts';
-import { historyUnavailable } from '../../../core/http/request/at.ts';
-import { SingleParam } from '../../../core/http/request/query.ts';
-import { type Range, parseRangeParams } from '../../../core/http/request/range.ts';
-import { ApiError } from '../../../core/wire/api.ts';
-import { IncidentTotals, RepeatedSubjects } from '../../../core/wire/incident-totals.ts';
+import { canSeeCluster } from '#core/auth/viewer.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Clusters } from '#core/cluster/clusters.ts';
+import { catchStoreErrors } from '#core/history/read/store-reads.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { unknownCluster } from '#core/http/plugins/errors.ts';
+import { historyUnavailable } from '#core/http/request/at.ts';
+import { SingleParam } from '#core/http/request/query.ts';
+import { type Range, parseRangeParams } from '#core/http/request/range.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { IncidentTotals, RepeatedSubjects } from '#core/wire/incident-totals.ts';
 import { type TotalsSources, readClusterTotals, readRepeatedSubjects } from './read.ts';
 
 const Query = z.object({ cluster: SingleParam, from: SingleParam, to: SingleParam });

@@ -1,10 +1,10 @@
 /** Adds up times and instances that overlap, so that nothing counts twice. */
 
-import type { IncidentImpact } from '../../../core/domain/summary/incident-impact.ts';
-import { type IncidentSpan, type Length, lengthWithin } from '../../../core/domain/summary/incident-span.ts';
-import { mergePeriods } from '../../../core/domain/summary/intervals.ts';
-import type { Range } from '../../../core/http/request/range.ts';
-import type { ClusterTotals } from '../../../core/wire/incident-totals.ts';
+import type { IncidentImpact } from '#core/domain/summary/incident-impact.ts';
+import { type IncidentSpan, type Length, lengthWithin } from '#core/domain/summary/incident-span.ts';
+import { mergePeriods } from '#core/domain/summary/intervals.ts';
+import type { Range } from '#core/http/request/range.ts';
+import type { ClusterTotals } from '#core/wire/incident-totals.ts';
 
 /** Returns the time in the range that at least one span covers. One that flapped includes recoveries, so it is only an upper bound. */
 export function coveredTime(

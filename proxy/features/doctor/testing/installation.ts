@@ -3,8 +3,8 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { systemFiles } from '../../../core/config/files.ts';
-import { type ConfigResult, parseConfig } from '../../../core/config/parse-config.ts';
+import { systemFiles } from '#core/config/files.ts';
+import { type ConfigResult, parseConfig } from '#core/config/parse-config.ts';
 import type { DoctorTimeouts } from '../context.ts';
 import type { Lookup } from '../dns.ts';
 import { runChecks } from '../doctor.ts';

@@ -1,9 +1,9 @@
 /** Records the state of a member before its evacuation, for reboot detection and verification. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { instanceKey } from '../../../core/domain/instances/instance-events.ts';
-import { isRunningStatus } from '../../../core/domain/instances/instance.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { instanceKey } from '#core/domain/instances/instance-events.ts';
+import { isRunningStatus } from '#core/domain/instances/instance.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { listInstances } from './instances.ts';
 import { notResponding, readServer, readUptime } from './member-reads.ts';
 import type { Baseline } from './types.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { initialCephState, nextCephState } from '../../../core/cluster/ceph/collections.ts';
-import { NOW_MS, SECOND, online } from '../../../core/domain/testing/snapshots.ts';
-import type { Member } from '../../../core/wire/snapshot.ts';
-import { type CephScene, DEGRADED, cephResponses } from '../../../testing/ceph-metrics.ts';
+import { initialCephState, nextCephState } from '#core/cluster/ceph/collections.ts';
+import { NOW_MS, SECOND, online } from '#core/domain/testing/snapshots.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import { type CephScene, DEGRADED, cephResponses } from '#testing/ceph-metrics.ts';
 import { judgeCeph } from './ceph-gate.ts';
 
 function returned(agoMs: number): Member {

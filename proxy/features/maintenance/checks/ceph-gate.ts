@@ -1,13 +1,13 @@
 /** The gate that waits for Ceph to recover from the previous member's turn. */
 
-import { type CephState, isLate, nextCephState } from '../../../core/cluster/ceph/collections.ts';
-import { readCeph } from '../../../core/cluster/ceph/managers.ts';
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { clauseOf, predicateOf } from '../../../core/domain/problems/describe.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { isOpenProblem } from '../../../core/domain/problems/record.ts';
-import type { Gate } from '../../../core/wire/maintenance-run.ts';
-import type { ClusterSnapshot, Member } from '../../../core/wire/snapshot.ts';
+import { type CephState, isLate, nextCephState } from '#core/cluster/ceph/collections.ts';
+import { readCeph } from '#core/cluster/ceph/managers.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { clauseOf, predicateOf } from '#core/domain/problems/describe.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { isOpenProblem } from '#core/domain/problems/record.ts';
+import type { Gate } from '#core/wire/maintenance-run.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { GateResult } from './types.ts';
 
 const GATE = { id: 'ceph', label: 'Ceph is clean' };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import type { Sim } from '../../../sim/sim.ts';
-import { baselineOf, startCluster } from '../../../testing/polled-cluster.ts';
-import { waitFor } from '../../../testing/wait-for.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Sim } from '#sim/sim.ts';
+import { baselineOf, startCluster } from '#testing/polled-cluster.ts';
+import { waitFor } from '#testing/wait-for.ts';
 import { computeDowntime } from './downtime.ts';
 import { type Observation, addUpDowntime } from './instance-downtime.ts';
 import { takeInstanceReading } from './instances.ts';

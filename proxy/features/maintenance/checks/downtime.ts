@@ -1,11 +1,11 @@
 /** Reports the downtime of every instance that was running when its member's turn started. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { MIGRATED, instanceKey, instanceOf } from '../../../core/domain/instances/instance-events.ts';
-import { isRunningStatus } from '../../../core/domain/instances/instance.ts';
-import { UNKNOWN, compareInstances } from '../../../core/domain/instances/instance.ts';
-import type { LifecycleEvent } from '../../../core/wire/event.ts';
-import type { InstanceDowntime } from '../../../core/wire/maintenance-run.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { MIGRATED, instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
+import { isRunningStatus } from '#core/domain/instances/instance.ts';
+import { UNKNOWN, compareInstances } from '#core/domain/instances/instance.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { InstanceDowntime } from '#core/wire/maintenance-run.ts';
 import { type Observation, addUpDowntime } from './instance-downtime.ts';
 import { listInstances } from './instances.ts';
 import type { Baseline, SeenInstance, Turn } from './types.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { holdableClock } from '../../../sim/testing/holdable-clock.ts';
-import { startReceiver } from '../../../testing/http-receiver.ts';
-import { startCluster } from '../../../testing/polled-cluster.ts';
-import { waitFor } from '../../../testing/wait-for.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { holdableClock } from '#sim/testing/holdable-clock.ts';
+import { startReceiver } from '#testing/http-receiver.ts';
+import { startCluster } from '#testing/polled-cluster.ts';
+import { waitFor } from '#testing/wait-for.ts';
 import { evaluateGates, isSettling } from './gates.ts';
 import { buildPlan } from './plan.ts';
 

@@ -1,11 +1,11 @@
 /** Evaluates the conditions for evacuating a member, from freshly fetched data. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import type { Action, ActionPreview } from '../../../core/wire/action.ts';
-import type { Failure, Member } from '../../../core/wire/snapshot.ts';
-import { assess } from '../../actions/preview/assess.ts';
-import type { Context } from '../../actions/preview/findings.ts';
-import { assessAction, refusedPreview } from '../../actions/preview/preview.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { Action, ActionPreview } from '#core/wire/action.ts';
+import type { Failure, Member } from '#core/wire/snapshot.ts';
+import { assess } from '#features/actions/preview/assess.ts';
+import type { Context } from '#features/actions/preview/findings.ts';
+import { assessAction, refusedPreview } from '#features/actions/preview/preview.ts';
 import { quorumCauses } from './causes.ts';
 import { cephGates } from './ceph-gate.ts';
 import { gatingChecks, httpGate } from './http-gate.ts';

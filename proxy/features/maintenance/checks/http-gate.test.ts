@@ -2,10 +2,10 @@ import 'reflect-metadata';
 import { createServer } from 'node:http';
 import { SubjectAlternativeNameExtension } from '@peculiar/x509';
 import { expect, it } from 'vitest';
-import type { MaintenanceCheck } from '../../../core/config/config.ts';
-import { makePair } from '../../../core/config/testing/certificates.ts';
-import { DAY_MS } from '../../../core/domain/time.ts';
-import { listen, startReceiver } from '../../../testing/http-receiver.ts';
+import type { MaintenanceCheck } from '#core/config/config.ts';
+import { makePair } from '#core/config/testing/certificates.ts';
+import { DAY_MS } from '#core/domain/time.ts';
+import { listen, startReceiver } from '#testing/http-receiver.ts';
 import { httpGate } from './http-gate.ts';
 
 async function check(origin: string, options: Partial<MaintenanceCheck> = {}) {

@@ -1,9 +1,9 @@
 /** The gate for a configured HTTP check. Messages never contain the URL's path, credentials or the response. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import type { MaintenanceCheck } from '../../../core/config/config.ts';
-import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
-import { isPassingStatus, requestCheck } from '../../../core/outbound/check.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { MaintenanceCheck } from '#core/config/config.ts';
+import { isOutOfService } from '#core/domain/maintenance/maintenance.ts';
+import { isPassingStatus, requestCheck } from '#core/outbound/check.ts';
 import type { GateResult } from './types.ts';
 
 /** These statuses, like redirects, mean that the check is misconfigured. Waiting does not help. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { one, three, two } from '../../../core/domain/testing/reasons.ts';
-import { MINUTE, NOW_MS, blocked, evacuated, snapshotOf } from '../../../core/domain/testing/snapshots.ts';
-import type { Member } from '../../../core/wire/snapshot.ts';
+import { one, three, two } from '#core/domain/testing/reasons.ts';
+import { MINUTE, NOW_MS, blocked, evacuated, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { incidentGate } from './incident-gate.ts';
 
 const stateOf = (...members: Member[]) =>

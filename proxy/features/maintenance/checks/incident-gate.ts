@@ -1,14 +1,14 @@
 /** The gate that requires a healthy cluster. */
 
-import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
-import { shapeOf } from '../../../core/domain/members/member-status.ts';
-import type { Detected } from '../../../core/domain/problems/finding.ts';
-import { serverMessages } from '../../../core/domain/problems/kinds/unknown-status.ts';
-import { namesWithBe } from '../../../core/domain/problems/phrases.ts';
-import { openProblems, reasonsOf } from '../../../core/domain/problems/reasons.ts';
-import { situationOf } from '../../../core/domain/problems/situation.ts';
-import type { ClusterSnapshot, Failure, Member } from '../../../core/wire/snapshot.ts';
-import type { Reason, ReasonCode } from '../../../core/wire/verdict.ts';
+import { isOutOfService } from '#core/domain/maintenance/maintenance.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import type { Detected } from '#core/domain/problems/finding.ts';
+import { serverMessages } from '#core/domain/problems/kinds/unknown-status.ts';
+import { namesWithBe } from '#core/domain/problems/phrases.ts';
+import { openProblems, reasonsOf } from '#core/domain/problems/reasons.ts';
+import { situationOf } from '#core/domain/problems/situation.ts';
+import type { ClusterSnapshot, Failure, Member } from '#core/wire/snapshot.ts';
+import type { Reason, ReasonCode } from '#core/wire/verdict.ts';
 import { absenceOf } from './causes.ts';
 import { notResponding } from './member-reads.ts';
 import type { GateResult } from './types.ts';

@@ -1,12 +1,12 @@
 /** Lists instances with the actions certificate, because the monitoring certificate may not see them. */
 
 import { z } from 'zod';
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { instanceKey } from '../../../core/domain/instances/instance-events.ts';
-import { responseListOf, stringMap, text } from '../../../core/lxd/read/read.ts';
-import type { Result } from '../../../core/util/result.ts';
-import type { Failure } from '../../../core/wire/snapshot.ts';
-import { ORIGIN_KEY, at } from '../../actions/requests.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { instanceKey } from '#core/domain/instances/instance-events.ts';
+import { responseListOf, stringMap, text } from '#core/lxd/read/read.ts';
+import type { Result } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
+import { ORIGIN_KEY, at } from '#features/actions/requests.ts';
 import { readerOf } from './member-reads.ts';
 import type { Baseline, SeenInstance, InstanceReading } from './types.ts';
 

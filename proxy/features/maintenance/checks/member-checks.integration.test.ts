@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { HOUR_MS } from '../../../core/domain/time.ts';
-import { baselineOf, startCluster } from '../../../testing/polled-cluster.ts';
-import { waitFor } from '../../../testing/wait-for.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import { baselineOf, startCluster } from '#testing/polled-cluster.ts';
+import { waitFor } from '#testing/wait-for.ts';
 import { checkReadiness } from './readiness.ts';
 import { detectReboot } from './reboot.ts';
 import { detectBlockingUpgrade } from './upgrade.ts';

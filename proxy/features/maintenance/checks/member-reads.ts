@@ -1,24 +1,20 @@
 /** Reads the current state of single members with the actions certificate. */
 
 import { z } from 'zod';
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { failureLabel, hasNoRoute } from '../../../core/domain/members/member-status.ts';
-import { isTrue } from '../../../core/domain/placement/instance.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { RESOURCE_LABELS } from '../../../core/domain/resources/unavailable.ts';
-import type { LxdClient } from '../../../core/lxd/client.ts';
-import {
-  type ResourceRef,
-  fetchIsUnavailable,
-  fetchManagedNetworks,
-} from '../../../core/lxd/read/availability.ts';
-import { type ServerInfo, fetchServer } from '../../../core/lxd/read/cluster.ts';
-import { read, responseListOf, stringMap } from '../../../core/lxd/read/read.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
-import type { Failure } from '../../../core/wire/snapshot.ts';
-import { type Acting, NO_CERTIFICATE, actAs } from '../../actions/acting.ts';
-import { at } from '../../actions/requests.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { failureLabel, hasNoRoute } from '#core/domain/members/member-status.ts';
+import { isTrue } from '#core/domain/placement/instance.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { RESOURCE_LABELS } from '#core/domain/resources/unavailable.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { type ResourceRef, fetchIsUnavailable, fetchManagedNetworks } from '#core/lxd/read/availability.ts';
+import { type ServerInfo, fetchServer } from '#core/lxd/read/cluster.ts';
+import { read, responseListOf, stringMap } from '#core/lxd/read/read.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
+import { type Acting, NO_CERTIFICATE, actAs } from '#features/actions/acting.ts';
+import { at } from '#features/actions/requests.ts';
 import type { StepCheck } from './types.ts';
 
 /** The cluster's calls apply their own deadline. */

@@ -1,16 +1,16 @@
 /** Builds the plan that an operator reviews before starting a run. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import type { MaintenanceCheck } from '../../../core/config/config.ts';
-import { isLeader } from '../../../core/domain/database/roles.ts';
-import { shapeOf } from '../../../core/domain/members/member-status.ts';
-import { isStandalone } from '../../../core/domain/members/standalone.ts';
-import { namesWithBe } from '../../../core/domain/problems/phrases.ts';
-import { poolsOnCeph } from '../../../core/domain/resources/ceph.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
-import type { MaintenancePlan } from '../../../core/wire/maintenance-run.ts';
-import type { Failure, LxdMember, Member, PoolTotal } from '../../../core/wire/snapshot.ts';
-import { listNames } from '../../actions/preview/findings.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { MaintenanceCheck } from '#core/config/config.ts';
+import { isLeader } from '#core/domain/database/roles.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { namesWithBe } from '#core/domain/problems/phrases.ts';
+import { poolsOnCeph } from '#core/domain/resources/ceph.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { MaintenancePlan } from '#core/wire/maintenance-run.ts';
+import type { Failure, LxdMember, Member, PoolTotal } from '#core/wire/snapshot.ts';
+import { listNames } from '#features/actions/preview/findings.ts';
 import { clearsByItself, surveyCluster } from './gates.ts';
 
 type Roles = Pick<LxdMember, 'server_name' | 'roles'>;

@@ -1,15 +1,15 @@
 /** The gates that follow from the evacuation preview: quorum, capacity, operations and Rollcall's own host. */
 
-import { isFinal } from '../../../core/domain/activity/operation.ts';
-import { isVoter, mayVote } from '../../../core/domain/database/roles.ts';
-import { instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { isInError, isRunning } from '../../../core/domain/placement/instance.ts';
-import type { Plan, PlannedInstance } from '../../../core/domain/placement/types.ts';
-import { namesWithBe } from '../../../core/domain/problems/phrases.ts';
-import type { InstanceOutcome } from '../../../core/wire/instance-plan.ts';
-import type { Member } from '../../../core/wire/snapshot.ts';
-import type { Assessment } from '../../actions/preview/assess.ts';
-import { SESSIONS } from '../../actions/preview/conflicts.ts';
+import { isFinal } from '#core/domain/activity/operation.ts';
+import { isVoter, mayVote } from '#core/domain/database/roles.ts';
+import { instanceId, instanceLabel } from '#core/domain/instances/instance.ts';
+import { isInError, isRunning } from '#core/domain/placement/instance.ts';
+import type { Plan, PlannedInstance } from '#core/domain/placement/types.ts';
+import { namesWithBe } from '#core/domain/problems/phrases.ts';
+import type { InstanceOutcome } from '#core/wire/instance-plan.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { Assessment } from '#features/actions/preview/assess.ts';
+import { SESSIONS } from '#features/actions/preview/conflicts.ts';
 import {
   type Context,
   type Effect,
@@ -18,11 +18,11 @@ import {
   plain,
   visibilityEffects,
   warning,
-} from '../../actions/preview/findings.ts';
-import { inErrorEffects } from '../../actions/preview/in-error.ts';
-import { causeKey, memoryEffect } from '../../actions/preview/plan-effects.ts';
-import { evacuationQuorum } from '../../actions/preview/quorum.ts';
-import { roundTripEffects } from '../../actions/preview/round-trip.ts';
+} from '#features/actions/preview/findings.ts';
+import { inErrorEffects } from '#features/actions/preview/in-error.ts';
+import { causeKey, memoryEffect } from '#features/actions/preview/plan-effects.ts';
+import { evacuationQuorum } from '#features/actions/preview/quorum.ts';
+import { roundTripEffects } from '#features/actions/preview/round-trip.ts';
 import { causesOfRisks } from '../overrides.ts';
 import { quorumCauses } from './causes.ts';
 import type { GateResult } from './types.ts';

@@ -1,11 +1,11 @@
 /** Checks whether an evacuated member can be restored. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { isLeader } from '../../../core/domain/database/roles.ts';
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { isRunning, isStartProtected } from '../../../core/domain/placement/instance.ts';
-import { listNames } from '../../actions/preview/findings.ts';
-import { readBackups } from '../../actions/preview/read-backups.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { isLeader } from '#core/domain/database/roles.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { isRunning, isStartProtected } from '#core/domain/placement/instance.ts';
+import { listNames } from '#features/actions/preview/findings.ts';
+import { readBackups } from '#features/actions/preview/read-backups.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
 import type { StepCheck } from './types.ts';
 

@@ -3,14 +3,14 @@
  * that need the database hang in the very situations that they must detect.
  */
 
-import { allReportedOffline, quorumWithout, votersOf } from '../../../core/domain/conditions.ts';
-import { assessQuorum, mayBeElecting } from '../../../core/domain/database/quorum.ts';
-import { isLeader, isVoter } from '../../../core/domain/database/roles.ts';
-import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
-import { hasNoRoute, shapeOf } from '../../../core/domain/members/member-status.ts';
-import { ELECTION_LIMIT_MS } from '../../../core/domain/server-timings.ts';
-import type { Gate } from '../../../core/wire/maintenance-run.ts';
-import type { ClusterSnapshot, Member } from '../../../core/wire/snapshot.ts';
+import { allReportedOffline, quorumWithout, votersOf } from '#core/domain/conditions.ts';
+import { assessQuorum, mayBeElecting } from '#core/domain/database/quorum.ts';
+import { isLeader, isVoter } from '#core/domain/database/roles.ts';
+import { isOutOfService } from '#core/domain/maintenance/maintenance.ts';
+import { hasNoRoute, shapeOf } from '#core/domain/members/member-status.ts';
+import { ELECTION_LIMIT_MS } from '#core/domain/server-timings.ts';
+import type { Gate } from '#core/wire/maintenance-run.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { absenceOf, quorumCauses } from './causes.ts';
 import { cephRebootGates } from './ceph-gate.ts';
 

@@ -1,7 +1,7 @@
 /** Detects a reboot by comparing a member with its baseline, so the reboot itself need not be observed. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { SECOND_MS } from '../../../core/domain/time.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
 import { readServer, readUptime } from './member-reads.ts';
 import type { Baseline, Reboot } from './types.ts';
 

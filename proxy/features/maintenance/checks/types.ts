@@ -1,7 +1,7 @@
 /** The values that the checks of a rolling maintenance run exchange with the engine. */
 
 import { z } from 'zod';
-import type { Gate, RunMember } from '../../../core/wire/maintenance-run.ts';
+import type { Gate, RunMember } from '#core/wire/maintenance-run.ts';
 
 /** `isTransient` marks a gate that is expected to pass within seconds, without the operator's help. */
 export type GateResult = Gate & {

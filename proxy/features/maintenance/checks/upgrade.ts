@@ -1,11 +1,11 @@
 /** Detects a package upgrade that blocks the cluster until every member has it. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { isFresh } from '../../../core/domain/freshness.ts';
-import { productName } from '../../../core/domain/members/member-status.ts';
-import { membersIn } from '../../../core/domain/members/upgrade-roles.ts';
-import type { Member } from '../../../core/wire/snapshot.ts';
-import { listNames } from '../../actions/preview/findings.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { isFresh } from '#core/domain/freshness.ts';
+import { productName } from '#core/domain/members/member-status.ts';
+import { membersIn } from '#core/domain/members/upgrade-roles.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import { listNames } from '#features/actions/preview/findings.ts';
 
 const namesOf = (members: readonly Member[]): string =>
   listNames(members.map(({ server_name }) => server_name));

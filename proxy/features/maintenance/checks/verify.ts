@@ -1,10 +1,10 @@
 /** Verifies that a restored member is as it was before its evacuation. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { instanceKey } from '../../../core/domain/instances/instance-events.ts';
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { isRunningStatus } from '../../../core/domain/instances/instance.ts';
-import { listNames } from '../../actions/preview/findings.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { instanceKey } from '#core/domain/instances/instance-events.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { isRunningStatus } from '#core/domain/instances/instance.ts';
+import { listNames } from '#features/actions/preview/findings.ts';
 import { listInstances } from './instances.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
 import type { Baseline, StepCheck } from './types.ts';

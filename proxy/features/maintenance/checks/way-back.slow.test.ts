@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startCluster } from '../../../testing/polled-cluster.ts';
+import { startCluster } from '#testing/polled-cluster.ts';
 import { buildPlan } from './plan.ts';
 import { checkReadiness } from './readiness.ts';
 

@@ -2,15 +2,15 @@
 
 import { resolve } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
-import type { CommandArgs } from '../../../core/cli/command-line.ts';
-import { localAddressOf } from '../../../core/cli/health.ts';
-import type { Config } from '../../../core/config/config.ts';
-import { type Environment, read } from '../../../core/config/environment.ts';
-import { type Files, readText } from '../../../core/config/files.ts';
-import type { ConfigResult } from '../../../core/config/parse-config.ts';
-import { formatListen } from '../../../core/config/values.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { err, ok, type Result } from '../../../core/util/result.ts';
+import type { CommandArgs } from '#core/cli/command-line.ts';
+import { localAddressOf } from '#core/cli/health.ts';
+import type { Config } from '#core/config/config.ts';
+import { type Environment, read } from '#core/config/environment.ts';
+import { type Files, readText } from '#core/config/files.ts';
+import type { ConfigResult } from '#core/config/parse-config.ts';
+import { formatListen } from '#core/config/values.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { err, ok, type Result } from '#core/util/result.ts';
 
 /** Contains the token. Never log this object. */
 export type Connection = {

@@ -1,17 +1,12 @@
 /** Formats plans and runs for a terminal. Each line is escaped, so that cluster text cannot add lines. */
 
-import { toColumns } from '../../../core/cli/history/columns.ts';
-import { HOST_LABELS, holdReason } from '../../../core/domain/maintenance/maintenance-run.ts';
-import { formatPreciseDuration } from '../../../core/domain/text/duration.ts';
-import { formatUtcTimestamp } from '../../../core/domain/text/utc.ts';
-import { escapeControlCharacters, formatLines } from '../../../core/util/escape-control-characters.ts';
-import type {
-  Gate,
-  InstanceDowntime,
-  MaintenancePlan,
-  MaintenanceRun,
-} from '../../../core/wire/maintenance-run.ts';
-import type { MaintenanceStep } from '../../../core/wire/maintenance-summary.ts';
+import { toColumns } from '#core/cli/history/columns.ts';
+import { HOST_LABELS, holdReason } from '#core/domain/maintenance/maintenance-run.ts';
+import { formatPreciseDuration } from '#core/domain/text/duration.ts';
+import { formatUtcTimestamp } from '#core/domain/text/utc.ts';
+import { escapeControlCharacters, formatLines } from '#core/util/escape-control-characters.ts';
+import type { Gate, InstanceDowntime, MaintenancePlan, MaintenanceRun } from '#core/wire/maintenance-run.ts';
+import type { MaintenanceStep } from '#core/wire/maintenance-summary.ts';
 import { plannedInterruptions } from '../rules/interruptions.ts';
 
 const STEPS: Record<MaintenanceStep, string> = {

@@ -2,20 +2,20 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
-import type { CommandArgs } from '../../../core/cli/command-line.ts';
-import type { CommandName } from '../../../core/cli/commands.ts';
-import { EXIT, type Output, errorOutput, successOutput } from '../../../core/cli/output.ts';
-import { isLoopback, parseDuration } from '../../../core/config/values.ts';
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../../core/domain/time.ts';
-import { formatLines } from '../../../core/util/escape-control-characters.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import type { Result } from '../../../core/util/result.ts';
+import type { CommandArgs } from '#core/cli/command-line.ts';
+import type { CommandName } from '#core/cli/commands.ts';
+import { EXIT, type Output, errorOutput, successOutput } from '#core/cli/output.ts';
+import { isLoopback, parseDuration } from '#core/config/values.ts';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import { formatLines } from '#core/util/escape-control-characters.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import type { Result } from '#core/util/result.ts';
 import {
   type MaintenanceCommand,
   MaintenanceCommandName,
   MaintenanceRun,
-} from '../../../core/wire/maintenance-run.ts';
-import type { MaintenanceStep } from '../../../core/wire/maintenance-summary.ts';
+} from '#core/wire/maintenance-run.ts';
+import type { MaintenanceStep } from '#core/wire/maintenance-summary.ts';
 import { type ApiClient, type ApiFailure, createApiClient } from './api-client.ts';
 import { type Connection, type ConnectionSources, resolveConnection } from './connection.ts';
 import { formatJson, formatRun } from './format.ts';

@@ -1,10 +1,10 @@
 /** Names what a maintenance plan interrupts: running instances, and Rollcall itself. */
 
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { isRunning } from '../../../core/domain/placement/instance.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import type { InstanceOutcome } from '../../../core/wire/instance-plan.ts';
-import type { MaintenancePlan } from '../../../core/wire/maintenance-run.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { isRunning } from '#core/domain/placement/instance.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import type { InstanceOutcome } from '#core/wire/instance-plan.ts';
+import type { MaintenancePlan } from '#core/wire/maintenance-run.ts';
 
 /** Worst first. An instance that the evacuation leaves running goes down with its host. */
 const GROUPS: readonly { label: string; outcomes: readonly InstanceOutcome[]; maxNames: number }[] = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { GIB, instance } from '../../../core/domain/placement/testing/state.ts';
+import { GIB, instance } from '#core/domain/placement/testing/state.ts';
 import { Resilience } from '../wire/resilience.ts';
 import { assessResilience } from './assess.ts';
 import { healing, host, hosts, inputOf, remote } from './testing/inputs.ts';

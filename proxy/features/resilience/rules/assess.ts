@@ -1,8 +1,8 @@
 /** Predicts the failure of each member and failure domain, and derives advice from the results. */
 
-import { UNKNOWN } from '../../../core/domain/instances/instance.ts';
-import { isRunning } from '../../../core/domain/placement/instance.ts';
-import { memoryNeedOf } from '../../../core/domain/placement/memory.ts';
+import { UNKNOWN } from '#core/domain/instances/instance.ts';
+import { isRunning } from '#core/domain/placement/instance.ts';
+import { memoryNeedOf } from '#core/domain/placement/memory.ts';
 import type { FailureScenario, MemberCapacity } from '../wire/resilience.ts';
 import { indexCluster, type IndexedCluster } from './cluster.ts';
 import { predictScenario, quorumAfter } from './failure.ts';

@@ -1,8 +1,8 @@
 /** Indexes the input once, so that predicting a failure only visits the instances of the failed members. */
 
-import { type PlacementRules, rulesFor } from '../../../core/domain/placement/rules.ts';
-import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
-import { placementGroupOf } from '../../actions/rules/placement-groups.ts';
+import { type PlacementRules, rulesFor } from '#core/domain/placement/rules.ts';
+import type { PlacementInstance } from '#core/domain/placement/types.ts';
+import { placementGroupOf } from '#features/actions/rules/placement-groups.ts';
 import type { Healing } from '../wire/resilience.ts';
 import { type Mobility, mobilityOf } from './mobility.ts';
 import type { ResilienceInput } from './types.ts';

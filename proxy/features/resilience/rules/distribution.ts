@@ -3,8 +3,8 @@
  * moves and any resolution of ties.
  */
 
-import { parallelMovesOn } from '../../actions/rules/order.ts';
-import { maxMovesByMember } from '../../actions/rules/targets.ts';
+import { parallelMovesOn } from '#features/actions/rules/order.ts';
+import { maxMovesByMember } from '#features/actions/rules/targets.ts';
 import type { IndexedCluster } from './cluster.ts';
 import type { Move } from './moves.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { GIB, instance } from '../../../core/domain/placement/testing/state.ts';
+import { GIB, instance } from '#core/domain/placement/testing/state.ts';
 import { predictFailure } from './failure.ts';
 import { healing, host, hosts, inputOf, remote } from './testing/inputs.ts';
 import type { ResilienceInput } from './types.ts';

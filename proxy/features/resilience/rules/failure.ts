@@ -1,6 +1,6 @@
 /** Predicts what happens if the hosts of some members fail, in addition to those that are already down. */
 
-import { quorumWithout } from '../../../core/domain/conditions.ts';
+import { quorumWithout } from '#core/domain/conditions.ts';
 import type { FailureScenario } from '../wire/resilience.ts';
 import { type IndexedCluster, indexCluster } from './cluster.ts';
 import { type Effects, withHealing, withoutHealing } from './healing.ts';

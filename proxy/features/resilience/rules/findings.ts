@@ -1,9 +1,9 @@
 /** Advice on making the cluster more resilient. Findings never change the verdict. */
 
-import { productName } from '../../../core/domain/members/member-status.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { counted } from '../../../core/domain/summary/phrases.ts';
-import { clientOf, commandWithName } from '../../../core/domain/text/shell.ts';
+import { productName } from '#core/domain/members/member-status.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
+import { clientOf, commandWithName } from '#core/domain/text/shell.ts';
 import type { FailureScenario, ResilienceFinding } from '../wire/resilience.ts';
 import type { IndexedCluster } from './cluster.ts';
 import { leaderCrashFindings } from './leader-crash.ts';

@@ -1,18 +1,18 @@
 /** Predicts the outcome for each running instance of the failed members, with and without healing. */
 
-import { UNKNOWN, instanceLabel } from '../../../core/domain/instances/instance.ts';
+import { UNKNOWN, instanceLabel } from '#core/domain/instances/instance.ts';
 import {
   START_PROTECTED_REASON,
   isRunning,
   isStartProtected,
   poolsOf,
   shouldAutostart,
-} from '../../../core/domain/placement/instance.ts';
-import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { ownMode } from '../../actions/rules/method.ts';
-import { hostDeviceCaveat, localVolumeObstacle } from '../../actions/rules/obstacles.ts';
-import { placementGroupOf } from '../../actions/rules/placement-groups.ts';
+} from '#core/domain/placement/instance.ts';
+import type { PlacementInstance } from '#core/domain/placement/types.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { ownMode } from '#features/actions/rules/method.ts';
+import { hostDeviceCaveat, localVolumeObstacle } from '#features/actions/rules/obstacles.ts';
+import { placementGroupOf } from '#features/actions/rules/placement-groups.ts';
 import type { DownCause, InstanceImpact, Overload } from '../wire/resilience.ts';
 import type { IndexedCluster } from './cluster.ts';
 import { distribute } from './distribution.ts';

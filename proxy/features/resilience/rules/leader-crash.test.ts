@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { instance } from '../../../core/domain/placement/testing/state.ts';
+import { instance } from '#core/domain/placement/testing/state.ts';
 import { assessResilience } from './assess.ts';
 import { predictFailure } from './failure.ts';
 import { healing, host, hosts, inputOf, remote } from './testing/inputs.ts';

@@ -4,9 +4,9 @@
  * the crash only if it is optional or its path also exists on the leader, which the API does not reveal.
  */
 
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { crashPreventionCommand, crashesDaemon } from '../../actions/rules/method.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { crashPreventionCommand, crashesDaemon } from '#features/actions/rules/method.ts';
 import type { FailureScenario, ResilienceFinding } from '../wire/resilience.ts';
 import type { IndexedCluster } from './cluster.ts';
 

@@ -1,9 +1,9 @@
 /** Lists the factors that the prediction could not take into account. */
 
-import { isRunning } from '../../../core/domain/placement/instance.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { counted } from '../../../core/domain/summary/phrases.ts';
-import { placementGroupOf } from '../../actions/rules/placement-groups.ts';
+import { isRunning } from '#core/domain/placement/instance.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
+import { placementGroupOf } from '#features/actions/rules/placement-groups.ts';
 import type { MemberCapacity } from '../wire/resilience.ts';
 import type { IndexedCluster } from './cluster.ts';
 import type { ResilienceMember } from './types.ts';

@@ -1,10 +1,10 @@
 /** Decides whether healing can move an instance at all, regardless of the available targets. */
 
-import { isRootDisk } from '../../../core/domain/placement/instance.ts';
-import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
-import type { PlacementInstance, PlacementState } from '../../../core/domain/placement/types.ts';
-import { methodOf, ownMode } from '../../actions/rules/method.ts';
-import { localVolumeObstacle } from '../../actions/rules/obstacles.ts';
+import { isRootDisk } from '#core/domain/placement/instance.ts';
+import type { PlacementRules } from '#core/domain/placement/rules.ts';
+import type { PlacementInstance, PlacementState } from '#core/domain/placement/types.ts';
+import { methodOf, ownMode } from '#features/actions/rules/method.ts';
+import { localVolumeObstacle } from '#features/actions/rules/obstacles.ts';
 import type { DownCause } from '../wire/resilience.ts';
 
 export type Mobility = {

@@ -1,14 +1,10 @@
 /** Finds the members that healing can move each instance of the failed members to. */
 
-import { planned } from '../../../core/domain/placement/instance.ts';
-import type {
-  PlacementInstance,
-  PlacementState,
-  PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
-import { type Candidates, candidatesFor, clusterGroupOf } from '../../actions/rules/eligibility.ts';
-import { inServerOrder } from '../../actions/rules/order.ts';
-import { applyPlacementGroup, placementGroupOf } from '../../actions/rules/placement-groups.ts';
+import { planned } from '#core/domain/placement/instance.ts';
+import type { PlacementInstance, PlacementState, PlannedInstance } from '#core/domain/placement/types.ts';
+import { type Candidates, candidatesFor, clusterGroupOf } from '#features/actions/rules/eligibility.ts';
+import { inServerOrder } from '#features/actions/rules/order.ts';
+import { applyPlacementGroup, placementGroupOf } from '#features/actions/rules/placement-groups.ts';
 import { type IndexedCluster, placementGroupKey } from './cluster.ts';
 import type { Mobility } from './mobility.ts';
 

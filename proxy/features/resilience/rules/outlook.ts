@@ -1,6 +1,6 @@
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { instanceCount, nameList } from '../../../core/domain/problems/phrases.ts';
-import { paragraph } from '../../../core/domain/text/clause.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { instanceCount, nameList } from '#core/domain/problems/phrases.ts';
+import { paragraph } from '#core/domain/text/clause.ts';
 import type { FailureOutcome, FailureScenario } from '../wire/resilience.ts';
 import { conditionOf, conjugate, downCount } from './sentences.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the members that run out of memory when healing starts instances on them. */
 
-import { memoryNeededBy, memorySupplyOf, usesHugePages } from '../../../core/domain/placement/memory.ts';
+import { memoryNeededBy, memorySupplyOf, usesHugePages } from '#core/domain/placement/memory.ts';
 import type { Overload } from '../wire/resilience.ts';
 import type { IndexedCluster } from './cluster.ts';
 import type { Distribution } from './distribution.ts';

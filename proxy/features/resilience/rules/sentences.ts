@@ -1,7 +1,7 @@
 /** Summarizes predicted failures in words. */
 
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { counted } from '../../../core/domain/summary/phrases.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
 import type { DownCause, FailureOutcome, FailureScenario, Overload } from '../wire/resilience.ts';
 
 const CAUSE_LABELS: Readonly<Record<DownCause, string>> = {

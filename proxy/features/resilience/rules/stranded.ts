@@ -1,13 +1,13 @@
 /** Finds running instances that no other member could receive, even if all members were online. */
 
-import { instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { isRunning } from '../../../core/domain/placement/instance.ts';
-import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { clientOf, commandWithName } from '../../../core/domain/text/shell.ts';
-import type { Exclusion } from '../../actions/rules/eligibility.ts';
-import { methodOf } from '../../actions/rules/method.ts';
-import { applyPlacementGroup, placementGroupOf } from '../../actions/rules/placement-groups.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { isRunning } from '#core/domain/placement/instance.ts';
+import type { PlacementInstance } from '#core/domain/placement/types.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { clientOf, commandWithName } from '#core/domain/text/shell.ts';
+import type { Exclusion } from '#features/actions/rules/eligibility.ts';
+import { methodOf } from '#features/actions/rules/method.ts';
+import { applyPlacementGroup, placementGroupOf } from '#features/actions/rules/placement-groups.ts';
 import type { ResilienceFinding } from '../wire/resilience.ts';
 import type { IndexedCluster } from './cluster.ts';
 import { createCandidateLookup } from './moves.ts';

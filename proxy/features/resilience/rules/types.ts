@@ -1,7 +1,7 @@
 /** Input and output types of the failure prediction. */
 
-import type { Vote } from '../../../core/domain/conditions.ts';
-import type { PlacementMember, PlacementState } from '../../../core/domain/placement/types.ts';
+import type { Vote } from '#core/domain/conditions.ts';
+import type { PlacementMember, PlacementState } from '#core/domain/placement/types.ts';
 import type { Healing, Resilience, ScenarioDetail } from '../wire/resilience.ts';
 
 export type ResilienceMember = PlacementMember & {

@@ -1,10 +1,10 @@
 /** What 100% of a member's metric was over time. Adding capacity is a common end of an incident. */
 
-import { type Metric, poolOfMetric } from '../../../core/domain/resources/metrics.ts';
-import { decodeFacts } from '../../../core/history/read/decode.ts';
-import { unwrap } from '../../../core/history/read/store-reads.ts';
-import type { Fact, HistoryStore } from '../../../core/history/store.ts';
-import type { Range } from '../../../core/http/request/range.ts';
+import { type Metric, poolOfMetric } from '#core/domain/resources/metrics.ts';
+import { decodeFacts } from '#core/history/read/decode.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import type { Fact, HistoryStore } from '#core/history/store.ts';
+import type { Range } from '#core/http/request/range.ts';
 
 export type Capacity = (atMs: number) => number;
 

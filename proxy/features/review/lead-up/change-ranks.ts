@@ -1,10 +1,10 @@
 /** Chooses the earlier changes that an incident lists, and counts the rest. */
 
-import { hasNoEffect } from '../../../core/domain/activity/format-event.ts';
-import { actorOf } from '../../../core/domain/activity/operator.ts';
-import { counted } from '../../../core/domain/summary/phrases.ts';
-import type { LifecycleEvent } from '../../../core/wire/event.ts';
-import type { EarlierChange, OtherChanges } from '../../../core/wire/review.ts';
+import { hasNoEffect } from '#core/domain/activity/format-event.ts';
+import { actorOf } from '#core/domain/activity/operator.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { EarlierChange, OtherChanges } from '#core/wire/review.ts';
 import type { Concerns } from './concerns.ts';
 import { type EventGroup, entityOf } from './event-groups.ts';
 

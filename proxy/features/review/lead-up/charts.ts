@@ -1,23 +1,23 @@
 /** Chooses and reads the charts of an incident's subjects. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { type Metric, poolMetric } from '../../../core/domain/resources/metrics.ts';
-import { poolSpacesOf } from '../../../core/domain/resources/pools.ts';
-import { leadUpBounds, subjectKey, subjectsOf } from '../../../core/domain/summary/lead-up.ts';
-import { HOUR_MS } from '../../../core/domain/time.ts';
-import { catchStoreErrors, unwrap } from '../../../core/history/read/store-reads.ts';
-import type { HistoryStore, UsagePoint } from '../../../core/history/store.ts';
-import type { Range } from '../../../core/http/request/range.ts';
-import type { Incident, ProblemSubject } from '../../../core/wire/incident.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { type Metric, poolMetric } from '#core/domain/resources/metrics.ts';
+import { poolSpacesOf } from '#core/domain/resources/pools.ts';
+import { leadUpBounds, subjectKey, subjectsOf } from '#core/domain/summary/lead-up.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
+import type { HistoryStore, UsagePoint } from '#core/history/store.ts';
+import type { Range } from '#core/http/request/range.ts';
+import type { Incident, ProblemSubject } from '#core/wire/incident.ts';
 import type {
   LeadUpChart,
   LeadUpLine,
   LeadUpRange,
   LeadUpResponse,
   TopInstance,
-} from '../../../core/wire/lead-up.ts';
-import type { ClusterSnapshot, PartState } from '../../../core/wire/snapshot.ts';
+} from '#core/wire/lead-up.ts';
+import type { ClusterSnapshot, PartState } from '#core/wire/snapshot.ts';
 import { readCapacity } from './capacity.ts';
 import { readFigures } from './figures.ts';
 import { type HostedUsage, READING_LAG_MS, topByCpu, topByMemory } from './top-instances.ts';

@@ -1,16 +1,16 @@
 /** Decides which events and changes concern the subjects of an incident. */
 
-import { usesProfile } from '../../../core/domain/edits/attribution.ts';
-import { instanceKey, instanceOf } from '../../../core/domain/instances/instance-events.ts';
-import { isWatched, type WatchRules } from '../../../core/domain/instances/instance-watch.ts';
-import { instanceLabel } from '../../../core/domain/instances/instance.ts';
-import { decodePathSegment } from '../../../core/domain/text/path-segment.ts';
-import type { HistoryReader } from '../../../core/history/history.ts';
-import { unwrap } from '../../../core/history/read/store-reads.ts';
-import type { LifecycleEvent } from '../../../core/wire/event.ts';
-import type { ProblemSubject } from '../../../core/wire/incident.ts';
-import type { InstanceRef } from '../../../core/wire/instance-problem.ts';
-import type { Instance } from '../../../core/wire/instance.ts';
+import { usesProfile } from '#core/domain/edits/attribution.ts';
+import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
+import { isWatched, type WatchRules } from '#core/domain/instances/instance-watch.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { decodePathSegment } from '#core/domain/text/path-segment.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import type { ActionEvent } from '../actions.ts';
 
 export type Concerns = {

@@ -1,19 +1,15 @@
 /** Reduces lifecycle events, oldest first, to one line for each thing that was done. */
 
-import { distinctActivity } from '../../../core/domain/activity/distinct.ts';
-import { hasNoEffect } from '../../../core/domain/activity/format-event.ts';
-import { actorOf } from '../../../core/domain/activity/operator.ts';
-import { PROFILE_UPDATED } from '../../../core/domain/edits/attribution.ts';
-import { MIGRATED, STOP_EVENTS } from '../../../core/domain/instances/instance-events.ts';
-import {
-  hasRequestor,
-  instanceNamesOf,
-  hasSucceeded,
-} from '../../../core/domain/instances/instance-requests.ts';
-import { decodePathSegment } from '../../../core/domain/text/path-segment.ts';
-import { MINUTE_MS, SECOND_MS } from '../../../core/domain/time.ts';
-import type { LifecycleEvent } from '../../../core/wire/event.ts';
-import type { Operation } from '../../../core/wire/operation.ts';
+import { distinctActivity } from '#core/domain/activity/distinct.ts';
+import { hasNoEffect } from '#core/domain/activity/format-event.ts';
+import { actorOf } from '#core/domain/activity/operator.ts';
+import { PROFILE_UPDATED } from '#core/domain/edits/attribution.ts';
+import { MIGRATED, STOP_EVENTS } from '#core/domain/instances/instance-events.ts';
+import { hasRequestor, instanceNamesOf, hasSucceeded } from '#core/domain/instances/instance-requests.ts';
+import { decodePathSegment } from '#core/domain/text/path-segment.ts';
+import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { COPY_EVENT } from './concerns.ts';
 
 /** Newest first. */

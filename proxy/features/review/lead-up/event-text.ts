@@ -1,17 +1,12 @@
 /** Words a group of events as one line of the lead-up. The author comes first if there is one. */
 
-import {
-  describeEvents,
-  hasNoEffect,
-  nameOf,
-  parseAction,
-} from '../../../core/domain/activity/format-event.ts';
-import { actorClause, actorOf } from '../../../core/domain/activity/operator.ts';
-import { describeEdit } from '../../../core/domain/edits/differences.ts';
-import { MIGRATED, instanceOf } from '../../../core/domain/instances/instance-events.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { capitalize, leading } from '../../../core/domain/text/clause.ts';
-import type { ChangePart } from '../../../core/wire/review.ts';
+import { describeEvents, hasNoEffect, nameOf, parseAction } from '#core/domain/activity/format-event.ts';
+import { actorClause, actorOf } from '#core/domain/activity/operator.ts';
+import { describeEdit } from '#core/domain/edits/differences.ts';
+import { MIGRATED, instanceOf } from '#core/domain/instances/instance-events.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { capitalize, leading } from '#core/domain/text/clause.ts';
+import type { ChangePart } from '#core/wire/review.ts';
 import type { EventGroup } from './event-groups.ts';
 
 const OBJECTS: ReadonlyMap<string, string> = new Map([

@@ -1,9 +1,9 @@
 /** Finds the first and the last value that were measured before an incident. */
 
-import { HOUR_MS, MINUTE_MS } from '../../../core/domain/time.ts';
-import type { Range } from '../../../core/http/request/range.ts';
-import type { Problem } from '../../../core/wire/incident.ts';
-import type { FigureBasis, LeadUpLine } from '../../../core/wire/lead-up.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { Range } from '#core/http/request/range.ts';
+import type { Problem } from '#core/wire/incident.ts';
+import type { FigureBasis, LeadUpLine } from '#core/wire/lead-up.ts';
 import { type Track, hasAllPeaks, stepFor } from './tracks.ts';
 
 /** Memory that stays below this multiple of the last figure has not risen notably. */

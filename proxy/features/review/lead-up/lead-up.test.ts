@@ -1,11 +1,11 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { createMemberDetails } from '../../../core/cluster/state/member-details.ts';
-import { createSamples } from '../../../core/cluster/state/samples.ts';
-import { NOW_MS, instance, lifecycle, member, snapshotOf } from '../../../core/domain/testing/snapshots.ts';
-import type { HistoryReader } from '../../../core/history/history.ts';
-import { incidentRecords } from '../../../core/history/read/incidents.ts';
-import { coveringSteps } from '../../../core/history/read/steps.ts';
-import type { Batch, NewOccurrence } from '../../../core/history/store.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { createSamples } from '#core/cluster/state/samples.ts';
+import { NOW_MS, instance, lifecycle, member, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { incidentRecords } from '#core/history/read/incidents.ts';
+import { coveringSteps } from '#core/history/read/steps.ts';
+import type { Batch, NewOccurrence } from '#core/history/store.ts';
 import {
   DAY,
   MINUTE,
@@ -15,14 +15,14 @@ import {
   fact,
   sample,
   usageSample,
-} from '../../../core/history/testing/batches.ts';
-import { err, ok } from '../../../core/util/result.ts';
-import type { LifecycleEvent } from '../../../core/wire/event.ts';
-import type { Incident, ProblemSubject } from '../../../core/wire/incident.ts';
-import { LeadUpResponse } from '../../../core/wire/lead-up.ts';
-import { ReviewResponse } from '../../../core/wire/review.ts';
-import { makeApp } from '../../../testing/app.ts';
-import { makeHistory } from '../../../testing/history.ts';
+} from '#core/history/testing/batches.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Incident, ProblemSubject } from '#core/wire/incident.ts';
+import { LeadUpResponse } from '#core/wire/lead-up.ts';
+import { ReviewResponse } from '#core/wire/review.ts';
+import { makeApp } from '#testing/app.ts';
+import { makeHistory } from '#testing/history.ts';
 import { readLeadUp } from './charts.ts';
 import { readEarlierChanges } from './earlier-changes.ts';
 

@@ -1,23 +1,15 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { createMemberDetails } from '../../../core/cluster/state/member-details.ts';
-import { formatTopFigures } from '../../../core/domain/summary/lead-up-figures.ts';
-import { snapshotOf } from '../../../core/domain/testing/snapshots.ts';
-import { unwrap } from '../../../core/history/read/store-reads.ts';
-import type { Batch, UsageSample } from '../../../core/history/store.ts';
-import {
-  DAY,
-  DAY_0,
-  MIB,
-  MINUTE,
-  batch,
-  sample,
-  usageSample,
-} from '../../../core/history/testing/batches.ts';
-import { DEFAULT_RETENTION } from '../../../core/history/upkeep/retention.ts';
-import { ok } from '../../../core/util/result.ts';
-import type { Incident, ProblemSubject } from '../../../core/wire/incident.ts';
-import type { LeadUpChart, LeadUpLine } from '../../../core/wire/lead-up.ts';
-import { makeHistory } from '../../../testing/history.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { formatTopFigures } from '#core/domain/summary/lead-up-figures.ts';
+import { snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import type { Batch, UsageSample } from '#core/history/store.ts';
+import { DAY, DAY_0, MIB, MINUTE, batch, sample, usageSample } from '#core/history/testing/batches.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
+import { ok } from '#core/util/result.ts';
+import type { Incident, ProblemSubject } from '#core/wire/incident.ts';
+import type { LeadUpChart, LeadUpLine } from '#core/wire/lead-up.ts';
+import { makeHistory } from '#testing/history.ts';
 import { readLeadUp } from './charts.ts';
 
 const at = (minute: number): number => DAY_0 + minute * MINUTE;

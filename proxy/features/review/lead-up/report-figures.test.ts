@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { LeadUpLine } from '../../../core/wire/lead-up.ts';
+import type { LeadUpLine } from '#core/wire/lead-up.ts';
 import { clockOf } from '../layout.ts';
 import { leadUpSection } from './report-section.ts';
 

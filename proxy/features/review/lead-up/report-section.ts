@@ -1,14 +1,14 @@
 /** The section of a Markdown report on the time before an incident. */
 
-import { instanceLabel } from '../../../core/domain/instances/instance.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
 import {
   RANK_LABELS,
   basisSuffix,
   formatFigure,
   formatTopFigures,
-} from '../../../core/domain/summary/lead-up-figures.ts';
-import type { LeadUpChart, LeadUpLine, LeadUpResponse } from '../../../core/wire/lead-up.ts';
-import type { OtherChanges, ReviewLogEntry } from '../../../core/wire/review.ts';
+} from '#core/domain/summary/lead-up-figures.ts';
+import type { LeadUpChart, LeadUpLine, LeadUpResponse } from '#core/wire/lead-up.ts';
+import type { OtherChanges, ReviewLogEntry } from '#core/wire/review.ts';
 import { type Clock, section, table } from '../layout.ts';
 import { markdownText } from '../markdown-text.ts';
 import type { Report } from '../report-data.ts';

@@ -2,9 +2,9 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { resolveCluster } from '../../../core/http/request/cluster.ts';
-import { ApiError } from '../../../core/wire/api.ts';
-import { LeadUpRange, LeadUpResponse } from '../../../core/wire/lead-up.ts';
+import { resolveCluster } from '#core/http/request/cluster.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { LeadUpRange, LeadUpResponse } from '#core/wire/lead-up.ts';
 import { type ExportRoutesDeps, resolveIncident } from '../routes.ts';
 import { readLeadUp } from './charts.ts';
 

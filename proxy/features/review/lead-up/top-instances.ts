@@ -1,12 +1,12 @@
 /** Finds the instances that stand out on a member before an incident. That shows no cause. */
 
-import { instanceId } from '../../../core/domain/instances/instance.ts';
-import { MINUTE_MS } from '../../../core/domain/time.ts';
-import { peakOf } from '../../../core/history/read/past-usage.ts';
-import type { UsagePoint } from '../../../core/history/store.ts';
-import type { Range } from '../../../core/http/request/range.ts';
-import type { Problem } from '../../../core/wire/incident.ts';
-import type { FigureBasis, TopInstance } from '../../../core/wire/lead-up.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { peakOf } from '#core/history/read/past-usage.ts';
+import type { UsagePoint } from '#core/history/store.ts';
+import type { Range } from '#core/http/request/range.ts';
+import type { Problem } from '#core/wire/incident.ts';
+import type { FigureBasis, TopInstance } from '#core/wire/lead-up.ts';
 import { lastsThrough } from './figures.ts';
 
 /** A member's own figures can show a rise a minute before those of its instances, which are stored a minute later. */

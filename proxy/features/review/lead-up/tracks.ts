@@ -1,19 +1,19 @@
 /** Reads one metric of one member or instance over a time range. */
 
-import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { MAX_MISSED_POLLS } from '../../../core/domain/freshness.ts';
-import { type Metric, fromStoredValue, poolOfMetric } from '../../../core/domain/resources/metrics.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../core/domain/time.ts';
-import { limitPeriodsOf } from '../../../core/history/read/memory-limits.ts';
-import { memoryColumnsOf } from '../../../core/history/read/past-usage.ts';
-import { coveringSteps, meansOf, peaksOf } from '../../../core/history/read/steps.ts';
-import { unwrap } from '../../../core/history/read/store-reads.ts';
-import { RAW } from '../../../core/history/sql/samples/tiers.ts';
-import type { Steps } from '../../../core/history/store.ts';
-import type { Range } from '../../../core/http/request/range.ts';
-import type { InstanceRef } from '../../../core/wire/instance-problem.ts';
-import type { FigureBasis, LimitPeriod } from '../../../core/wire/lead-up.ts';
-import type { Series } from '../../../core/wire/series.ts';
+import type { Cluster } from '#core/cluster/cluster.ts';
+import { MAX_MISSED_POLLS } from '#core/domain/freshness.ts';
+import { type Metric, fromStoredValue, poolOfMetric } from '#core/domain/resources/metrics.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import { limitPeriodsOf } from '#core/history/read/memory-limits.ts';
+import { memoryColumnsOf } from '#core/history/read/past-usage.ts';
+import { coveringSteps, meansOf, peaksOf } from '#core/history/read/steps.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import { RAW } from '#core/history/sql/samples/tiers.ts';
+import type { Steps } from '#core/history/store.ts';
+import type { Range } from '#core/http/request/range.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import type { FigureBasis, LimitPeriod } from '#core/wire/lead-up.ts';
+import type { Series } from '#core/wire/series.ts';
 import type { Capacity } from './capacity.ts';
 
 type Column = (number | null)[];

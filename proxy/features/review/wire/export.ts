@@ -1,13 +1,13 @@
 import * as z from 'zod/mini';
-import { RecordedChange } from '../../../core/wire/change.ts';
-import { Note } from '../../../core/wire/history.ts';
-import { IncidentResponse } from '../../../core/wire/incident.ts';
-import { Occurrence } from '../../../core/wire/occurrence.ts';
-import { ProblemPeriod } from '../../../core/wire/problem-period.ts';
-import { AffectedInstance } from '../../../core/wire/review.ts';
-import { StatusHistory } from '../../../core/wire/series.ts';
-import { ClusterIdentity } from '../../../core/wire/snapshot.ts';
-import { Verdict } from '../../../core/wire/verdict.ts';
+import { RecordedChange } from '#core/wire/change.ts';
+import { Note } from '#core/wire/history.ts';
+import { IncidentResponse } from '#core/wire/incident.ts';
+import { Occurrence } from '#core/wire/occurrence.ts';
+import { ProblemPeriod } from '#core/wire/problem-period.ts';
+import { AffectedInstance } from '#core/wire/review.ts';
+import { StatusHistory } from '#core/wire/series.ts';
+import { ClusterIdentity } from '#core/wire/snapshot.ts';
+import { Verdict } from '#core/wire/verdict.ts';
 
 /** Response to `GET /api/clusters/:cluster/export?format=json`. Lists are sorted oldest first. */
 export const ExportResponse = z.object({

@@ -1,19 +1,19 @@
 /** Success messages of `rollcall enroll`. */
 
 import { X509Certificate } from 'node:crypto';
-import { EXIT, type Output, errorOutput } from '../../../core/cli/output.ts';
-import { toDay } from '../../../core/config/certificates.ts';
-import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
-import { idFromName } from '../../../core/config/values.ts';
+import { EXIT, type Output, errorOutput } from '#core/cli/output.ts';
+import { toDay } from '#core/config/certificates.ts';
+import { DEFAULT_FILE } from '#core/config/parse-config.ts';
+import { idFromName } from '#core/config/values.ts';
 import {
   describeGrant,
   joinViewersAdvice,
   metricsCommand,
   scriptletUpdateAdvice,
-} from '../../../core/domain/access/grant.ts';
-import { shellArg } from '../../../core/domain/text/shell.ts';
-import { escapeControlCharacters } from '../../../core/util/escape-control-characters.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
+} from '#core/domain/access/grant.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { escapeControlCharacters } from '#core/util/escape-control-characters.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import type { AcceptedCertificate } from '../enroll/accept.ts';
 import { adviceFor, listOf } from '../enroll/advice.ts';
 import type { ActionsEnrolled } from '../enroll/enroll-actions.ts';

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { type Scene, CONFIG, at, scene } from '../../../testing/enrollment.ts';
+import { type Scene, CONFIG, at, scene } from '#testing/enrollment.ts';
 import { type AcceptRequest, accept } from './accept.ts';
 
 let here: Scene;

@@ -3,11 +3,11 @@
  * that responds must present the certificate whose fingerprint the operator supplied.
  */
 
-import { storedPinFile } from '../../../core/config/stored-pin.ts';
-import { parseFingerprint } from '../../../core/config/values.ts';
-import { createLxdClient } from '../../../core/lxd/client.ts';
-import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { storedPinFile } from '#core/config/stored-pin.ts';
+import { parseFingerprint } from '#core/config/values.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import type { PinnedIdentity } from '#core/lxd/pinned-connector.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { setInCluster } from './edit-config.ts';

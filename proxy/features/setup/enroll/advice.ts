@@ -1,13 +1,9 @@
 /** Describes a certificate's permissions and suggests safer alternatives. */
 
-import { idFromName } from '../../../core/config/values.ts';
-import { readOnlyAdvice } from '../../../core/domain/access/grant.ts';
-import {
-  type PermissionResult,
-  type PermissionCheck,
-  labelsWithResult,
-} from '../../../core/lxd/read/permissions.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
+import { idFromName } from '#core/config/values.ts';
+import { readOnlyAdvice } from '#core/domain/access/grant.ts';
+import { type PermissionResult, type PermissionCheck, labelsWithResult } from '#core/lxd/read/permissions.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import type { Enrolled } from './enroll.ts';
 
 export const listOf = (tried: readonly PermissionCheck[], right: PermissionResult): string =>

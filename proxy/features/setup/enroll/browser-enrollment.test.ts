@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Config } from '../../../core/config/config.ts';
-import { fileWith, parse } from '../../../core/config/testing/settings.ts';
-import { err, ok } from '../../../core/util/result.ts';
-import { scene } from '../../../testing/enrollment.ts';
+import type { Config } from '#core/config/config.ts';
+import { fileWith, parse } from '#core/config/testing/settings.ts';
+import { err, ok } from '#core/util/result.ts';
+import { scene } from '#testing/enrollment.ts';
 import { createBrowserEnrollment } from './browser-enrollment.ts';
 
 /** Starts without a configuration file. `after` is the file's content after enrollment. */

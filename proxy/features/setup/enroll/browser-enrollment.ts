@@ -3,11 +3,11 @@
  * new cluster.
  */
 
-import type { Config } from '../../../core/config/config.ts';
-import type { ConfigResult } from '../../../core/config/parse-config.ts';
-import type { Enroller } from '../../../core/http/enroller.ts';
-import { type Result, ok } from '../../../core/util/result.ts';
-import type { EnrollmentDraft } from '../../../core/wire/enrollment.ts';
+import type { Config } from '#core/config/config.ts';
+import type { ConfigResult } from '#core/config/parse-config.ts';
+import type { Enroller } from '#core/http/enroller.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { EnrollmentDraft } from '#core/wire/enrollment.ts';
 import type { Enrolled } from './enroll.ts';
 import type { EnrollFailure } from './failure.ts';
 import { toEnrollResponse } from './response.ts';

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { toFingerprint } from '../../../core/config/certificates.ts';
-import type { CertifiedKey } from '../../../core/util/self-signed.ts';
+import { toFingerprint } from '#core/config/certificates.ts';
+import type { CertifiedKey } from '#core/util/self-signed.ts';
 
 /** Returns the SHA-256 fingerprint in LXD's format: 64 lowercase hex digits. */
 export const fingerprintOf = (certPem: string): string => toFingerprint(new X509Certificate(certPem));
@@ -23,7 +23,7 @@ export function isCreatedByRollcall(certPem: string): boolean {
  */
 export async function makeClientPair(name: string, nowMs: number): Promise<CertifiedKey> {
   // Loaded lazily because the certificate library is large.
-  const { selfSigned } = await import('../../../core/util/self-signed.ts');
+  const { selfSigned } = await import('#core/util/self-signed.ts');
   return selfSigned({
     commonName: name,
     organization: ORGANIZATION,

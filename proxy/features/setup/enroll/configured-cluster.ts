@@ -2,14 +2,14 @@
 
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
-import { endpointCacheFile, parseEndpointCache } from '../../../core/cluster/endpoint-cache.ts';
-import { bundleProblem } from '../../../core/config/certificates.ts';
-import { storedPinFile, effectivePin } from '../../../core/config/stored-pin.ts';
-import { parseEndpoint, parseFingerprint } from '../../../core/config/values.ts';
-import { type KnownAddresses, NO_ADDRESSES, knownOrigins } from '../../../core/lxd/endpoints.ts';
-import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { endpointCacheFile, parseEndpointCache } from '#core/cluster/endpoint-cache.ts';
+import { bundleProblem } from '#core/config/certificates.ts';
+import { storedPinFile, effectivePin } from '#core/config/stored-pin.ts';
+import { parseEndpoint, parseFingerprint } from '#core/config/values.ts';
+import { type KnownAddresses, NO_ADDRESSES, knownOrigins } from '#core/lxd/endpoints.ts';
+import type { PinnedIdentity } from '#core/lxd/pinned-connector.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { fingerprintOf } from './client-pair.ts';
 import { clusterIn } from './edit-config.ts';
 import { type EnrollFailure, reasonOf, configFailure } from './failure.ts';

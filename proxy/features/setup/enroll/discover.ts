@@ -1,13 +1,13 @@
 /** Discovers a cluster's product, member addresses and granted access once the certificate is trusted. */
 
-import type { LxdClient } from '../../../core/lxd/client.ts';
-import { type ListedMember, originOf } from '../../../core/lxd/endpoints.ts';
-import { findMember } from '../../../core/lxd/find-member.ts';
-import { type ServerInfo, fetchMembers, fetchServer } from '../../../core/lxd/read/cluster.ts';
-import { IDENTITIES_EXTENSION, fetchGrant } from '../../../core/lxd/read/grant.ts';
-import { type Result, ok } from '../../../core/util/result.ts';
-import type { Grant } from '../../../core/wire/grant.ts';
-import type { Failure } from '../../../core/wire/snapshot.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { type ListedMember, originOf } from '#core/lxd/endpoints.ts';
+import { findMember } from '#core/lxd/find-member.ts';
+import { type ServerInfo, fetchMembers, fetchServer } from '#core/lxd/read/cluster.ts';
+import { IDENTITIES_EXTENSION, fetchGrant } from '#core/lxd/read/grant.ts';
+import { type Result, ok } from '#core/util/result.ts';
+import type { Grant } from '#core/wire/grant.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import { fingerprintOf } from './client-pair.ts';
 
 export type DiscoveredCluster = Pick<ServerInfo, 'product' | 'version'> & {

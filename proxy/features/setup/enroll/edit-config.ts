@@ -1,10 +1,10 @@
 /** Reads and edits the clusters in a configuration file. */
 
 import { type Document, visit } from 'yaml';
-import { parseYaml } from '../../../core/config/config-file.ts';
-import { contentOf, valueAt } from '../../../core/config/edit-file.ts';
-import { idFromName } from '../../../core/config/values.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { parseYaml } from '#core/config/config-file.ts';
+import { contentOf, valueAt } from '#core/config/edit-file.ts';
+import { idFromName } from '#core/config/values.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { reasonOf } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 

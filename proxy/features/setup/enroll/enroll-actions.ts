@@ -6,9 +6,9 @@ import {
   isDeniedByScriptlet,
   mayMaintain,
   checkPermissions,
-} from '../../../core/lxd/read/permissions.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+} from '#core/lxd/read/permissions.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { findCluster, readRequired } from './configured-cluster.ts';
 import { discoverCluster } from './discover.ts';
 import { clusterIn, setInCluster } from './edit-config.ts';

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { CONFIG, type Scene, at, scene } from '../../../testing/enrollment.ts';
+import { CONFIG, type Scene, at, scene } from '#testing/enrollment.ts';
 import { enrollMetrics } from './enroll-metrics.ts';
 import { prepareScriptlet } from './scriptlet.ts';
 

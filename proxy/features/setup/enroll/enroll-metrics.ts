@@ -4,10 +4,10 @@
  */
 
 import { basename, dirname, join, resolve } from 'node:path';
-import { createLxdClient } from '../../../core/lxd/client.ts';
-import type { ServerInfo } from '../../../core/lxd/read/cluster.ts';
-import { checkMetricsAccess } from '../../../core/lxd/read/metrics-access.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import type { ServerInfo } from '#core/lxd/read/cluster.ts';
+import { checkMetricsAccess } from '#core/lxd/read/metrics-access.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { makeClientPair } from './client-pair.ts';
 import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';

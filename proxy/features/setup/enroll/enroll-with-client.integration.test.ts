@@ -1,9 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ok } from '../../../core/util/result.ts';
-import type { VersionName } from '../../../sim/versions.ts';
-import { CONFIG, at, scene } from '../../../testing/enrollment.ts';
-import { mockAdmin } from '../../../testing/mock-admin.ts';
+import { ok } from '#core/util/result.ts';
+import type { VersionName } from '#sim/versions.ts';
+import { CONFIG, at, scene } from '#testing/enrollment.ts';
+import { mockAdmin } from '#testing/mock-admin.ts';
 import { inspectServer } from './admin/server.ts';
 import { restrictedCertificate } from './admin/trust-store.ts';
 import { withToken } from './admin/with-token.ts';

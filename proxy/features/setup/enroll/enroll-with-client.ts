@@ -1,8 +1,8 @@
 /** Implements `--local` and `--remote`: the administrator's client creates the token that enrollment redeems. */
 
-import { shellArg } from '../../../core/domain/text/shell.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import type { AdminClient } from './admin/client.ts';
 import { admitToScriptlet } from './admin/installed-scriptlet.ts';
 import { type AdminServer, inspectServer } from './admin/server.ts';

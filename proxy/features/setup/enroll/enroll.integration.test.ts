@@ -1,9 +1,9 @@
 // Uses the simulator. Only LXD 5.0 and Incus 6 are also tested against real servers, in e2e/system.
 
 import { afterEach, describe, expect, it } from 'vitest';
-import { describeGrant } from '../../../core/domain/access/grant.ts';
-import { versionNames } from '../../../sim/versions.ts';
-import { type Scene, CONFIG, at, scene } from '../../../testing/enrollment.ts';
+import { describeGrant } from '#core/domain/access/grant.ts';
+import { versionNames } from '#sim/versions.ts';
+import { type Scene, CONFIG, at, scene } from '#testing/enrollment.ts';
 import { adviceFor, listOf } from './advice.ts';
 
 let here: Scene;

@@ -1,10 +1,10 @@
 /** Redeems a trust token and adds the cluster to the configuration. */
 
 import { basename, dirname, join } from 'node:path';
-import { idFromName, parseClusterName } from '../../../core/config/values.ts';
-import { type PermissionReport, checkPermissions } from '../../../core/lxd/read/permissions.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { idFromName, parseClusterName } from '#core/config/values.ts';
+import { type PermissionReport, checkPermissions } from '#core/lxd/read/permissions.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { findCluster, readRequired } from './configured-cluster.ts';
 import { type DiscoveredCluster, discoverCluster } from './discover.ts';
 import { clustersIn } from './edit-config.ts';

@@ -1,5 +1,5 @@
-import type { Feature } from '../../../core/http/feature.ts';
-import { enrollmentObstacle } from '../../../core/http/installation.ts';
+import type { Feature } from '#core/http/feature.ts';
+import { enrollmentObstacle } from '#core/http/installation.ts';
 import { registerEnrollment } from './routes.ts';
 
 export const enrollFeature: Feature = (app, deps) => {

@@ -1,4 +1,4 @@
-import type { editConfigFile } from '../../../core/config/edit-file.ts';
+import type { editConfigFile } from '#core/config/edit-file.ts';
 
 /** The file system operations that enrollment needs. They throw `node:fs` errors, which have a `code`. */
 export type EnrollFileSystem = {

@@ -1,11 +1,11 @@
 /** Finds an endpoint of a configured cluster that responds and trusts the client certificate. */
 
-import type { LxdClient } from '../../../core/lxd/client.ts';
-import { mostRelevantFailure } from '../../../core/lxd/failure.ts';
-import { type ServerInfo, fetchServer } from '../../../core/lxd/read/cluster.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
-import type { Failure } from '../../../core/wire/snapshot.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { mostRelevantFailure } from '#core/lxd/failure.ts';
+import { type ServerInfo, fetchServer } from '#core/lxd/read/cluster.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { ConfiguredCluster } from './configured-cluster.ts';
 import { type EnrollFailure, serverFailure } from './failure.ts';
 

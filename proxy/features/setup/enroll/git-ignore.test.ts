@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { CONFIG, scene } from '../../../testing/enrollment.ts';
+import { CONFIG, scene } from '#testing/enrollment.ts';
 import { accept } from './accept.ts';
 import { enrollActions } from './enroll-actions.ts';
 import { enrollMetrics } from './enroll-metrics.ts';

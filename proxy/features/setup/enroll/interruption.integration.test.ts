@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { CONFIG, at, scene } from '../../../testing/enrollment.ts';
-import { mockAdmin } from '../../../testing/mock-admin.ts';
+import { CONFIG, at, scene } from '#testing/enrollment.ts';
+import { mockAdmin } from '#testing/mock-admin.ts';
 import { enrollActions } from './enroll-actions.ts';
 import { enrollWithClient } from './enroll-with-client.ts';
 import type { EnrollFileSystem } from './file-system.ts';

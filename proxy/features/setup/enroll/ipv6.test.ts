@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { CONFIG, scene } from '../../../testing/enrollment.ts';
+import { CONFIG, scene } from '#testing/enrollment.ts';
 import { accept } from './accept.ts';
 import { renew } from './renew.ts';
 

@@ -1,6 +1,6 @@
 /** Writes the files of a new key, and takes over those that an interrupted run left. */
 
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { type EnrollFailure, configFailure, reasonOf } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 import type { Progress } from './progress.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scene } from '../../../testing/enrollment.ts';
+import { scene } from '#testing/enrollment.ts';
 
 it('writes reachable member addresses, not cluster-internal ones', async ({ onTestFinished }) => {
   const here = await scene('lxd-6', { clusterNetwork: true });

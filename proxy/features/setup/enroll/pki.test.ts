@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { makeAuthority } from '../../../core/lxd/testing/issued.ts';
-import { httpResponse, startTlsServer } from '../../../core/lxd/testing/servers.ts';
-import { selfSigned } from '../../../core/util/self-signed.ts';
+import { makeAuthority } from '#core/lxd/testing/issued.ts';
+import { httpResponse, startTlsServer } from '#core/lxd/testing/servers.ts';
+import { selfSigned } from '#core/util/self-signed.ts';
 import { enrollActions } from './enroll-actions.ts';
 import { enroll } from './enroll.ts';
 import { PKI_HINT, remedyAfterAcceptance } from './pki.ts';

@@ -5,7 +5,7 @@
  */
 
 import { X509Certificate } from 'node:crypto';
-import type { Failure } from '../../../core/wire/snapshot.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 
 export const PKI_HINT =
   'if the cluster is in PKI mode (server.ca), it trusts only client certificates signed by its CA: see "PKI mode" in docs/enrollment.md';

@@ -5,8 +5,8 @@
 
 import { basename, dirname } from 'node:path';
 import { z } from 'zod';
-import { progressFile } from '../../../core/config/progress-file.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { progressFile } from '#core/config/progress-file.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { type EnrollFailure, configFailure, reasonOf } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 

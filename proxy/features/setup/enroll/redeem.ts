@@ -1,10 +1,10 @@
 /** Redeems a trust token, so that the issuing server trusts the client certificate of this connection. */
 
 import { z } from 'zod';
-import type { LxdClient } from '../../../core/lxd/client.ts';
-import { parseEnvelope } from '../../../core/lxd/envelope.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
-import type { Failure } from '../../../core/wire/snapshot.ts';
+import type { LxdClient } from '#core/lxd/client.ts';
+import { parseEnvelope } from '#core/lxd/envelope.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import type { EnrollToken } from './token.ts';
 
 /**

@@ -2,8 +2,8 @@
 
 import { X509Certificate } from 'node:crypto';
 import { afterEach, describe, expect, it } from 'vitest';
-import { versionNames } from '../../../sim/versions.ts';
-import { type Scene, CONFIG, at, scene } from '../../../testing/enrollment.ts';
+import { versionNames } from '#sim/versions.ts';
+import { type Scene, CONFIG, at, scene } from '#testing/enrollment.ts';
 import { type RenewRequest, renew } from './renew.ts';
 
 let here: Scene;

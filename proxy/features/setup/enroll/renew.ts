@@ -7,14 +7,14 @@
  */
 
 import { X509Certificate } from 'node:crypto';
-import { SCRIPTLET_EXTENSION, scriptletCommand } from '../../../core/domain/access/grant.ts';
-import { createLxdClient } from '../../../core/lxd/client.ts';
-import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
-import { fetchGrant } from '../../../core/lxd/read/grant.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
-import type { Grant } from '../../../core/wire/grant.ts';
-import type { Failure } from '../../../core/wire/snapshot.ts';
+import { SCRIPTLET_EXTENSION, scriptletCommand } from '#core/domain/access/grant.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import type { PinnedIdentity } from '#core/lxd/pinned-connector.ts';
+import { fetchGrant } from '#core/lxd/read/grant.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
+import type { Grant } from '#core/wire/grant.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
 import { fingerprintOf, makeClientPair } from './client-pair.ts';
 import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';

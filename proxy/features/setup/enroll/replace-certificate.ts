@@ -1,10 +1,10 @@
 /** Replaces a trusted client certificate. Any client, even a restricted one, may replace its own. */
 
 import { z } from 'zod';
-import { createLxdClient } from '../../../core/lxd/client.ts';
-import { parseEnvelope } from '../../../core/lxd/envelope.ts';
-import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import { parseEnvelope } from '#core/lxd/envelope.ts';
+import type { PinnedIdentity } from '#core/lxd/pinned-connector.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
 
 /** If `responded` is false, the server may or may not have replaced the certificate. */

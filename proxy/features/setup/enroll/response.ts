@@ -1,6 +1,6 @@
-import { idFromName } from '../../../core/config/values.ts';
-import { labelsWithResult } from '../../../core/lxd/read/permissions.ts';
-import type { Enrollment } from '../../../core/wire/enrollment.ts';
+import { idFromName } from '#core/config/values.ts';
+import { labelsWithResult } from '#core/lxd/read/permissions.ts';
+import type { Enrollment } from '#core/wire/enrollment.ts';
 import { adviceFor } from './advice.ts';
 import type { Enrolled } from './enroll.ts';
 

@@ -1,15 +1,15 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { DEFAULT_LIMITS } from '../../../core/auth/account.ts';
-import { createOpenAuthenticator } from '../../../core/auth/authenticator.ts';
-import { OPEN_VIEWER, type Viewer } from '../../../core/auth/viewer.ts';
-import type { Config } from '../../../core/config/config.ts';
-import { openMemory } from '../../../core/history/testing/memory-store.ts';
-import type { Enroller } from '../../../core/http/enroller.ts';
-import { installationFor } from '../../../core/http/installation.ts';
-import { ok } from '../../../core/util/result.ts';
-import { makeApp } from '../../../testing/app.ts';
-import { TEST_CONFIG } from '../../../testing/config.ts';
-import { STUB_ENROLLER } from '../../../testing/stub-enroller.ts';
+import { DEFAULT_LIMITS } from '#core/auth/account.ts';
+import { createOpenAuthenticator } from '#core/auth/authenticator.ts';
+import { OPEN_VIEWER, type Viewer } from '#core/auth/viewer.ts';
+import type { Config } from '#core/config/config.ts';
+import { openMemory } from '#core/history/testing/memory-store.ts';
+import type { Enroller } from '#core/http/enroller.ts';
+import { installationFor } from '#core/http/installation.ts';
+import { ok } from '#core/util/result.ts';
+import { makeApp } from '#testing/app.ts';
+import { TEST_CONFIG } from '#testing/config.ts';
+import { STUB_ENROLLER } from '#testing/stub-enroller.ts';
 
 const OPERATOR: Viewer = { ...OPEN_VIEWER, name: 'ana', by: 'account' };
 const VIEWER: Viewer = { ...OPERATOR, role: 'viewer' };

@@ -1,9 +1,9 @@
 import { pino } from 'pino';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { Enroller } from '../../../core/http/enroller.ts';
-import { err, ok } from '../../../core/util/result.ts';
-import type { Enrollment, EnrollmentDraft } from '../../../core/wire/enrollment.ts';
-import { makeApp } from '../../../testing/app.ts';
+import type { Enroller } from '#core/http/enroller.ts';
+import { err, ok } from '#core/util/result.ts';
+import type { Enrollment, EnrollmentDraft } from '#core/wire/enrollment.ts';
+import { makeApp } from '#testing/app.ts';
 
 const TOKEN = 'c2VjcmV0LXRva2Vu'.repeat(20);
 const DONE: Enrollment = {

@@ -2,14 +2,14 @@
 
 import { finished } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
-import type { Audit } from '../../../core/http/audit.ts';
-import type { Enroller } from '../../../core/http/enroller.ts';
-import { mayAddCluster } from '../../../core/http/installation.ts';
-import { viewerOf } from '../../../core/http/plugins/authorize.ts';
-import { apiError } from '../../../core/http/plugins/errors.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { ApiError } from '../../../core/wire/api.ts';
-import { Enrollment, EnrollmentDraft, EnrollmentOffer } from '../../../core/wire/enrollment.ts';
+import type { Audit } from '#core/http/audit.ts';
+import type { Enroller } from '#core/http/enroller.ts';
+import { mayAddCluster } from '#core/http/installation.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
+import { apiError } from '#core/http/plugins/errors.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { ApiError } from '#core/wire/api.ts';
+import { Enrollment, EnrollmentDraft, EnrollmentOffer } from '#core/wire/enrollment.ts';
 import { sentence } from './response.ts';
 
 /** Enough for a trust token and a cluster name. */

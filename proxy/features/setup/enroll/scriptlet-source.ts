@@ -4,7 +4,7 @@
  * other client that it is asked about.
  */
 
-import type { TrustedCertificate } from '../../../core/lxd/read/trust-store.ts';
+import type { TrustedCertificate } from '#core/lxd/read/trust-store.ts';
 
 export type ScriptletOptions = {
   /** The fingerprint of Rollcall's certificate. */

@@ -5,12 +5,12 @@ import {
   SCRIPTLET_EXTENSION,
   viewerToken,
   metricsCommand,
-} from '../../../core/domain/access/grant.ts';
-import { type LxdClient, createLxdClient } from '../../../core/lxd/client.ts';
-import { IDENTITIES_EXTENSION, fetchGrant } from '../../../core/lxd/read/grant.ts';
-import { fetchTrustStore } from '../../../core/lxd/read/trust-store.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+} from '#core/domain/access/grant.ts';
+import { type LxdClient, createLxdClient } from '#core/lxd/client.ts';
+import { IDENTITIES_EXTENSION, fetchGrant } from '#core/lxd/read/grant.ts';
+import { fetchTrustStore } from '#core/lxd/read/trust-store.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { type EnrollFailure, serverFailure } from './failure.ts';

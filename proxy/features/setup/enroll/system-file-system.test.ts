@@ -2,7 +2,7 @@ import { chmodSync, chownSync, mkdtempSync, rmSync, statSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { makeDirectory } from '../../../core/util/ownership.ts';
+import { makeDirectory } from '#core/util/ownership.ts';
 import { systemFileSystem } from './system-file-system.ts';
 
 describe.runIf(process.geteuid?.() === 0)('file ownership (requires root)', () => {

@@ -1,8 +1,8 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { editConfigFile } from '../../../core/config/edit-file.ts';
-import { systemFiles } from '../../../core/config/files.ts';
-import { createFile, replaceFile } from '../../../core/util/write-file.ts';
+import { editConfigFile } from '#core/config/edit-file.ts';
+import { systemFiles } from '#core/config/files.ts';
+import { createFile, replaceFile } from '#core/util/write-file.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 
 /**

@@ -4,9 +4,9 @@
  */
 
 import { z } from 'zod';
-import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../../core/domain/access/grant.ts';
-import { originOf } from '../../../core/lxd/endpoints.ts';
-import { type Result, err, ok } from '../../../core/util/result.ts';
+import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '#core/domain/access/grant.ts';
+import { originOf } from '#core/lxd/endpoints.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 
 export type EnrollToken = {
   /**

@@ -3,10 +3,10 @@
  * used up. A repeated run continues with the key of an interrupted one, which the cluster may already trust.
  */
 
-import { type LxdClient, createLxdClient } from '../../../core/lxd/client.ts';
-import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
-import { fetchServer } from '../../../core/lxd/read/cluster.ts';
-import { type Result, err } from '../../../core/util/result.ts';
+import { type LxdClient, createLxdClient } from '#core/lxd/client.ts';
+import type { PinnedIdentity } from '#core/lxd/pinned-connector.ts';
+import { fetchServer } from '#core/lxd/read/cluster.ts';
+import { type Result, err } from '#core/util/result.ts';
 import { makeClientPair } from './client-pair.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { type EnrollFailure, serverFailure } from './failure.ts';

@@ -1,9 +1,9 @@
 // Checks that the recommended identity can read everything that Rollcall monitors. Uses the simulator.
 
 import { expect, it, onTestFinished } from 'vitest';
-import { VIEWER_TOKEN } from '../../../core/domain/access/grant.ts';
-import { createLxdClient } from '../../../core/lxd/client.ts';
-import { at, scene } from '../../../testing/enrollment.ts';
+import { VIEWER_TOKEN } from '#core/domain/access/grant.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import { at, scene } from '#testing/enrollment.ts';
 
 it.each(['lxd-5.21', 'lxd-6'] as const)(
   'the viewer identity reads all monitored data on %s',

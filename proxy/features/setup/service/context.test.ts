@@ -2,7 +2,7 @@ import { chownSync, linkSync, mkdtempSync, rmSync, statSync, symlinkSync, writeF
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { parseCommandLine } from '../../../core/cli/command-line.ts';
+import { parseCommandLine } from '#core/cli/command-line.ts';
 import { needsRoot, targetsService } from './context.ts';
 import { restoreDataOwnership } from './data-ownership.ts';
 

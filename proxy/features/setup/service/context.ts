@@ -3,11 +3,11 @@
 import { execFileSync } from 'node:child_process';
 import { constants, accessSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { CommandArgs } from '../../../core/cli/command-line.ts';
-import { COMMANDS, type CommandInfo, type CommandName } from '../../../core/cli/commands.ts';
-import { type Environment, clusterVariablesIn, read } from '../../../core/config/environment.ts';
-import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
-import { err, ok, type Result } from '../../../core/util/result.ts';
+import type { CommandArgs } from '#core/cli/command-line.ts';
+import { COMMANDS, type CommandInfo, type CommandName } from '#core/cli/commands.ts';
+import { type Environment, clusterVariablesIn, read } from '#core/config/environment.ts';
+import { DEFAULT_FILE } from '#core/config/parse-config.ts';
+import { err, ok, type Result } from '#core/util/result.ts';
 import { adoptEnvironment, readServiceEnvironment } from './environment.ts';
 import { type Installation, providesService } from './installation.ts';
 import { CONFIG_DIR, CONFIG_FILE, DATA_DIR, USER, restartNotice } from './unit.ts';

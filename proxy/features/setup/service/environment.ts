@@ -1,9 +1,9 @@
 /** Reads the service's environment, so that a command succeeds or fails as the service would. */
 
 import { spawnSync } from 'node:child_process';
-import type { Environment } from '../../../core/config/environment.ts';
-import { readText, systemFiles } from '../../../core/config/files.ts';
-import { variableNamesIn } from '../../../core/config/variables.ts';
+import type { Environment } from '#core/config/environment.ts';
+import { readText, systemFiles } from '#core/config/files.ts';
+import { variableNamesIn } from '#core/config/variables.ts';
 import { readOptionalFile } from './optional-file.ts';
 import { CONFIG_FILE, ENVIRONMENT_FILE } from './unit.ts';
 

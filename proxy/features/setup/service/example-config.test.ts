@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseConfigFile } from '../../../core/config/config-file.ts';
-import { reportShape } from '../../../core/config/file-schema.ts';
-import { ConfigDiagnostics } from '../../../core/config/problems.ts';
+import { parseConfigFile } from '#core/config/config-file.ts';
+import { reportShape } from '#core/config/file-schema.ts';
+import { ConfigDiagnostics } from '#core/config/problems.ts';
 import { EXAMPLE_CONFIG } from './example-config.ts';
 
 test('the example contains only known options when they are uncommented', () => {

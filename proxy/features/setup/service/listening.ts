@@ -2,7 +2,7 @@
 
 import { readdirSync, readlinkSync } from 'node:fs';
 import { endianness } from 'node:os';
-import type { ListenAddress } from '../../../core/config/config.ts';
+import type { ListenAddress } from '#core/config/config.ts';
 import { readOptionalFile } from './optional-file.ts';
 
 const TCP_LISTEN = '0A';

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { SELF_SIGNED } from '../../../core/config/options/tls.ts';
-import { P256, selfSigned } from '../../../core/util/self-signed.ts';
+import { SELF_SIGNED } from '#core/config/options/tls.ts';
+import { P256, selfSigned } from '#core/util/self-signed.ts';
 import { checkAddress, checkCoverage } from './public-url.ts';
 
 const [OLD, NEW, NAT, STORAGE] = ['192.0.2.20', '192.0.2.77', '203.0.113.5', '198.51.100.9'];

@@ -3,12 +3,12 @@
 import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { hostNameOf } from '../../../core/config/addresses.ts';
-import type { Config } from '../../../core/config/config.ts';
-import { SELF_SIGNED } from '../../../core/config/options/tls.ts';
-import { formatListen, isLoopback } from '../../../core/config/values.ts';
-import { shellArg } from '../../../core/domain/text/shell.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
+import { hostNameOf } from '#core/config/addresses.ts';
+import type { Config } from '#core/config/config.ts';
+import { SELF_SIGNED } from '#core/config/options/tls.ts';
+import { formatListen, isLoopback } from '#core/config/values.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { ownAddresses } from './urls.ts';
 
 /** The level is `note` if NAT or a proxy could explain the mismatch. */

@@ -2,15 +2,15 @@
 
 import { isIP } from 'node:net';
 import { connect } from 'node:tls';
-import { parseCommandLine } from '../../../core/cli/command-line.ts';
-import { localAddressOf } from '../../../core/cli/health.ts';
-import type { Config, ListenAddress } from '../../../core/config/config.ts';
-import type { Environment } from '../../../core/config/environment.ts';
-import { systemFiles } from '../../../core/config/files.ts';
-import { type ConfigResult, parseConfig } from '../../../core/config/parse-config.ts';
-import { formatListen, isLoopback } from '../../../core/config/values.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { VERSION } from '../../../core/util/version.ts';
+import { parseCommandLine } from '#core/cli/command-line.ts';
+import { localAddressOf } from '#core/cli/health.ts';
+import type { Config, ListenAddress } from '#core/config/config.ts';
+import type { Environment } from '#core/config/environment.ts';
+import { systemFiles } from '#core/config/files.ts';
+import { type ConfigResult, parseConfig } from '#core/config/parse-config.ts';
+import { formatListen, isLoopback } from '#core/config/values.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { VERSION } from '#core/util/version.ts';
 import { readServiceEnvironment } from './environment.ts';
 import { readOptionalFile } from './optional-file.ts';
 import type { RunningService } from './status.ts';

@@ -1,9 +1,9 @@
 /** The `rollcall service` commands. The systemd service runs as a dedicated user. */
 
 import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import type { CommandName } from '../../../core/cli/commands.ts';
-import { EXIT, type Output, successOutput, errorOutput } from '../../../core/cli/output.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
+import type { CommandName } from '#core/cli/commands.ts';
+import { EXIT, type Output, successOutput, errorOutput } from '#core/cli/output.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { EXAMPLE_CONFIG } from './example-config.ts';
 import { type Installation, adminCommand } from './installation.ts';
 import { describeService } from './report.ts';

@@ -1,9 +1,9 @@
 /** Checks that the service is serving. systemd only knows that its process was started. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import { probeHealth } from '../../../core/cli/health.ts';
-import type { ListenAddress } from '../../../core/config/config.ts';
-import { err, ok, type Result } from '../../../core/util/result.ts';
+import { probeHealth } from '#core/cli/health.ts';
+import type { ListenAddress } from '#core/config/config.ts';
+import { err, ok, type Result } from '#core/util/result.ts';
 import { listeningAddresses } from './listening.ts';
 import { run } from './run-program.ts';
 

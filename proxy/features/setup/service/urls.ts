@@ -1,6 +1,6 @@
 import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
-import type { Config } from '../../../core/config/config.ts';
-import { formatListen, isLoopback } from '../../../core/config/values.ts';
+import type { Config } from '#core/config/config.ts';
+import { formatListen, isLoopback } from '#core/config/values.ts';
 import { readOptionalFile } from './optional-file.ts';
 
 /** The default names of bridges that lead only to this machine's instances and containers. */

@@ -1,7 +1,7 @@
 /** Plans the separate certificate for actions. */
 
-import { labelsWithResult } from '../../../core/lxd/read/permissions.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
+import { labelsWithResult } from '#core/lxd/read/permissions.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { enrollActions } from '../enroll/enroll-actions.ts';
 import { enrollActionsWithClient } from '../enroll/enroll-with-client.ts';
 import type { Change } from './changes.ts';

@@ -2,14 +2,14 @@
 
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { type AlertChannel, CHANNEL_TYPES } from '../../../core/config/config.ts';
-import type { ConfigEdit } from '../../../core/config/edit-file.ts';
-import { readText, systemFiles } from '../../../core/config/files.ts';
-import { parseUrl } from '../../../core/config/options/channel-secrets.ts';
-import { type Parsed, invalid, oneOf } from '../../../core/config/values.ts';
-import { destinationOf } from '../../../core/outbound/destination.ts';
-import { testChannels } from '../../alerts/messages.ts';
-import { pingUrl, send } from '../../alerts/send.ts';
+import { type AlertChannel, CHANNEL_TYPES } from '#core/config/config.ts';
+import type { ConfigEdit } from '#core/config/edit-file.ts';
+import { readText, systemFiles } from '#core/config/files.ts';
+import { parseUrl } from '#core/config/options/channel-secrets.ts';
+import { type Parsed, invalid, oneOf } from '#core/config/values.ts';
+import { destinationOf } from '#core/outbound/destination.ts';
+import { testChannels } from '#features/alerts/messages.ts';
+import { pingUrl, send } from '#features/alerts/send.ts';
 import { freeName } from '../enroll/free-name.ts';
 import type { Change } from './changes.ts';
 import {

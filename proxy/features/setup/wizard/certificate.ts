@@ -3,11 +3,11 @@
 import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import { contentOf } from '../../../core/config/edit-file.ts';
-import { read } from '../../../core/config/environment.ts';
-import { systemFiles } from '../../../core/config/files.ts';
-import { SELF_SIGNED, validityProblem } from '../../../core/config/options/tls.ts';
-import { DAY_MS } from '../../../core/domain/time.ts';
+import { contentOf } from '#core/config/edit-file.ts';
+import { read } from '#core/config/environment.ts';
+import { systemFiles } from '#core/config/files.ts';
+import { SELF_SIGNED, validityProblem } from '#core/config/options/tls.ts';
+import { DAY_MS } from '#core/domain/time.ts';
 import { covers } from '../service/public-url.ts';
 import type { Change } from './changes.ts';
 import {
@@ -70,7 +70,7 @@ export function planSelfSigned(
       description: `Create a self-signed certificate for ${names.join(', ')}${consequence}`,
       isRequired: true,
       async apply() {
-        const { P256, selfSigned } = await import('../../../core/util/self-signed.ts');
+        const { P256, selfSigned } = await import('#core/util/self-signed.ts');
         const { certPem, keyPem } = await selfSigned({
           commonName: 'Rollcall',
           usage: 'server',

@@ -1,8 +1,8 @@
 /** Advice for a setup that runs in Rollcall's container image, whose user types commands on the host. */
 
-import type { ListenAddress } from '../../../core/config/config.ts';
-import { read } from '../../../core/config/environment.ts';
-import { formatListen } from '../../../core/config/values.ts';
+import type { ListenAddress } from '#core/config/config.ts';
+import { read } from '#core/config/environment.ts';
+import { formatListen } from '#core/config/values.ts';
 import type { Setup } from './context.ts';
 
 /** `engine` is a command such as `podman` or `docker compose`. */

@@ -1,14 +1,14 @@
 /** What the steps of `rollcall setup` share: the command line, the dialog and the configuration file. */
 
 import { dirname, join, resolve } from 'node:path';
-import type { CommandArgs } from '../../../core/cli/command-line.ts';
-import type { ValueName } from '../../../core/cli/commands.ts';
-import type { Config } from '../../../core/config/config.ts';
-import { type ConfigEdit, editConfigFile, editConfigText } from '../../../core/config/edit-file.ts';
-import type { Environment } from '../../../core/config/environment.ts';
-import { readSecretText, readText, systemFiles, withoutFinalLines } from '../../../core/config/files.ts';
-import { type ConfigResult, parseConfig } from '../../../core/config/parse-config.ts';
-import type { Problem } from '../../../core/config/problems.ts';
+import type { CommandArgs } from '#core/cli/command-line.ts';
+import type { ValueName } from '#core/cli/commands.ts';
+import type { Config } from '#core/config/config.ts';
+import { type ConfigEdit, editConfigFile, editConfigText } from '#core/config/edit-file.ts';
+import type { Environment } from '#core/config/environment.ts';
+import { readSecretText, readText, systemFiles, withoutFinalLines } from '#core/config/files.ts';
+import { type ConfigResult, parseConfig } from '#core/config/parse-config.ts';
+import type { Problem } from '#core/config/problems.ts';
 import { reasonOf } from '../enroll/failure.ts';
 import { systemFileSystem } from '../enroll/system-file-system.ts';
 import type { Dialog } from './dialog.ts';

@@ -1,17 +1,17 @@
 /** Reads what Rollcall's own certificate can see on a cluster. */
 
-import { createEndpointCache } from '../../../core/cluster/endpoint-cache.ts';
-import type { ClusterConfig } from '../../../core/config/config.ts';
-import { createLxdClient } from '../../../core/lxd/client.ts';
-import { knownOrigins } from '../../../core/lxd/endpoints.ts';
-import { type ServerInfo, fetchMembers } from '../../../core/lxd/read/cluster.ts';
-import { fetchGrant } from '../../../core/lxd/read/grant.ts';
-import { fetchAllInstances } from '../../../core/lxd/read/instances.ts';
-import { type PermissionReport, checkPermissions } from '../../../core/lxd/read/permissions.ts';
-import type { ReadResult } from '../../../core/lxd/read/read.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import type { Grant } from '../../../core/wire/grant.ts';
-import type { Instance } from '../../../core/wire/instance.ts';
+import { createEndpointCache } from '#core/cluster/endpoint-cache.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import { knownOrigins } from '#core/lxd/endpoints.ts';
+import { type ServerInfo, fetchMembers } from '#core/lxd/read/cluster.ts';
+import { fetchGrant } from '#core/lxd/read/grant.ts';
+import { fetchAllInstances } from '#core/lxd/read/instances.ts';
+import { type PermissionReport, checkPermissions } from '#core/lxd/read/permissions.ts';
+import type { ReadResult } from '#core/lxd/read/read.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import type { Grant } from '#core/wire/grant.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { ENROLL_CLIENT_OPTIONS } from '../enroll/discover.ts';
 import { REQUEST_OPTIONS, firstResponding } from '../enroll/first-responding.ts';
 import { SetupError, orThrow } from './error.ts';

@@ -1,9 +1,9 @@
 /** The questions and messages of `rollcall setup`, with and without a terminal. */
 
-import type { Parsed } from '../../../core/config/values.ts';
-import { escapeLines } from '../../../core/util/escape-control-characters.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { withManualPaths } from '../../../core/util/manual.ts';
+import type { Parsed } from '#core/config/values.ts';
+import { escapeLines } from '#core/util/escape-control-characters.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { withManualPaths } from '#core/util/manual.ts';
 import { EXIT_INTERRUPTED, SetupError, usageError } from './error.ts';
 
 export type Question<T> = {

@@ -1,5 +1,5 @@
-import { EXIT } from '../../../core/cli/output.ts';
-import type { Result } from '../../../core/util/result.ts';
+import { EXIT } from '#core/cli/output.ts';
+import type { Result } from '#core/util/result.ts';
 import type { EnrollFailure } from '../enroll/failure.ts';
 
 /** The code that shells report after SIGINT. */

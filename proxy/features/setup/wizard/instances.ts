@@ -1,8 +1,8 @@
 /** Plans Rollcall's access to instances, and which of them it watches. */
 
 import { z } from 'zod';
-import { oneOf } from '../../../core/config/values.ts';
-import { isLimitedToProjects } from '../../../core/domain/access/grant.ts';
+import { oneOf } from '#core/config/values.ts';
+import { isLimitedToProjects } from '#core/domain/access/grant.ts';
 import { type AdminClient, query } from '../enroll/admin/client.ts';
 import { trustMetricsCertificate } from '../enroll/admin/trust-store.ts';
 import { fingerprintOf } from '../enroll/client-pair.ts';

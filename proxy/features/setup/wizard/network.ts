@@ -5,11 +5,11 @@ import { createServer } from 'node:net';
 import { hostname } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { parseHostName, parsePublicUrl, hostNameOf } from '../../../core/config/addresses.ts';
-import type { Config, ListenAddress } from '../../../core/config/config.ts';
-import { contentOf, saveConfigText } from '../../../core/config/edit-file.ts';
-import { read } from '../../../core/config/environment.ts';
-import { SELF_SIGNED } from '../../../core/config/options/tls.ts';
+import { parseHostName, parsePublicUrl, hostNameOf } from '#core/config/addresses.ts';
+import type { Config, ListenAddress } from '#core/config/config.ts';
+import { contentOf, saveConfigText } from '#core/config/edit-file.ts';
+import { read } from '#core/config/environment.ts';
+import { SELF_SIGNED } from '#core/config/options/tls.ts';
 import {
   LOOPBACK,
   type Parsed,
@@ -17,7 +17,7 @@ import {
   invalid,
   isLoopback,
   parseListen,
-} from '../../../core/config/values.ts';
+} from '#core/config/values.ts';
 import { reasonOf } from '../enroll/failure.ts';
 import { readOptionalFile } from '../service/optional-file.ts';
 import { ownAddresses } from '../service/urls.ts';

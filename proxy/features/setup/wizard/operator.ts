@@ -1,10 +1,10 @@
 /** Plans the first operator account. */
 
-import { hashPassword } from '../../../core/auth/password-hash.ts';
-import { parsePassword } from '../../../core/cli/passwd.ts';
-import { parseAccountName } from '../../../core/config/options/auth.ts';
-import { quote } from '../../../core/config/problems.ts';
-import { type Parsed, invalid } from '../../../core/config/values.ts';
+import { hashPassword } from '#core/auth/password-hash.ts';
+import { parsePassword } from '#core/cli/passwd.ts';
+import { parseAccountName } from '#core/config/options/auth.ts';
+import { quote } from '#core/config/problems.ts';
+import { type Parsed, invalid } from '#core/config/values.ts';
 import type { Change } from './changes.ts';
 import { type Setup, editConfig, readConfig, readOptionFile } from './context.ts';
 import { ask } from './dialog.ts';

@@ -1,8 +1,8 @@
 /** Runs the installer of `enroll --scriptlet`, which checks that the scriptlet is safe to install. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { scriptletCommand } from '../../../core/domain/access/grant.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
+import { scriptletCommand } from '#core/domain/access/grant.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import type { AdminClient } from '../enroll/admin/client.ts';
 import { readScriptlet } from '../enroll/admin/installed-scriptlet.ts';
 import { scriptletOwner } from '../enroll/scriptlet-source.ts';

@@ -1,10 +1,10 @@
 /** Makes the configuration take effect. Rollcall reloads everything but `listen`, `tls` and its environment. */
 
-import { localAddressOf } from '../../../core/cli/health.ts';
-import type { Config } from '../../../core/config/config.ts';
-import { formatListen } from '../../../core/config/values.ts';
-import { shellArg } from '../../../core/domain/text/shell.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
+import { localAddressOf } from '#core/cli/health.ts';
+import type { Config } from '#core/config/config.ts';
+import { formatListen } from '#core/config/values.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { readServiceEnvironment } from '../service/environment.ts';
 import { pendingOptions } from '../service/report.ts';
 import { ServiceError, run } from '../service/run-program.ts';

@@ -2,11 +2,11 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { configErrorOutput } from '../../../core/cli/check.ts';
-import { EXIT, type Output, errorOutput, successOutput } from '../../../core/cli/output.ts';
-import { clusterVariablesIn } from '../../../core/config/environment.ts';
-import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
-import { isLoopback } from '../../../core/config/values.ts';
+import { configErrorOutput } from '#core/cli/check.ts';
+import { EXIT, type Output, errorOutput, successOutput } from '#core/cli/output.ts';
+import { clusterVariablesIn } from '#core/config/environment.ts';
+import { DEFAULT_FILE } from '#core/config/parse-config.ts';
+import { isLoopback } from '#core/config/values.ts';
 import { type Installation, providesService } from '../service/installation.ts';
 import { checkAddress, checkCoverage, readHostAddresses, setupCommandFor } from '../service/public-url.ts';
 import { CONFIG_FILE } from '../service/unit.ts';

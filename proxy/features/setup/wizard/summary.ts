@@ -1,19 +1,15 @@
 /** The final report of `rollcall setup`. It describes what was observed, not what was requested. */
 
-import { toDay, toFingerprint } from '../../../core/config/certificates.ts';
-import type { ClusterConfig, Config, TlsConfig } from '../../../core/config/config.ts';
-import { SELF_SIGNED } from '../../../core/config/options/tls.ts';
-import { formatListen } from '../../../core/config/values.ts';
-import {
-  SCRIPTLET_EXTENSION,
-  isLimitedToProjects,
-  readOnlyAdvice,
-} from '../../../core/domain/access/grant.ts';
-import { isWatched } from '../../../core/domain/instances/instance-watch.ts';
-import { shellArg } from '../../../core/domain/text/shell.ts';
-import { IDENTITIES_EXTENSION } from '../../../core/lxd/read/grant.ts';
-import { labelsWithResult } from '../../../core/lxd/read/permissions.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
+import { toDay, toFingerprint } from '#core/config/certificates.ts';
+import type { ClusterConfig, Config, TlsConfig } from '#core/config/config.ts';
+import { SELF_SIGNED } from '#core/config/options/tls.ts';
+import { formatListen } from '#core/config/values.ts';
+import { SCRIPTLET_EXTENSION, isLimitedToProjects, readOnlyAdvice } from '#core/domain/access/grant.ts';
+import { isWatched } from '#core/domain/instances/instance-watch.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { IDENTITIES_EXTENSION } from '#core/lxd/read/grant.ts';
+import { labelsWithResult } from '#core/lxd/read/permissions.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { ROUTING_EXTENSION } from '../enroll/admin/installed-scriptlet.ts';
 import { methodsFor } from './access-choice.ts';
 import { findContainer } from './container.ts';

@@ -1,9 +1,9 @@
 /** Selects the cluster to set up, and plans its enrollment. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ClusterConfig } from '../../../core/config/config.ts';
-import { type Parsed, idFromName, invalid, parseClusterName } from '../../../core/config/values.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
+import type { ClusterConfig } from '#core/config/config.ts';
+import { type Parsed, idFromName, invalid, parseClusterName } from '#core/config/values.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
 import { type AdminClient, SNAP_DIRECTORIES, findAdminClient } from '../enroll/admin/client.ts';
 import { type AdminServer, inspectServer } from '../enroll/admin/server.ts';
 import { type ClientEnrollRequest, enrollWithClient } from '../enroll/enroll-with-client.ts';

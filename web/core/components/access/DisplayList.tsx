@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { Display } from '~wire/display.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { Failure } from '../../../ui/Failure.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { displaysQuery, revokeDisplay } from '../../api/displays.ts';
-import { useNow } from '../../api/live-context.tsx';
+import { displaysQuery, revokeDisplay } from '#web/core/api/displays.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { Button } from '#web/ui/Button.tsx';
+import { Failure } from '#web/ui/Failure.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { StackedTable } from '../StackedTable.tsx';
 import { RelativeTime } from '../time/RelativeTime.tsx';
 import { RevokeDialog } from './RevokeDialog.tsx';

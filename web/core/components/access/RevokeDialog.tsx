@@ -1,6 +1,6 @@
 import { type UseMutationOptions, useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { FormDialog } from '../../../ui/FormDialog.tsx';
+import { FormDialog } from '#web/ui/FormDialog.tsx';
 
 type RevokeDialogProps<T> = {
   of: { id: string; name: string };

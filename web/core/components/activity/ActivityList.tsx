@@ -3,9 +3,10 @@ import { describeObservedChange, summarizeChange } from '~domain/activity/change
 import { instancePhrase, withOutcome } from '~domain/activity/problem-changes.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
-import { instanceOfChange } from '../../../lib/activity/instance-of-change.ts';
-import { textInZone } from '../../../lib/status/in-zone.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { instanceOfChange } from '#web/lib/activity/instance-of-change.ts';
+import { textInZone } from '#web/lib/status/in-zone.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import {
   formatBetween,
   formatClock,
@@ -13,10 +14,9 @@ import {
   formatFull,
   zoneName,
   formatInstant,
-} from '../../../lib/time/instant.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { hideCutRow } from '../../../ui/whole-rows.ts';
-import { useZone } from '../../url/display.tsx';
+} from '#web/lib/time/instant.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { hideCutRow } from '#web/ui/whole-rows.ts';
 import { InstanceLink } from '../instances/InstanceLink.tsx';
 import { MemberLink } from '../MemberLink.tsx';
 

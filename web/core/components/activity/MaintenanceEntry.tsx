@@ -3,8 +3,8 @@ import { type NearbyInstances } from '~domain/activity/format-event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { isMaintenanceFailure, isMaintenanceStart } from '~domain/maintenance/maintenance.ts';
 import { instanceCount } from '~domain/problems/phrases.ts';
-import { type MaintenanceGroup, instanceSteps } from '../../../lib/activity/maintenance-activity.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { type MaintenanceGroup, instanceSteps } from '#web/lib/activity/maintenance-activity.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { InstanceLink } from '../instances/InstanceLink.tsx';
 import { MemberLink } from '../MemberLink.tsx';
 

@@ -2,7 +2,7 @@ import { type NearbyInstances, nameOf } from '~domain/activity/format-event.ts';
 import { creatorsOf } from '~domain/activity/short-lived.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import type { RecordedEvent } from '~wire/event.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type ShortLivedEntryProps = { lives: readonly (readonly RecordedEvent[])[]; nearby: NearbyInstances };
 

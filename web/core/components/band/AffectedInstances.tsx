@@ -3,11 +3,11 @@ import { type AffectedList, affectedLists } from '~domain/briefing/affected-inst
 import { totalOf } from '~domain/instances/instance-lists.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { InstanceGroup } from '~wire/account.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { formatList } from '../../url/lists.ts';
-import { usePaths } from '../../url/paths.ts';
+import { formatList } from '#web/core/url/lists.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { InstanceLink } from '../instances/InstanceLink.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 

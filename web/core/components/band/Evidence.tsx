@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { DATABASE_KEY } from '~domain/problems/record.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
-import { explainingOutage } from '../../../lib/status/explaining-outage.ts';
-import { DocLink } from '../../../ui/DocLink.tsx';
-import { Message } from '../../../ui/Message.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { explainingOutage } from '#web/lib/status/explaining-outage.ts';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { Message } from '#web/ui/Message.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { CommandLine } from '../CommandLine.tsx';
 import { Sentence } from '../Sentence.tsx';
 import type { ClusterDashboard } from '../useDashboard.ts';

@@ -3,11 +3,11 @@ import { useState } from 'react';
 import { type Diagnosis, isHostUp } from '~domain/members/unreachable.ts';
 import { namesOf } from '~domain/problems/phrases.ts';
 import type { ClusterIdentity } from '~wire/snapshot.ts';
-import { daemonServices } from '../../../lib/cli.ts';
-import { Choice } from '../../../ui/Choice.tsx';
-import { DocLink } from '../../../ui/DocLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { detailQuery } from '../../api/member-queries.ts';
+import { detailQuery } from '#web/core/api/member-queries.ts';
+import { daemonServices } from '#web/lib/cli.ts';
+import { Choice } from '#web/ui/Choice.tsx';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { CommandLine } from '../CommandLine.tsx';
 
 type HostCommandsProps = { cluster: ClusterIdentity; diagnosis: Diagnosis; onlyStart?: boolean };

@@ -1,7 +1,7 @@
 import { counted } from '~domain/summary/phrases.ts';
 import type { Standing } from '~wire/briefing.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
 
 type LastRunningProps = { cluster: string; standing: Standing | undefined };
 

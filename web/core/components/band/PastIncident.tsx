@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { pastIncidentQuery } from '../../api/queries.ts';
-import { usePaths } from '../../url/paths.ts';
+import { pastIncidentQuery } from '#web/core/api/queries.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
 
 /** Links to the incident that was going on at `atMs`. */
 export function PastIncident({ cluster, atMs }: { cluster: string; atMs: number }) {

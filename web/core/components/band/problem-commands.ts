@@ -11,7 +11,7 @@ import type { BriefingItem } from '~wire/briefing.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { commandFor, commandsOf } from '../../../lib/cli.ts';
+import { commandFor, commandsOf } from '#web/lib/cli.ts';
 
 /** `command` is null if a name cannot be entered in a terminal. */
 type Command = { description: string; command: string | null };

@@ -1,15 +1,15 @@
 import { type ReactNode, lazy, useState } from 'react';
-import { formatInstant } from '../../../lib/time/instant.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { Input } from '../../../ui/Field.tsx';
-import { Suspense } from '../../../ui/Suspense.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useZone } from '../../url/display.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatInstant } from '#web/lib/time/instant.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Input } from '#web/ui/Field.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { type ChartData, hasValues, readingOf } from './chart-data.ts';
 import { ChartTable } from './ChartTable.tsx';
 
 /** Load the chart library only when there is data to draw. */
-const Chart = lazy(async () => ({ default: (await import('../../../ui/Chart.tsx')).Chart }));
+const Chart = lazy(async () => ({ default: (await import('#web/ui/Chart.tsx')).Chart }));
 
 type ChartFigureProps = {
   chart: ChartData;

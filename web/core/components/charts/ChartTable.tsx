@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { DataTable } from '../../../ui/DataTable.tsx';
+import { DataTable } from '#web/ui/DataTable.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 import { type ChartData, valueAt } from './chart-data.ts';
 

@@ -1,7 +1,7 @@
 /** The definition of a time series chart, and functions that prepare and read its values. */
 
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
-import type { ChartLine, ChartValue } from '../../../ui/Chart.tsx';
+import type { ChartLine, ChartValue } from '#web/ui/Chart.tsx';
 
 export type ChartData = {
   title: string;

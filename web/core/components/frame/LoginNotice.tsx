@@ -1,6 +1,6 @@
-import { Button } from '../../../ui/Button.tsx';
-import { PROXY_SESSION_EXPIRED } from '../../api/client.ts';
-import { useConnection } from '../../api/live-context.tsx';
+import { PROXY_SESSION_EXPIRED } from '#web/core/api/client.ts';
+import { useConnection } from '#web/core/api/live-context.tsx';
+import { Button } from '#web/ui/Button.tsx';
 
 /**
  * Asks for a login when a reverse proxy rejects the page's requests. The page does not reload by itself: the

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { ReloadProblem } from '~wire/settings.ts';
-import { useNow } from '../../api/live-context.tsx';
+import { useNow } from '#web/core/api/live-context.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 

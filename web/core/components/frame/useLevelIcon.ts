@@ -1,12 +1,12 @@
 import { use, useEffect } from 'react';
 import { type Look, toneOf } from '~domain/verdict/look.ts';
 import type { Level } from '~wire/verdict.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import critical from '../../../ui/mark-critical.svg';
-import degraded from '../../../ui/mark-degraded.svg';
-import unknown from '../../../ui/mark-unknown.svg';
-import ok from '../../../ui/mark.svg';
-import { TitleContext, usePageTitle } from '../../../ui/usePageTitle.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import critical from '#web/ui/mark-critical.svg';
+import degraded from '#web/ui/mark-degraded.svg';
+import unknown from '#web/ui/mark-unknown.svg';
+import ok from '#web/ui/mark.svg';
+import { TitleContext, usePageTitle } from '#web/ui/usePageTitle.ts';
 
 const ICONS: Readonly<Record<Level, string>> = { ok, degraded, critical, unknown };
 

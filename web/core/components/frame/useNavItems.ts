@@ -1,8 +1,8 @@
 import { useLocation } from 'react-router';
-import type { IconName } from '../../../ui/Icon.tsx';
-import { useInstallation } from '../../api/installation.ts';
-import { useViewer } from '../../api/live-context.tsx';
-import { type PagePaths, usePaths } from '../../url/paths.ts';
+import { useInstallation } from '#web/core/api/installation.ts';
+import { useViewer } from '#web/core/api/live-context.tsx';
+import { type PagePaths, usePaths } from '#web/core/url/paths.ts';
+import type { IconName } from '#web/ui/Icon.tsx';
 import { useCluster } from '../useCluster.tsx';
 
 /** An item is current on `to`, on the pages below it, and on the paths that match `alsoOn`. */

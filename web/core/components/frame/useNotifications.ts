@@ -2,13 +2,13 @@
 
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useSyncExternalStore } from 'react';
-import { ProxyFailure } from '../../api/client.ts';
-import { announcedIncidentsQuery } from '../../api/incidents.ts';
-import { useReadClock } from '../../api/live-context.tsx';
-import { clustersQuery } from '../../api/queries.ts';
-import { withBasePath } from '../../url/base-path.ts';
-import { useDisplay } from '../../url/display.tsx';
-import { pagePaths } from '../../url/paths.ts';
+import { ProxyFailure } from '#web/core/api/client.ts';
+import { announcedIncidentsQuery } from '#web/core/api/incidents.ts';
+import { useReadClock } from '#web/core/api/live-context.tsx';
+import { clustersQuery } from '#web/core/api/queries.ts';
+import { withBasePath } from '#web/core/url/base-path.ts';
+import { useDisplay } from '#web/core/url/display.tsx';
+import { pagePaths } from '#web/core/url/paths.ts';
 import {
   type FollowedIncident,
   changedIncidents,

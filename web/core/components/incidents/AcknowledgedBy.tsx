@@ -1,5 +1,5 @@
 import type { Acknowledgment } from '~wire/incident.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 
 type AcknowledgedByProps = { acknowledgment: Acknowledgment; nowMs: number };

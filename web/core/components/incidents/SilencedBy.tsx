@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { IncidentSilence } from '~wire/incident.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** `until` is the formatted end of the silence. */
 export const SilencedBy = ({ silence, until }: { silence: IncidentSilence; until: ReactNode }) => (

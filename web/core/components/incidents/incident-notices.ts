@@ -4,8 +4,8 @@ import { formatSpan } from '~domain/summary/incident-span.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { includesTotalOutage, lookOf } from '~domain/verdict/look.ts';
 import type { Incident, IncidentSummary } from '~wire/incident.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { type Zone, formatInstant } from '../../../lib/time/instant.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { type Zone, formatInstant } from '#web/lib/time/instant.ts';
 
 /** Notifications show only a few lines. */
 const MAX_LISTED_PROBLEMS = 3;

@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useCallback, useSyncExternalStore } from 'react';
 import { useMatch, useParams } from 'react-router';
 import type { IncidentResponse } from '~wire/incident.ts';
-import { incidentKey } from '../../api/queries.ts';
+import { incidentKey } from '#web/core/api/queries.ts';
 
 /**
  * The cluster of the incident in the URL: undefined until the incident has loaded, and null on other pages.

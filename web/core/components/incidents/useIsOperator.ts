@@ -1,4 +1,4 @@
-import { useViewer } from '../../api/live-context.tsx';
+import { useViewer } from '#web/core/api/live-context.tsx';
 
 /** If login is disabled, every user is an operator. */
 export const useIsOperator = (): boolean => useViewer()?.role !== 'viewer';

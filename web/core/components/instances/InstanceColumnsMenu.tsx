@@ -1,7 +1,7 @@
-import { Button } from '../../../ui/Button.tsx';
-import { Checkbox } from '../../../ui/Field.tsx';
-import { Popover } from '../../../ui/Popover.tsx';
-import { DEFAULT_INSTANCE_COLUMNS, type InstanceColumn } from '../../url/instances.ts';
+import { DEFAULT_INSTANCE_COLUMNS, type InstanceColumn } from '#web/core/url/instances.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Checkbox } from '#web/ui/Field.tsx';
+import { Popover } from '#web/ui/Popover.tsx';
 import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 
 type InstanceColumnsMenuProps = {

@@ -1,8 +1,8 @@
 import { useParams } from 'react-router';
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useCluster } from '../useCluster.tsx';
 
 /** `cluster` defaults to the cluster of the current page. */

@@ -10,10 +10,10 @@ import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { PartState } from '~wire/snapshot.ts';
-import { USUAL_WIDTH_REM } from '../../../ui/LongTable.tsx';
-import { minWidthRem } from '../../../ui/name-columns.ts';
-import { instanceMatchesQuery } from '../../api/instance-queries.ts';
-import { INSTANCE_COLUMNS } from '../../url/instances.ts';
+import { instanceMatchesQuery } from '#web/core/api/instance-queries.ts';
+import { INSTANCE_COLUMNS } from '#web/core/url/instances.ts';
+import { USUAL_WIDTH_REM } from '#web/ui/LongTable.tsx';
+import { minWidthRem } from '#web/ui/name-columns.ts';
 import { InstanceList } from './InstanceList.tsx';
 
 const OK: PartState = { status: 'ok', failure: null, observedAtMs: NOW_MS, failingSinceMs: null };

@@ -1,12 +1,12 @@
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
-import { shortenNames, textWidthRem } from '../../../lib/text/short-names.ts';
-import { formatRelative } from '../../../lib/time/relative.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { ShortNamesContext, UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
+import { shortenNames, textWidthRem } from '#web/lib/text/short-names.ts';
+import { formatRelative } from '#web/lib/time/relative.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { ShortNamesContext, UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { useDashboard } from '../useDashboard.ts';
 import { findingsOf } from './findings.ts';

@@ -1,5 +1,5 @@
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 
 type StatusStyle = { tone: string; outline: string; width: number };

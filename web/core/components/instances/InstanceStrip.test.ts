@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { instanceApiPaths } from '../../url/instance-paths.ts';
+import { instanceApiPaths } from '#web/core/url/instance-paths.ts';
 import { fitInRequest } from './InstanceStrip.tsx';
 
 const namesThatFit = (names: string[]) =>

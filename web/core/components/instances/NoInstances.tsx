@@ -1,11 +1,11 @@
 /** The states that replace the instance table. */
 
 import type { ClusterIdentity } from '~wire/snapshot.ts';
-import { accessAdvice } from '../../../lib/access/access-notice.ts';
-import { DocLink } from '../../../ui/DocLink.tsx';
-import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { useInvocation } from '../../api/installation.ts';
-import { useAt } from '../../url/at.tsx';
+import { useInvocation } from '#web/core/api/installation.ts';
+import { useAt } from '#web/core/url/at.tsx';
+import { accessAdvice } from '#web/lib/access/access-notice.ts';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
 import { CommandLine } from '../CommandLine.tsx';
 import { useDashboard } from '../useDashboard.ts';
 

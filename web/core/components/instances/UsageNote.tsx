@@ -2,7 +2,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { failureLabel } from '~domain/members/member-status.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
-import { useAt } from '../../url/at.tsx';
+import { useAt } from '#web/core/url/at.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 
 type UsageQuery = Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;

@@ -1,7 +1,7 @@
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
-import { formatBytes, formatCpu } from '../../../lib/text/units.ts';
-import { useAt } from '../../url/at.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { formatBytes, formatCpu } from '#web/lib/text/units.ts';
 import { Unknown } from '../FactList.tsx';
 import { DatedValue } from '../time/DatedValue.tsx';
 

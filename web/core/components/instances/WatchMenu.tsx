@@ -1,12 +1,12 @@
 import { useMutation } from '@tanstack/react-query';
 import { useId, useRef } from 'react';
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { Failure } from '../../../ui/Failure.tsx';
-import { GatedButton } from '../../../ui/GatedButton.tsx';
-import { Icon } from '../../../ui/Icon.tsx';
-import { Popover } from '../../../ui/Popover.tsx';
-import { setWatched } from '../../api/instance-queries.ts';
+import { setWatched } from '#web/core/api/instance-queries.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Failure } from '#web/ui/Failure.tsx';
+import { GatedButton } from '#web/ui/GatedButton.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
+import { Popover } from '#web/ui/Popover.tsx';
 import { useIsOperator } from '../incidents/useIsOperator.ts';
 
 type WatchMenuProps = { cluster: string; instances: readonly (InstanceRef & { watched?: boolean })[] };

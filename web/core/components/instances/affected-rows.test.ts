@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { instanceId } from '~domain/instances/instance.ts';
 import { instance } from '~domain/testing/snapshots.ts';
 import type { InstanceGroup } from '~wire/account.ts';
-import type { AffectedScope } from '../../url/affected.ts';
+import type { AffectedScope } from '#web/core/url/affected.ts';
 import { affectedRows, rowsInScope } from './affected-rows.ts';
 import type { InstanceRow } from './instance-rows.ts';
 

@@ -5,8 +5,8 @@ import { instanceId, isRunningStatus } from '~domain/instances/instance.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import type { InstanceGroup } from '~wire/account.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
-import type { AffectedScope } from '../../url/affected.ts';
-import { parseList } from '../../url/lists.ts';
+import type { AffectedScope } from '#web/core/url/affected.ts';
+import { parseList } from '#web/core/url/lists.ts';
 import type { Findings } from './findings.ts';
 import type { InstanceRow } from './instance-rows.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { instance } from '~domain/testing/snapshots.ts';
-import { fitNameColumns, minWidthRem } from '../../../ui/name-columns.ts';
-import { DEFAULT_INSTANCE_COLUMNS } from '../../url/instances.ts';
+import { DEFAULT_INSTANCE_COLUMNS } from '#web/core/url/instances.ts';
+import { fitNameColumns, minWidthRem } from '#web/ui/name-columns.ts';
 import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 
 const columns = DEFAULT_INSTANCE_COLUMNS.filter((name) => name !== 'architecture').map((name) => ({

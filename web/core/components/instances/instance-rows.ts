@@ -10,10 +10,10 @@ import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { Since } from '~wire/snapshot.ts';
-import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import type { InstanceColumn } from '../../url/instances.ts';
+import type { InstanceColumn } from '#web/core/url/instances.ts';
+import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '#web/lib/rows.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
+import { formatCount } from '#web/lib/text/units.ts';
 import type { Findings } from './findings.ts';
 import { quietFailuresOf } from './quiet-failures.ts';
 

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { instanceId } from '~domain/instances/instance.ts';
-import type { AffectedScope } from '../../url/affected.ts';
+import type { AffectedScope } from '#web/core/url/affected.ts';
 import { rowsInScope } from './affected-rows.ts';
 import type { Findings } from './findings.ts';
 import type { InstanceRow } from './instance-rows.ts';

@@ -2,10 +2,10 @@ import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { instanceId } from '~domain/instances/instance.ts';
 import { splitUserTerms } from '~domain/instances/user-filter.ts';
-import type { Filter } from '../../../lib/rows.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { instanceMatchesQuery } from '../../api/instance-queries.ts';
-import { useAt } from '../../url/at.tsx';
+import { instanceMatchesQuery } from '#web/core/api/instance-queries.ts';
+import { useAt } from '#web/core/url/at.tsx';
+import type { Filter } from '#web/lib/rows.ts';
+import { formatCount } from '#web/lib/text/units.ts';
 import { type InstanceRow, filterInstances } from './instance-rows.ts';
 
 type Filtered = {

@@ -1,5 +1,5 @@
-import { LANE_SHORTCUTS, SHORTCUTS } from '../../../lib/keys.ts';
-import { Keys } from '../../../ui/Keys.tsx';
+import { LANE_SHORTCUTS, SHORTCUTS } from '#web/lib/keys.ts';
+import { Keys } from '#web/ui/Keys.tsx';
 
 export const ShortcutList = () => (
   <div className="gap-x-10 md:columns-2">

@@ -1,4 +1,4 @@
-import { Modal } from '../../../ui/Modal.tsx';
+import { Modal } from '#web/ui/Modal.tsx';
 import { ShortcutList } from './ShortcutList.tsx';
 
 export function ShortcutsHelp({ onClose }: { onClose(): void }) {

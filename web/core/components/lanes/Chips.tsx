@@ -1,6 +1,6 @@
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { type Bounds, type ValueInterval, toPx, within } from '../../../lib/time/intervals.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { type Bounds, type ValueInterval, toPx, within } from '#web/lib/time/intervals.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { StatusShape, TONES } from '../StatusShape.tsx';
 import type { Bands } from './bands.ts';
 

@@ -1,4 +1,4 @@
-import { type Bounds, type ValueInterval, toPx, within } from '../../../lib/time/intervals.ts';
+import { type Bounds, type ValueInterval, toPx, within } from '#web/lib/time/intervals.ts';
 
 type LeadershipProps = {
   leaders: readonly ValueInterval<string | null>[];

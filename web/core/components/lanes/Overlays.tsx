@@ -1,5 +1,5 @@
-import { type Bounds, toPx } from '../../../lib/time/intervals.ts';
-import type { Tick } from '../../../lib/time/time-ticks.ts';
+import { type Bounds, toPx } from '#web/lib/time/intervals.ts';
+import type { Tick } from '#web/lib/time/time-ticks.ts';
 
 type GridProps = { ticks: readonly Tick[]; firstMs: number; bounds: Bounds; widthPx: number };
 

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
-import { formatInstant } from '../../../lib/time/instant.ts';
-import { type Bounds, indexAt, toMs, toPx, toSegments } from '../../../lib/time/intervals.ts';
-import { Input } from '../../../ui/Field.tsx';
-import { useSize } from '../../../ui/useSize.ts';
-import { useAt } from '../../url/at.tsx';
-import { useZone } from '../../url/display.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatInstant } from '#web/lib/time/instant.ts';
+import { type Bounds, indexAt, toMs, toPx, toSegments } from '#web/lib/time/intervals.ts';
+import { Input } from '#web/ui/Field.tsx';
+import { useSize } from '#web/ui/useSize.ts';
 import { minWidthPx, statusBands } from './bands.ts';
 import type { LaneStates } from './lane-states.ts';
 import { BrushMark } from './Overlays.tsx';

@@ -1,6 +1,6 @@
 import { createContext, use } from 'react';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import type { PixelSegment } from '../../../lib/time/intervals.ts';
+import type { PixelSegment } from '#web/lib/time/intervals.ts';
 import { TONES } from '../StatusShape.tsx';
 import type { Band, Bands } from './bands.ts';
 

@@ -4,8 +4,8 @@ import { namesHiddenBy } from '~domain/database/cut-off.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { endOf, isRetrospective, knownUntil, isMemberOutage } from '~domain/problems/record.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { type Bounds, type ValueInterval, indexAt } from '../../../lib/time/intervals.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { type Bounds, type ValueInterval, indexAt } from '#web/lib/time/intervals.ts';
 import {
   type Lane,
   type LaneStatus,

@@ -14,7 +14,7 @@ import { unreachablePeriods } from '~domain/summary/unreachable.ts';
 import type { Look } from '~domain/verdict/look.ts';
 import type { StatusHistory, StatusSpan } from '~wire/series.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import {
   type Bounds,
   type ValueInterval,
@@ -22,7 +22,7 @@ import {
   indexAt,
   toIntervals,
   within,
-} from '../../../lib/time/intervals.ts';
+} from '#web/lib/time/intervals.ts';
 
 /** `unknown` means that Rollcall was not probing. `absent` means that the member was not in the cluster. */
 export type LaneProbeState = StatusSpan['ours'] | 'slow' | 'waiting';

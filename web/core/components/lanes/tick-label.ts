@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '~domain/time.ts';
-import { type Zone, formatClock, formatDate } from '../../../lib/time/instant.ts';
-import type { Tick } from '../../../lib/time/time-ticks.ts';
+import { type Zone, formatClock, formatDate } from '#web/lib/time/instant.ts';
+import type { Tick } from '#web/lib/time/time-ticks.ts';
 
 /** A tick at midnight shows the date instead of the time. */
 export function tickLabel({ atMs, midnight }: Tick, stepMs: number, zone: Zone): string {

@@ -3,8 +3,8 @@ import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { DataGap, HistoryPoint as MomentState } from '~wire/history-point.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { withAt } from '../../url/at.tsx';
+import { withAt } from '#web/core/url/at.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 
 type DataAgeProps = { view: Pick<ClusterResponse, 'snapshot' | 'moment'>; atMs: number };

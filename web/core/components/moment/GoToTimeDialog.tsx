@@ -1,14 +1,14 @@
 import { useLocation, useNavigate, useSearchParams } from 'react-router';
 import { HOUR_MS, MINUTE_MS } from '~domain/time.ts';
-import { formatFull } from '../../../lib/time/instant.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { Modal } from '../../../ui/Modal.tsx';
-import { useNow, useReadClock } from '../../api/live-context.tsx';
-import { dependsOnAt, parseAt, withAt } from '../../url/at.tsx';
-import { useDisplay } from '../../url/display.tsx';
-import { pagePaths } from '../../url/paths.ts';
-import { permalinkAt } from '../../url/permalink.ts';
+import { useNow, useReadClock } from '#web/core/api/live-context.tsx';
+import { dependsOnAt, parseAt, withAt } from '#web/core/url/at.tsx';
+import { useDisplay } from '#web/core/url/display.tsx';
+import { pagePaths } from '#web/core/url/paths.ts';
+import { permalinkAt } from '#web/core/url/permalink.ts';
+import { formatFull } from '#web/lib/time/instant.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { CopyButton } from '#web/ui/CopyButton.tsx';
+import { Modal } from '#web/ui/Modal.tsx';
 import { useCluster } from '../useCluster.tsx';
 import { TimeField } from './TimeField.tsx';
 

@@ -1,8 +1,8 @@
 import { Link, useSearchParams } from 'react-router';
-import { Prose } from '../../../ui/Prose.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useNow } from '../../api/live-context.tsx';
-import { withAt } from '../../url/at.tsx';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { withAt } from '#web/core/url/at.tsx';
+import { Prose } from '#web/ui/Prose.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 
 type NoHistoryProps = { firstMs: number | null; cluster: string };

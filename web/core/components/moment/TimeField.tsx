@@ -1,12 +1,12 @@
 import { type FormEvent, useId, useRef, useState } from 'react';
-import { formatFull, zoneName } from '../../../lib/time/instant.ts';
-import { type ParsedTime, parseTimeInput, formatTimeInput } from '../../../lib/time/time-input.ts';
-import { zoneLabel } from '../../../lib/time/zone-labels.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { DateTimeField } from '../../../ui/DateTimeField.tsx';
-import { Input } from '../../../ui/Field.tsx';
-import { useNow } from '../../api/live-context.tsx';
-import { useZone } from '../../url/display.tsx';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatFull, zoneName } from '#web/lib/time/instant.ts';
+import { type ParsedTime, parseTimeInput, formatTimeInput } from '#web/lib/time/time-input.ts';
+import { zoneLabel } from '#web/lib/time/zone-labels.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { DateTimeField } from '#web/ui/DateTimeField.tsx';
+import { Input } from '#web/ui/Field.tsx';
 
 type TimeFieldProps = {
   /** The selected time. Defaults to now. */

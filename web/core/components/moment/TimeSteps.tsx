@@ -4,12 +4,12 @@ import { Link, useSearchParams } from 'react-router';
 import { describeObservedChange } from '~domain/activity/change.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { RecordedChange } from '~wire/change.ts';
-import { formatInstant } from '../../../lib/time/instant.ts';
-import { Icon } from '../../../ui/Icon.tsx';
-import { nextChangeQuery } from '../../api/next-change.ts';
-import { clusterQuery } from '../../api/queries.ts';
-import { withAt } from '../../url/at.tsx';
-import { useZone } from '../../url/display.tsx';
+import { nextChangeQuery } from '#web/core/api/next-change.ts';
+import { clusterQuery } from '#web/core/api/queries.ts';
+import { withAt } from '#web/core/url/at.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatInstant } from '#web/lib/time/instant.ts';
+import { Icon } from '#web/ui/Icon.tsx';
 import { type TimeStep, useTimeSteps } from './useTimeSteps.ts';
 
 type TimeStepsProps = {

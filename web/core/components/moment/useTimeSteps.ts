@@ -1,7 +1,7 @@
 import { useRef } from 'react';
-import { useReadClock } from '../../api/live-context.tsx';
-import { AT } from '../../url/at.tsx';
-import { latestParams, useParam } from '../../url/param.ts';
+import { useReadClock } from '#web/core/api/live-context.tsx';
+import { AT } from '#web/core/url/at.tsx';
+import { latestParams, useParam } from '#web/core/url/param.ts';
 
 /** Returns the time to which a step leads from `fromMs`, or undefined if there is none. */
 export type TimeStep = (fromMs: number) => number | Promise<number | undefined>;

@@ -1,6 +1,6 @@
-import { formatInstant } from '../../../lib/time/instant.ts';
-import { formatRelative } from '../../../lib/time/relative.ts';
-import { useZone } from '../../url/display.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatInstant } from '#web/lib/time/instant.ts';
+import { formatRelative } from '#web/lib/time/relative.ts';
 
 type RelativeTimeProps = {
   atMs: number;
@@ -13,7 +13,7 @@ type RelativeTimeProps = {
 export function RelativeTime({ atMs, nowMs, focusable = true }: RelativeTimeProps) {
   const exact = formatInstant(atMs, useZone(), nowMs);
   const show = ({ currentTarget }: { currentTarget: HTMLElement }): void =>
-    void import('../../../ui/hint.ts').then(({ showHint }) => showHint(currentTarget, exact), console.warn);
+    void import('#web/ui/hint.ts').then(({ showHint }) => showHint(currentTarget, exact), console.warn);
   return (
     <time
       dateTime={new Date(atMs).toISOString()}

@@ -1,8 +1,8 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Since } from '~wire/snapshot.ts';
-import { formatInstant } from '../../../lib/time/instant.ts';
-import { formatRelative } from '../../../lib/time/relative.ts';
-import { useZone } from '../../url/display.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatInstant } from '#web/lib/time/instant.ts';
+import { formatRelative } from '#web/lib/time/relative.ts';
 
 type TimestampProps = { atMs: number; nowMs: number };
 

@@ -1,11 +1,11 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useMemo, useState } from 'react';
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
-import { type Zone, formatClock, zoneName } from '../../../lib/time/instant.ts';
-import { Icon } from '../../../ui/Icon.tsx';
-import { Modal, ModalClose } from '../../../ui/Modal.tsx';
-import { useNow } from '../../api/live-context.tsx';
-import { ZONES, useDisplay } from '../../url/display.tsx';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { ZONES, useDisplay } from '#web/core/url/display.tsx';
+import { type Zone, formatClock, zoneName } from '#web/lib/time/instant.ts';
+import { Icon } from '#web/ui/Icon.tsx';
+import { Modal, ModalClose } from '#web/ui/Modal.tsx';
 
 type ZoneOption = { zone: Zone; name: string; target: RankTarget };
 

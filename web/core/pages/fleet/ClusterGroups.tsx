@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
-import { clustersSentence } from '../../../lib/status/clusters-sentence.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { clustersSentence } from '#web/lib/status/clusters-sentence.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { ClusterTable } from './ClusterTable.tsx';
 import { groupByLabel } from './labels.ts';
 

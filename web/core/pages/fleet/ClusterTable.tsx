@@ -2,17 +2,17 @@ import { describeRunPosition, describeRunStep, runWarning } from '~domain/mainte
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { ProblemSummary } from '~wire/briefing.ts';
-import { styleOfCluster } from '../../../lib/status/cluster-style.ts';
-import { describeHandling } from '../../../lib/status/handling.ts';
-import { STATE_LABELS } from '../../../lib/status/member-counts.ts';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { Meter } from '../../../ui/Meter.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useNow } from '../../api/live-context.tsx';
-import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { styleOfCluster } from '#web/lib/status/cluster-style.ts';
+import { describeHandling } from '#web/lib/status/handling.ts';
+import { STATE_LABELS } from '#web/lib/status/member-counts.ts';
+import { keepUnits } from '#web/lib/text/keep-units.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { Meter } from '#web/ui/Meter.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** The widths are fixed, so that the tables of several groups line up and a fault does not move a column. */
 const COLUMNS = [

@@ -1,7 +1,7 @@
 /** Groups clusters by their configured labels. */
 
 import type { ClusterSummary } from '~wire/api.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
 
 type Labeled = Pick<ClusterSummary, 'labels'>;
 

@@ -1,12 +1,12 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import { clustersByAttention } from '~domain/verdict/attention.ts';
 import type { ClusterSummary } from '~wire/api.ts';
-import { summaryInZone } from '../../../lib/status/in-zone.ts';
-import { pageSummary } from '../../../lib/status/page-assessment.ts';
-import { useConnection, useNow } from '../../api/live-context.tsx';
-import { clustersQuery } from '../../api/queries.ts';
-import type { At } from '../../url/at.tsx';
-import { useZone } from '../../url/display.tsx';
+import { useConnection, useNow } from '#web/core/api/live-context.tsx';
+import { clustersQuery } from '#web/core/api/queries.ts';
+import type { At } from '#web/core/url/at.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { summaryInZone } from '#web/lib/status/in-zone.ts';
+import { pageSummary } from '#web/lib/status/page-assessment.ts';
 
 type Clusters = {
   /** In the last reported order of attention, so losing the connection to the proxy does not reorder the list. */

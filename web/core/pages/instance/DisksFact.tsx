@@ -1,10 +1,10 @@
 import { percentOf } from '~domain/resources/usage.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
-import { formatBytes } from '../../../lib/text/units.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Fact } from '../../components/FactList.tsx';
-import { DatedValue } from '../../components/time/DatedValue.tsx';
+import { Fact } from '#web/core/components/FactList.tsx';
+import { DatedValue } from '#web/core/components/time/DatedValue.tsx';
+import { formatBytes } from '#web/lib/text/units.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 export function DisksFact({
   usage: { disks, observedAtMs },

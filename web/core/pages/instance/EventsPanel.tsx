@@ -1,10 +1,10 @@
 import { instanceId } from '~domain/instances/instance.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
-import { instanceOfChange } from '../../../lib/activity/instance-of-change.ts';
-import { Panel } from '../../../ui/Panel.tsx';
-import { ActivityFeed } from '../../components/activity/ActivityFeed.tsx';
-import { PollStatusNote } from '../../components/PollStatusNote.tsx';
+import { ActivityFeed } from '#web/core/components/activity/ActivityFeed.tsx';
+import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
+import { instanceOfChange } from '#web/lib/activity/instance-of-change.ts';
+import { Panel } from '#web/ui/Panel.tsx';
 
 type EventsPanelProps = { history: InstanceHistory; view: ClusterView; nowMs: number };
 

@@ -2,10 +2,10 @@ import type { ReactNode } from 'react';
 import { addressesOf } from '~domain/instances/instance.ts';
 import type { SnapshotSummary } from '~wire/inspection.ts';
 import type { Instance } from '~wire/instance.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Fact, Unknown } from '../../components/FactList.tsx';
-import { RelativeTime } from '../../components/time/RelativeTime.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { Fact, Unknown } from '#web/core/components/FactList.tsx';
+import { RelativeTime } from '#web/core/components/time/RelativeTime.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 const REASONS: Readonly<Record<NonNullable<SnapshotSummary['unmonitored']>, string>> = {
   ignored: 'turned off in the configuration',

@@ -1,11 +1,11 @@
 import { Link, useSearchParams } from 'react-router';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { Prose } from '../../../ui/Prose.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { PollStatusNote } from '../../components/PollStatusNote.tsx';
-import { useAt, withAt } from '../../url/at.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
+import { useAt, withAt } from '#web/core/url/at.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { Prose } from '#web/ui/Prose.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type InstanceNotFoundProps = { instance: InstanceRef; snapshot: ClusterSnapshot; nowMs: number };
 

@@ -8,7 +8,7 @@ import { MINUTE, NOW_MS, instance } from '~domain/testing/snapshots.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { PartState } from '~wire/snapshot.ts';
-import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
+import { serverUiInstanceUrl } from '#web/core/url/instance-paths.ts';
 import { InstanceState } from './InstanceState.tsx';
 import { DismissButton, OpenProblem } from './OpenProblem.tsx';
 

@@ -3,12 +3,12 @@ import { describeReason } from '~domain/instances/instance-reason.ts';
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { type InstanceRow, isUp } from '../../components/instances/instance-rows.ts';
-import { MemberLink } from '../../components/MemberLink.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { useAt, withAt } from '../../url/at.tsx';
+import { type InstanceRow, isUp } from '#web/core/components/instances/instance-rows.ts';
+import { MemberLink } from '#web/core/components/MemberLink.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useAt, withAt } from '#web/core/url/at.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { lastObserved } from './instance-spans.ts';
 
 type InstanceStateProps = {

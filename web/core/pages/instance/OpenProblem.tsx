@@ -5,14 +5,14 @@ import { instanceError, openRecordOf } from '~domain/problems/kinds/instances.ts
 import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceProblem, InstanceRef } from '~wire/instance-problem.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import { focusMain } from '../../../lib/focus-main.ts';
-import { formatBetween, formatInstant } from '../../../lib/time/instant.ts';
-import { Failure } from '../../../ui/Failure.tsx';
-import { GatedButton } from '../../../ui/GatedButton.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { dismissProblem } from '../../api/instance-queries.ts';
-import { useAt } from '../../url/at.tsx';
-import { useZone } from '../../url/display.tsx';
+import { dismissProblem } from '#web/core/api/instance-queries.ts';
+import { useAt } from '#web/core/url/at.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { focusMain } from '#web/lib/focus-main.ts';
+import { formatBetween, formatInstant } from '#web/lib/time/instant.ts';
+import { Failure } from '#web/ui/Failure.tsx';
+import { GatedButton } from '#web/ui/GatedButton.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { onMember } from './InstanceState.tsx';
 
 type OpenProblemProps = {

@@ -11,10 +11,10 @@ import { formatDowntime, instanceDowntime } from '~domain/summary/downtime.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
-import { Panel } from '../../../ui/Panel.tsx';
-import { toSpanIntervals } from '../../components/instances/span-states.ts';
-import { Ribbon } from '../../components/lanes/Ribbon.tsx';
-import { OutageTable } from '../../components/OutageTable.tsx';
+import { toSpanIntervals } from '#web/core/components/instances/span-states.ts';
+import { Ribbon } from '#web/core/components/lanes/Ribbon.tsx';
+import { OutageTable } from '#web/core/components/OutageTable.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 
 type OutagesPanelProps = { cluster: string; history: InstanceHistory; nowMs: number; tools: ReactNode };
 

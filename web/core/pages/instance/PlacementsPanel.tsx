@@ -1,11 +1,11 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
-import { DataTable } from '../../../ui/DataTable.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { Unknown } from '../../components/FactList.tsx';
-import { MemberLink } from '../../components/MemberLink.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { useAt } from '../../url/at.tsx';
+import { Unknown } from '#web/core/components/FactList.tsx';
+import { MemberLink } from '#web/core/components/MemberLink.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { DataTable } from '#web/ui/DataTable.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 import { placementsOf } from './instance-spans.ts';
 
 /** Lists the members that hosted the instance in the selected range. */

@@ -3,12 +3,12 @@ import { useMemo, useState } from 'react';
 import type { InstanceSpan } from '~wire/instance-history.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { SeriesRange } from '~wire/series.ts';
-import { Panel } from '../../../ui/Panel.tsx';
-import { instanceSeriesQuery } from '../../api/instance-queries.ts';
-import { hasValues } from '../../components/charts/chart-data.ts';
-import { ChartFigure } from '../../components/charts/ChartFigure.tsx';
-import { MissingUsage } from '../../components/charts/MissingUsage.tsx';
-import { useAt } from '../../url/at.tsx';
+import { instanceSeriesQuery } from '#web/core/api/instance-queries.ts';
+import { hasValues } from '#web/core/components/charts/chart-data.ts';
+import { ChartFigure } from '#web/core/components/charts/ChartFigure.tsx';
+import { MissingUsage } from '#web/core/components/charts/MissingUsage.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 import { instanceCharts } from './instance-charts.ts';
 
 type UsagePanelProps = {

@@ -1,5 +1,5 @@
 import type { Instance } from '~wire/instance.ts';
-import { formatCpu } from '../../../lib/text/units.ts';
+import { formatCpu } from '#web/lib/text/units.ts';
 
 /** `isRecorded` means that the instance may come from history, which does not keep the allowance. */
 export function describeCpuLimit(

@@ -4,9 +4,9 @@ import { outagesOf } from '~domain/instances/spans.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpan } from '~wire/instance-history.ts';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
-import { formatBytes, formatCpu } from '../../../lib/text/units.ts';
-import type { ChartLine } from '../../../ui/Chart.tsx';
-import { BINARY_STEPS, type ChartData, LIMIT, timeAxisOf } from '../../components/charts/chart-data.ts';
+import { BINARY_STEPS, type ChartData, LIMIT, timeAxisOf } from '#web/core/components/charts/chart-data.ts';
+import { formatBytes, formatCpu } from '#web/lib/text/units.ts';
+import type { ChartLine } from '#web/ui/Chart.tsx';
 
 const MIN_CPU_SCALE_CORES = 0.05;
 

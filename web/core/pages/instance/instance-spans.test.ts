@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { availabilityOf } from '~domain/instances/spans.ts';
 import type { InstanceSpan } from '~wire/instance-history.ts';
-import { spanShape } from '../../components/instances/span-states.ts';
+import { spanShape } from '#web/core/components/instances/span-states.ts';
 import { placementsOf } from './instance-spans.ts';
 
 const spans: InstanceSpan[] = [

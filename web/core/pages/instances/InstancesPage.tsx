@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
-import { usageQuery } from '../../api/instance-queries.ts';
-import { clusterInstancesQuery } from '../../api/member-queries.ts';
-import { prefetchLoader } from '../../api/prefetch-loader.ts';
-import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
-import { InstanceList } from '../../components/instances/InstanceList.tsx';
-import { useDashboard } from '../../components/useDashboard.ts';
-import { useAt } from '../../url/at.tsx';
-import { INSTANCE_COLUMNS } from '../../url/instances.ts';
+import { usageQuery } from '#web/core/api/instance-queries.ts';
+import { clusterInstancesQuery } from '#web/core/api/member-queries.ts';
+import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
+import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
+import { InstanceList } from '#web/core/components/instances/InstanceList.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { useAt } from '#web/core/url/at.tsx';
+import { INSTANCE_COLUMNS } from '#web/core/url/instances.ts';
 
 export const loadClusterInstances = prefetchLoader(({ queryClient, cluster, at }) => [
   queryClient.prefetchQuery(clusterInstancesQuery(cluster, at)),

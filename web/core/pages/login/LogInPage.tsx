@@ -4,15 +4,15 @@ import { useSearchParams } from 'react-router';
 import * as z from 'zod/mini';
 import { SECOND_MS } from '~domain/time.ts';
 import { type SessionResponse, type HeaderAuthRejection, LoginProblem } from '~wire/login.ts';
-import { urlOf } from '../../../lib/url.ts';
-import { Button, ButtonAnchor } from '../../../ui/Button.tsx';
-import { Field, Input } from '../../../ui/Field.tsx';
-import { usePageTitle } from '../../../ui/usePageTitle.ts';
-import { ProxyFailure } from '../../api/client.ts';
-import { logIn, sessionQuery } from '../../api/login.ts';
-import { Alert } from '../../components/Alert.tsx';
-import { withBasePath } from '../../url/base-path.ts';
-import { nextOf } from '../../url/log-in.ts';
+import { ProxyFailure } from '#web/core/api/client.ts';
+import { logIn, sessionQuery } from '#web/core/api/login.ts';
+import { Alert } from '#web/core/components/Alert.tsx';
+import { withBasePath } from '#web/core/url/base-path.ts';
+import { nextOf } from '#web/core/url/log-in.ts';
+import { urlOf } from '#web/lib/url.ts';
+import { Button, ButtonAnchor } from '#web/ui/Button.tsx';
+import { Field, Input } from '#web/ui/Field.tsx';
+import { usePageTitle } from '#web/ui/usePageTitle.ts';
 
 /** Redirects back to the original page after login. */
 export function LogInPage() {

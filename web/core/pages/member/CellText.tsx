@@ -1,5 +1,5 @@
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Unknown } from '../../components/FactList.tsx';
+import { Unknown } from '#web/core/components/FactList.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type Text = string | 0 | null | undefined;
 

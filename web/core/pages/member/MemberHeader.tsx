@@ -1,9 +1,9 @@
 import { isDatabaseFailing } from '~domain/database/reachability.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Band } from '../../components/band/Band.tsx';
-import { BandOutlook, HeaderNote, HeaderTools } from '../../components/slots.tsx';
+import { Band } from '#web/core/components/band/Band.tsx';
+import { BandOutlook, HeaderNote, HeaderTools } from '#web/core/components/slots.tsx';
+import { splitAtNames } from '#web/lib/text/untrusted-text.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { memberBriefing } from './member-briefing.ts';
 import { useMember } from './member-context.tsx';
 import { NeighborLinks } from './NeighborLinks.tsx';

@@ -1,13 +1,13 @@
 import { Link, useSearchParams } from 'react-router';
 import type { RecordedChange } from '~wire/change.ts';
-import { Prose } from '../../../ui/Prose.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { ActivityFeed } from '../../components/activity/ActivityFeed.tsx';
-import { NoHistory } from '../../components/moment/NoHistory.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
-import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { type At, withAt } from '../../url/at.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { ActivityFeed } from '#web/core/components/activity/ActivityFeed.tsx';
+import { NoHistory } from '#web/core/components/moment/NoHistory.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { type At, withAt } from '#web/core/url/at.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { Prose } from '#web/ui/Prose.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type MemberNotFoundProps = {
   name: string;

@@ -1,7 +1,7 @@
 import { Outlet, useParams } from 'react-router';
-import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
-import { useDashboard } from '../../components/useDashboard.ts';
-import { useAt } from '../../url/at.tsx';
+import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { useAt } from '#web/core/url/at.tsx';
 import { MemberContext } from './member-context.tsx';
 import { MemberHeader } from './MemberHeader.tsx';
 import { MemberNotFound } from './MemberNotFound.tsx';

@@ -1,4 +1,4 @@
-import { QueryStatusNote as Note, type QueryStatusNoteProps } from '../../components/QueryStatusNote.tsx';
+import { QueryStatusNote as Note, type QueryStatusNoteProps } from '#web/core/components/QueryStatusNote.tsx';
 import { useMember } from './member-context.tsx';
 
 /** Explains why a section of the member page is missing or stale. */

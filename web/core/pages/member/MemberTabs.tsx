@@ -1,10 +1,10 @@
 import { useLocation } from 'react-router';
 import { totalInstances } from '~domain/instances/instance.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { Tab, Tabs } from '../../../ui/Tabs.tsx';
-import { ParamLinks } from '../../components/ParamLinks.tsx';
-import { MEMBER_RANGE, RANGE_CHOICES, chosenRange } from '../../url/chart-range.ts';
-import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '../../url/paths.ts';
+import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
+import { MEMBER_RANGE, RANGE_CHOICES, chosenRange } from '#web/core/url/chart-range.ts';
+import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '#web/core/url/paths.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { Tab, Tabs } from '#web/ui/Tabs.tsx';
 import { useMember } from './member-context.tsx';
 
 const LABELS: Readonly<Record<MemberTab, string>> = {

@@ -1,10 +1,10 @@
 import { useLocation, useNavigation } from 'react-router';
 import type { Member } from '~wire/snapshot.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
-import { Button, ButtonLink } from '../../../ui/Button.tsx';
-import { Icon } from '../../../ui/Icon.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { memberTabOf, usePaths } from '../../url/paths.ts';
+import { memberTabOf, usePaths } from '#web/core/url/paths.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
+import { Button, ButtonLink } from '#web/ui/Button.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type NeighborLinksProps = { members: readonly Member[]; current: string; cluster: string };
 

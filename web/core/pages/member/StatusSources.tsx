@@ -8,11 +8,11 @@ import {
 } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { Since } from '~wire/since.ts';
-import { LongText } from '../../../ui/LongText.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
-import { SinceWhen, Timestamp } from '../../components/time/Timestamp.tsx';
-import { UptimeSummary } from '../../components/UptimeSummary.tsx';
+import { StatusShape, probeShape } from '#web/core/components/StatusShape.tsx';
+import { SinceWhen, Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { UptimeSummary } from '#web/core/components/UptimeSummary.tsx';
+import { LongText } from '#web/ui/LongText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useMember } from './member-context.tsx';
 
 /** The evidence for a member's status: what the cluster reports, and the result of Rollcall's probe. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { Meter } from '../../../ui/Meter.tsx';
+import { Meter } from '#web/ui/Meter.tsx';
 
 /** A bar on the left of the amount that it shows. */
 export const UsageBar = ({ share, children }: { share: number; children: ReactNode }) => (

@@ -2,8 +2,8 @@
 
 import { type Freshness, describeAge, freshnessOf } from '~domain/members/readings.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useMember } from './member-context.tsx';
 
 export function useFreshness(poll: keyof SlowPolls, atMs: number | null): Freshness {

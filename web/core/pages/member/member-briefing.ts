@@ -7,7 +7,7 @@ import { UPGRADE_KEY } from '~domain/problems/record.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { Member } from '~wire/snapshot.ts';
 import type { Level } from '~wire/verdict.ts';
-import type { ClusterDashboard } from '../../components/useDashboard.ts';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
 
 type MemberBriefing = { level: Level; items: BriefingItem[] };
 

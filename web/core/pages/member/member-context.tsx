@@ -2,8 +2,8 @@
 
 import { createContext, use } from 'react';
 import type { Member } from '~wire/snapshot.ts';
-import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import type { At } from '../../url/at.tsx';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import type { At } from '#web/core/url/at.tsx';
 
 export type MemberContextValue = ClusterDashboard & {
   /** The cluster key. */

@@ -3,7 +3,7 @@ import { isDown } from '~domain/conditions.ts';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { usageQuery } from '../../api/instance-queries.ts';
+import { usageQuery } from '#web/core/api/instance-queries.ts';
 import { useMember } from './member-context.tsx';
 
 /** A minute's sample is taken in its first second, so a member that failed then has none. */

@@ -1,10 +1,10 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { accessAdvice } from '../../../lib/access/access-notice.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { DocLink } from '../../../ui/DocLink.tsx';
-import { Popover } from '../../../ui/Popover.tsx';
-import { useInvocation } from '../../api/installation.ts';
-import { CommandLine } from '../../components/CommandLine.tsx';
+import { useInvocation } from '#web/core/api/installation.ts';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import { accessAdvice } from '#web/lib/access/access-notice.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { Popover } from '#web/ui/Popover.tsx';
 
 const POPOVER_ID = 'read-access';
 

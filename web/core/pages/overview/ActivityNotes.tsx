@@ -1,7 +1,7 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
-import { explainingOutage } from '../../../lib/status/explaining-outage.ts';
-import { PollStatusNote } from '../../components/PollStatusNote.tsx';
+import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
+import { isInAccessNotice } from '#web/lib/access/access-topics.ts';
+import { explainingOutage } from '#web/lib/status/explaining-outage.ts';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
 

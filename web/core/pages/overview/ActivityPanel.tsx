@@ -1,18 +1,18 @@
 import { lazy } from 'react';
 import { productName } from '~domain/members/member-status.ts';
 import type { ClusterView } from '~wire/delta.ts';
-import { Choice } from '../../../ui/Choice.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { Suspense } from '../../../ui/Suspense.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { RecordedSince } from '../../components/time/RecordedSince.tsx';
-import { ACTIVITY, ACTIVITY_KINDS } from '../../url/overview.ts';
-import { useParam } from '../../url/param.ts';
-import { usePaths } from '../../url/paths.ts';
+import { RecordedSince } from '#web/core/components/time/RecordedSince.tsx';
+import { ACTIVITY, ACTIVITY_KINDS } from '#web/core/url/overview.ts';
+import { useParam } from '#web/core/url/param.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { Choice } from '#web/ui/Choice.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
 
 /** Loaded lazily to keep the activity messages out of the initial bundle. */
 const ActivityFeed = lazy(async () => ({
-  default: (await import('../../components/activity/ActivityFeed.tsx')).ActivityFeed,
+  default: (await import('#web/core/components/activity/ActivityFeed.tsx')).ActivityFeed,
 }));
 const SourceNotes = lazy(async () => ({ default: (await import('./ActivityNotes.tsx')).SourceNotes }));
 

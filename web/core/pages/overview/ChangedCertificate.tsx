@@ -3,10 +3,10 @@ import { formatDuration } from '~domain/text/duration.ts';
 import { shellQuote } from '~domain/text/shell.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { OtherCertificate } from '~wire/trust.ts';
-import { Panel } from '../../../ui/Panel.tsx';
-import { useInvocation } from '../../api/installation.ts';
-import { CommandLine } from '../../components/CommandLine.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { useInvocation } from '#web/core/api/installation.ts';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 
 /**
  * Shown when the cluster's certificate does not match the pinned one. Lists both fingerprints and the steps

@@ -1,10 +1,10 @@
 import { clientOf } from '~domain/text/shell.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { Checkbox } from '../../../ui/Field.tsx';
-import { Popover } from '../../../ui/Popover.tsx';
-import { PollStatusNote } from '../../components/PollStatusNote.tsx';
-import { CLI_COLUMNS, COLUMNS, type Column } from '../../url/overview.ts';
+import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
+import { CLI_COLUMNS, COLUMNS, type Column } from '#web/core/url/overview.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Checkbox } from '#web/ui/Field.tsx';
+import { Popover } from '#web/ui/Popover.tsx';
 import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
 

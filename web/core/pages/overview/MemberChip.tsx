@@ -3,9 +3,9 @@ import type { DatabaseRole } from '~domain/database/roles.ts';
 import { isWaiting, reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import { type Reading, readingsOf } from '~domain/members/readings.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { StatusShape, probeShape } from '#web/core/components/StatusShape.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type MemberChipProps = {
   member: Member;

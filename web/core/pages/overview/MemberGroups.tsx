@@ -3,14 +3,14 @@ import { type DomainLossEffect, type VoterSpread, voterSpread } from '~domain/da
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
-import { textWidthRem } from '../../../lib/text/short-names.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useStableValue } from '../../../ui/useStableValue.ts';
-import { useVirtualRows } from '../../../ui/useVirtualRows.ts';
-import { RowTools } from '../../components/slots.tsx';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import type { Arrangement } from '../../url/overview.ts';
+import { RowTools } from '#web/core/components/slots.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import type { Arrangement } from '#web/core/url/overview.ts';
+import { textWidthRem } from '#web/lib/text/short-names.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { useStableValue } from '#web/ui/useStableValue.ts';
+import { useVirtualRows } from '#web/ui/useVirtualRows.ts';
 import { type MemberGroup, membersByDomain, membersByGroup } from './member-groups.ts';
 import { MemberChip } from './MemberChip.tsx';
 

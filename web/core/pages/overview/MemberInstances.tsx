@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useRef } from 'react';
-import { useWidthRem } from '../../../ui/useWidthRem.ts';
-import { clusterInstancesQuery } from '../../api/member-queries.ts';
-import { InstanceNames } from '../../components/instances/InstanceNames.tsx';
-import { useAt } from '../../url/at.tsx';
+import { clusterInstancesQuery } from '#web/core/api/member-queries.ts';
+import { InstanceNames } from '#web/core/components/instances/InstanceNames.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { useWidthRem } from '#web/ui/useWidthRem.ts';
 import type { MemberRow } from './member-rows.ts';
 
 const MAX_NAMES = 12;

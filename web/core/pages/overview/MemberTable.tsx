@@ -2,12 +2,12 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import type { Sort } from '../../../lib/rows.ts';
-import { LongTable } from '../../../ui/LongTable.tsx';
-import { statusStripsQuery } from '../../api/status-strips.ts';
-import { RowTools } from '../../components/slots.tsx';
-import { useAt } from '../../url/at.tsx';
-import { type Column, SORT } from '../../url/overview.ts';
+import { statusStripsQuery } from '#web/core/api/status-strips.ts';
+import { RowTools } from '#web/core/components/slots.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { type Column, SORT } from '#web/core/url/overview.ts';
+import type { Sort } from '#web/lib/rows.ts';
+import { LongTable } from '#web/ui/LongTable.tsx';
 import { columnDefsFor, nameOf } from './member-columns.tsx';
 import { type MemberRow, namesInstances, rowAgeOf, toRow } from './member-rows.ts';
 

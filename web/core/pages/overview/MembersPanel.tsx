@@ -6,23 +6,9 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
-import { explainingOutage } from '../../../lib/status/explaining-outage.ts';
-import { describeVersions } from '../../../lib/status/member-version.ts';
-import type { PollTopic } from '../../../lib/status/poll-messages.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { Choice } from '../../../ui/Choice.tsx';
-import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { USUAL_WIDTH_REM } from '../../../ui/LongTable.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { Popover, closePopover } from '../../../ui/Popover.tsx';
-import { Suspense } from '../../../ui/Suspense.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useWidthRem } from '../../../ui/useWidthRem.ts';
-import { RowTools } from '../../components/slots.tsx';
-import { TextFilter } from '../../components/TextFilter.tsx';
-import { FILTER } from '../../url/filters.ts';
+import { RowTools } from '#web/core/components/slots.tsx';
+import { TextFilter } from '#web/core/components/TextFilter.tsx';
+import { FILTER } from '#web/core/url/filters.ts';
 import {
   ARRANGEMENT,
   ARRANGEMENTS,
@@ -32,9 +18,23 @@ import {
   DETAILS,
   VISIBLE_COLUMNS,
   SORT,
-} from '../../url/overview.ts';
-import { useParam, withParam } from '../../url/param.ts';
-import { useColumns, useSort } from '../../url/remembered.ts';
+} from '#web/core/url/overview.ts';
+import { useParam, withParam } from '#web/core/url/param.ts';
+import { useColumns, useSort } from '#web/core/url/remembered.ts';
+import { isInAccessNotice } from '#web/lib/access/access-topics.ts';
+import { explainingOutage } from '#web/lib/status/explaining-outage.ts';
+import { describeVersions } from '#web/lib/status/member-version.ts';
+import type { PollTopic } from '#web/lib/status/poll-messages.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Choice } from '#web/ui/Choice.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { USUAL_WIDTH_REM } from '#web/ui/LongTable.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { Popover, closePopover } from '#web/ui/Popover.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { useWidthRem } from '#web/ui/useWidthRem.ts';
 import { usePanelInUse } from './held-order.ts';
 import { hasRoomForUrl } from './member-columns.tsx';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
@@ -46,7 +46,7 @@ import { useShownMembers } from './useShownMembers.ts';
 const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));
 const ColumnsMenu = lazy(async () => ({ default: (await import('./ColumnsMenu.tsx')).ColumnsMenu }));
 const PollStatusNote = lazy(async () => ({
-  default: (await import('../../components/PollStatusNote.tsx')).PollStatusNote,
+  default: (await import('#web/core/components/PollStatusNote.tsx')).PollStatusNote,
 }));
 const MemberGroups = lazy(async () => ({ default: (await import('./MemberGroups.tsx')).MemberGroups }));
 

@@ -1,9 +1,9 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { DocLink } from '../../../ui/DocLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useInvocation } from '../../api/installation.ts';
-import { CommandLine } from '../../components/CommandLine.tsx';
+import { useInvocation } from '#web/core/api/installation.ts';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** Replaces the overview when there are no members to show, and explains why. */
 export function NoMembersNotice({ snapshot, verdict }: { snapshot: ClusterSnapshot; verdict: Verdict }) {

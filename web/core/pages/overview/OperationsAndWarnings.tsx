@@ -3,10 +3,10 @@ import { MAX_OPERATIONS, MAX_WARNINGS } from '~domain/activity/limits.ts';
 import { countRunningOperations, isFinal } from '~domain/activity/operation.ts';
 import { groupWarnings } from '~domain/activity/warning.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { Panel } from '../../../ui/Panel.tsx';
-import { hideCutRow } from '../../../ui/whole-rows.ts';
-import { OperationList } from '../../components/activity/OperationList.tsx';
-import { WarningList } from '../../components/activity/WarningList.tsx';
+import { OperationList } from '#web/core/components/activity/OperationList.tsx';
+import { WarningList } from '#web/core/components/activity/WarningList.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { hideCutRow } from '#web/ui/whole-rows.ts';
 
 const ListPanel = ({ children, ...panel }: ComponentProps<typeof Panel>) => (
   <Panel {...panel}>

@@ -1,15 +1,15 @@
 import { lazy } from 'react';
 import { useParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { Suspense, useHydrating } from '../../../ui/Suspense.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { Band } from '../../components/band/Band.tsx';
-import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
-import { useDashboard } from '../../components/useDashboard.ts';
-import { useAt } from '../../url/at.tsx';
-import { DETAILS } from '../../url/overview.ts';
-import { useParam } from '../../url/param.ts';
-import { usePaths } from '../../url/paths.ts';
+import { Band } from '#web/core/components/band/Band.tsx';
+import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { useAt } from '#web/core/url/at.tsx';
+import { DETAILS } from '#web/core/url/overview.ts';
+import { useParam } from '#web/core/url/param.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { Suspense, useHydrating } from '#web/ui/Suspense.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { ActivityPanel } from './ActivityPanel.tsx';
 import { MembersPanel } from './MembersPanel.tsx';
 import { overviewBriefing } from './overview-briefing.ts';
@@ -20,7 +20,7 @@ const NoMembersNotice = lazy(async () => ({
   default: (await import('./NoMembersNotice.tsx')).NoMembersNotice,
 }));
 const Unrecorded = lazy(async () => ({
-  default: (await import('../../components/moment/NoHistory.tsx')).NoHistory,
+  default: (await import('#web/core/components/moment/NoHistory.tsx')).NoHistory,
 }));
 const ChangedCertificate = lazy(async () => ({
   default: (await import('./ChangedCertificate.tsx')).ChangedCertificate,

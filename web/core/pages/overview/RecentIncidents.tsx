@@ -1,14 +1,14 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { formatDay, formatFull } from '../../../lib/time/instant.ts';
-import { Panel } from '../../../ui/Panel.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { recentIncidentsQuery } from '../../api/overview.ts';
-import { UptimeSummary } from '../../components/UptimeSummary.tsx';
-import { useAt } from '../../url/at.tsx';
-import { useZone } from '../../url/display.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { recentIncidentsQuery } from '#web/core/api/overview.ts';
+import { UptimeSummary } from '#web/core/components/UptimeSummary.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { formatDay, formatFull } from '#web/lib/time/instant.ts';
+import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** The latest resolved incidents and the availability. */
 export function RecentIncidents({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {

@@ -4,7 +4,7 @@ import { MemoryRouter } from 'react-router';
 import { expect, test } from 'vitest';
 import { NOW_MS, online, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { PlacementGroup, Services } from '~wire/services.ts';
-import { servicesQuery } from '../../api/services.ts';
+import { servicesQuery } from '#web/core/api/services.ts';
 import { ServicesPanel } from './ServicesPanel.tsx';
 
 /** Renders the panel for a cluster with the given control plane members and placement groups. */

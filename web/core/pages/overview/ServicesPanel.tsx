@@ -4,13 +4,13 @@ import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterLink, Services } from '~wire/services.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { Panel } from '../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { hideCutRow } from '../../../ui/whole-rows.ts';
-import { servicesQuery } from '../../api/services.ts';
-import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { servicesQuery } from '#web/core/api/services.ts';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { keepUnits } from '#web/lib/text/keep-units.ts';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { hideCutRow } from '#web/ui/whole-rows.ts';
 
 /** LXD enables control plane mode once this many members have the `control-plane` role. */
 const MIN_CONTROL_PLANE_MEMBERS = 3;

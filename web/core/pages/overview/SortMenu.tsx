@@ -1,6 +1,6 @@
-import type { Sort } from '../../../lib/rows.ts';
-import { Select } from '../../../ui/Field.tsx';
-import { COLUMNS, type Column, SORT } from '../../url/overview.ts';
+import { COLUMNS, type Column, SORT } from '#web/core/url/overview.ts';
+import type { Sort } from '#web/lib/rows.ts';
+import { Select } from '#web/ui/Field.tsx';
 import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';
 
 type SortMenuProps = {

@@ -1,10 +1,10 @@
 import { type StatusShapeKind, shapeOf } from '~domain/members/member-status.ts';
 import type { Member } from '~wire/snapshot.ts';
-import type { Filter } from '../../../lib/rows.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import { toggleStatus } from '../../url/filters.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { toggleStatus } from '#web/core/url/filters.ts';
+import type { Filter } from '#web/lib/rows.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useHeldOrder } from './held-order.ts';
 import { countStatuses } from './member-rows.ts';
 

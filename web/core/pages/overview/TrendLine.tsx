@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { MIN_LOAD_SCALE, type TrendRange, describeTrendPeriod, trendLine } from '~domain/trend-ranges.ts';
 import type { Trends } from '~wire/trends.ts';
-import { formatCount, formatShare } from '../../../lib/text/units.ts';
-import { trendsQuery } from '../../api/overview.ts';
-import { Sparkline } from '../../components/charts/Sparkline.tsx';
-import { useAt } from '../../url/at.tsx';
+import { trendsQuery } from '#web/core/api/overview.ts';
+import { Sparkline } from '#web/core/components/charts/Sparkline.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { formatCount, formatShare } from '#web/lib/text/units.ts';
 
 export type TrendLineProps = {
   cluster: string;

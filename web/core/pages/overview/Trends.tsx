@@ -1,12 +1,12 @@
 import { type ReactNode, lazy } from 'react';
 import { share } from '~domain/resources/usage.ts';
 import { describeTrendPeriod, fittingRange } from '~domain/trend-ranges.ts';
-import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
-import { formatBytes, formatCount, formatShare } from '../../../lib/text/units.ts';
-import { Suspense } from '../../../ui/Suspense.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { TrendCard } from '../../components/charts/TrendCard.tsx';
-import type { ClusterDashboard } from '../../components/useDashboard.ts';
+import { TrendCard } from '#web/core/components/charts/TrendCard.tsx';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { isInAccessNotice } from '#web/lib/access/access-topics.ts';
+import { formatBytes, formatCount, formatShare } from '#web/lib/text/units.ts';
+import { Suspense } from '#web/ui/Suspense.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { type ClusterTotals, describeMissing, totalsOf } from './totals.ts';
 import type { TrendLineProps } from './TrendLine.tsx';
 

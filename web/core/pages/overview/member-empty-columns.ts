@@ -1,8 +1,8 @@
 /** Finds the columns of the members table that the server or the certificate cannot fill. */
 
 import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
-import type { PollTopic } from '../../../lib/status/poll-messages.ts';
-import { COLUMNS, type Column } from '../../url/overview.ts';
+import { COLUMNS, type Column } from '#web/core/url/overview.ts';
+import type { PollTopic } from '#web/lib/status/poll-messages.ts';
 
 type ColumnSource = { topic: PollTopic; hasValue(member: Member): boolean };
 

@@ -3,8 +3,8 @@
 import { databaseRole } from '~domain/database/roles.ts';
 import type { DomainSpread, DomainLossEffect } from '~domain/database/voter-spread.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { sortRows } from '../../../lib/rows.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
+import { sortRows } from '#web/lib/rows.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
 
 export type MemberGroup = {
   key: string;

@@ -1,7 +1,7 @@
 /** Decides what the members table shows of the server's message. */
 
 import { plainMessage } from '~domain/text/plain-message.ts';
-import { versionsDiffer } from '../../../lib/status/member-version.ts';
+import { versionsDiffer } from '#web/lib/status/member-version.ts';
 import type { MemberRow } from './member-rows.ts';
 
 type Row = Pick<MemberRow, 'member' | 'lxd' | 'snapshot'>;

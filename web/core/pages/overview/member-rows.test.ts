@@ -14,7 +14,7 @@ import {
   vitals,
 } from '~domain/testing/snapshots.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { COLUMNS } from '../../url/overview.ts';
+import { COLUMNS } from '#web/core/url/overview.ts';
 import { countStatuses, filterMembers, sortMembers, statusesOf } from './member-rows.ts';
 
 const members = [

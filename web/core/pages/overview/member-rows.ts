@@ -17,10 +17,10 @@ import { plainMessage } from '~domain/text/plain-message.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
-import { versionOf } from '../../../lib/status/member-version.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
-import type { Column } from '../../url/overview.ts';
+import type { Column } from '#web/core/url/overview.ts';
+import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '#web/lib/rows.ts';
+import { versionOf } from '#web/lib/status/member-version.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
 
 /** The age of a row's oldest figure, and the column that shows it. */
 export type RowAge = { column: Column; reading: Freshness };

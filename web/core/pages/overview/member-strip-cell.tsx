@@ -3,8 +3,8 @@ import { Link, useParams } from 'react-router';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { useAt } from '../../url/at.tsx';
-import { usePaths } from '../../url/paths.ts';
+import { useAt } from '#web/core/url/at.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
 import type { MemberRow } from './member-rows.ts';
 import { STRIP_PX, recordedStates, stripOf } from './member-strip.ts';
 

@@ -5,14 +5,14 @@ import { underLastNames } from '~domain/members/renames.ts';
 import { latestProblems } from '~domain/problems/record.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { type Bounds, type PixelSegment, toSegments, within } from '../../../lib/time/intervals.ts';
 import {
   type LabelOf,
   type LaneStates,
   memberStates,
   problemsByMember,
-} from '../../components/lanes/lane-states.ts';
-import { endLane, lanesOf } from '../../components/lanes/member-lanes.ts';
+} from '#web/core/components/lanes/lane-states.ts';
+import { endLane, lanesOf } from '#web/core/components/lanes/member-lanes.ts';
+import { type Bounds, type PixelSegment, toSegments, within } from '#web/lib/time/intervals.ts';
 
 export const STRIP_PX = 96;
 

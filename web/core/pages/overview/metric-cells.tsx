@@ -8,13 +8,13 @@ import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresh
 import { loadPerThread, share } from '~domain/resources/usage.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
-import { formatBytes, formatLoad, formatShare, formatUptime } from '../../../lib/text/units.ts';
-import { Meter } from '../../../ui/Meter.tsx';
-import { Suspense } from '../../../ui/Suspense.tsx';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import { ReadingAge } from '../../components/time/ReadingAge.tsx';
-import { useDashboard } from '../../components/useDashboard.ts';
-import type { Column } from '../../url/overview.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { ReadingAge } from '#web/core/components/time/ReadingAge.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import type { Column } from '#web/core/url/overview.ts';
+import { formatBytes, formatLoad, formatShare, formatUptime } from '#web/lib/text/units.ts';
+import { Meter } from '#web/ui/Meter.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
 import type { MemberRow, RowAge } from './member-rows.ts';
 import { describeMissing } from './totals.ts';
 

@@ -9,8 +9,8 @@ import { type MemberReadings, readingsOf, isInstanceListCurrent } from '~domain/
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import type { ClusterDashboard } from '../../components/useDashboard.ts';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { formatCount } from '#web/lib/text/units.ts';
 
 /** `of` is the number of members with recent data that the sum includes. */
 type Sum<T> = T & { of: number };

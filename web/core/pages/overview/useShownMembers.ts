@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import type { Sort } from '../../../lib/rows.ts';
-import { keyOf } from '../../api/queries.ts';
-import { useAt } from '../../url/at.tsx';
-import { FILTER } from '../../url/filters.ts';
-import { ARRANGEMENT, type Column } from '../../url/overview.ts';
-import { useParam } from '../../url/param.ts';
+import { keyOf } from '#web/core/api/queries.ts';
+import { useAt } from '#web/core/url/at.tsx';
+import { FILTER } from '#web/core/url/filters.ts';
+import { ARRANGEMENT, type Column } from '#web/core/url/overview.ts';
+import { useParam } from '#web/core/url/param.ts';
+import type { Sort } from '#web/lib/rows.ts';
 import { useHeldOrder } from './held-order.ts';
 import { filterMembers, namesInstances, sortForGroups, sortMembers } from './member-rows.ts';
 
@@ -26,7 +26,7 @@ export function useShownMembers(
   const { data, isLoading } = useQuery({
     queryKey: keyOf(at, 'cluster', key, 'instances'),
     queryFn: async ({ signal }) =>
-      (await import('../../api/member-queries.ts')).fetchClusterInstances(key, at, signal),
+      (await import('#web/core/api/member-queries.ts')).fetchClusterInstances(key, at, signal),
     staleTime: Infinity,
     refetchOnMount: true,
     enabled: filter.text !== '' && namesInstances(snapshot),

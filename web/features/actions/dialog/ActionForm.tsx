@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import type { ActionStarted } from '~wire/action.ts';
-import { CommandLine } from '../../../core/components/CommandLine.tsx';
-import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { commandFor } from '../../../lib/cli.ts';
-import { FormLayout } from '../../../ui/FormLayout.tsx';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { commandFor } from '#web/lib/cli.ts';
+import { FormLayout } from '#web/ui/FormLayout.tsx';
 import { isMaintenance } from '../offers/maintenance-history.ts';
 import type { Offer } from '../offers/offer.ts';
 import { ConfirmationInput } from './ConfirmationInput.tsx';

@@ -1,5 +1,5 @@
-import { Checkbox, Input } from '../../../ui/Field.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Checkbox, Input } from '#web/ui/Field.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import type { Confirmation } from './confirmation.ts';
 
 type ConfirmationInputProps = {

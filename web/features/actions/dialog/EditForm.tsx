@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import * as z from 'zod/mini';
 import { Action } from '~wire/action.ts';
-import { currentSettingsQuery } from '../../../core/api/cluster-actions.ts';
-import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { Failure } from '../../../ui/Failure.tsx';
-import { FormLayout } from '../../../ui/FormLayout.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { currentSettingsQuery } from '#web/core/api/cluster-actions.ts';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Failure } from '#web/ui/Failure.tsx';
+import { FormLayout } from '#web/ui/FormLayout.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { ActionForm, type ActionFormProps } from './ActionForm.tsx';
 import { editFields } from './edit-fields.ts';
 import { ErrorNotice, Notice, RefusalNotice } from './Notice.tsx';

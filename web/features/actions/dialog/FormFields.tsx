@@ -1,6 +1,6 @@
 import { type ReactNode, useId } from 'react';
-import { Checkbox, Field as Labeled, Input, Select, Textarea } from '../../../ui/Field.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Checkbox, Field as Labeled, Input, Select, Textarea } from '#web/ui/Field.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import type { Field, FieldOption } from '../offers/offer.ts';
 import { type FieldValue, type FormValues, asNames } from './form-values.ts';
 

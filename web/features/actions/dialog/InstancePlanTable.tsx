@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { nameList } from '~domain/problems/phrases.ts';
 import { INSTANCE_OUTCOMES, type InstanceOutcome, type InstancePlan } from '~wire/instance-plan.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { formatCount } from '#web/lib/text/units.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { OutcomeLabel } from './OutcomeLabel.tsx';
 
 const INITIAL_ROWS = 50;

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import { ProxyFailure } from '../../../core/api/client.ts';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { LongText } from '../../../ui/LongText.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { ProxyFailure } from '#web/core/api/client.ts';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { LongText } from '#web/ui/LongText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type NoticeProps = { shape: 'attention' | 'offline'; title: string; children: ReactNode };
 

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import type { ActionPreview } from '~wire/action.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { Message } from '../../../ui/Message.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { Message } from '#web/ui/Message.tsx';
 import { InstancePlanTable } from './InstancePlanTable.tsx';
 
 const WEIGHTS = {

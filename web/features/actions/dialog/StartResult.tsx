@@ -1,8 +1,8 @@
 import type { ActionStarted } from '~wire/action.ts';
-import { CommandLine } from '../../../core/components/CommandLine.tsx';
-import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { CopyButton } from '#web/ui/CopyButton.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { Notice } from './Notice.tsx';
 
 /** Replaces the form when the action failed immediately or created a join token. */

@@ -1,9 +1,9 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { joinTokensQuery, startAction } from '../../../core/api/cluster-actions.ts';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { newId } from '../../../lib/new-id.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { joinTokensQuery, startAction } from '#web/core/api/cluster-actions.ts';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { newId } from '#web/lib/new-id.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 export function UnusedTokens({ cluster, nowMs }: { cluster: string; nowMs: number }) {
   const { data, refetch } = useQuery(joinTokensQuery(cluster));

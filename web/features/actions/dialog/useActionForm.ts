@@ -1,9 +1,9 @@
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Action, ActionPreview, ActionStarted } from '~wire/action.ts';
-import { ProxyFailure } from '../../../core/api/client.ts';
-import { previewQuery, startAction } from '../../../core/api/cluster-actions.ts';
-import { newId } from '../../../lib/new-id.ts';
+import { ProxyFailure } from '#web/core/api/client.ts';
+import { previewQuery, startAction } from '#web/core/api/cluster-actions.ts';
+import { newId } from '#web/lib/new-id.ts';
 import {
   type Confirmation,
   isConfirmed,

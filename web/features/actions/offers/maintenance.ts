@@ -3,7 +3,7 @@
 import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';
 import { rulesFor } from '~domain/placement/rules.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { whyMemberUnreachable } from '../../../lib/status/why-unreachable.ts';
+import { whyMemberUnreachable } from '#web/lib/status/why-unreachable.ts';
 import { whyClusterReadOnly, whyMemberBusy } from './availability.ts';
 import { type EvacuationMode, lastMaintenance } from './maintenance-history.ts';
 import type { Field, FieldOption, Offer, OfferContext } from './offer.ts';

@@ -1,9 +1,9 @@
 import type { ActionRun } from '~wire/action.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { progressPieces, runPieces } from '../../../lib/activity/action-run.ts';
-import { Meter } from '../../../ui/Meter.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { progressPieces, runPieces } from '#web/lib/activity/action-run.ts';
+import { Meter } from '#web/ui/Meter.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 const SHAPES = { running: null, done: 'online', failed: 'offline', unknown: 'unknown' } as const;
 

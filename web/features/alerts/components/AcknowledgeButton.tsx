@@ -1,9 +1,9 @@
 import { lazy, useState } from 'react';
 import type { IncidentSummary } from '~wire/incident.ts';
-import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
-import { GatedButton } from '../../../ui/GatedButton.tsx';
-import { Suspense } from '../../../ui/Suspense.tsx';
-import { Loading } from '../../../ui/Toast.tsx';
+import { useIsOperator } from '#web/core/components/incidents/useIsOperator.ts';
+import { GatedButton } from '#web/ui/GatedButton.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
+import { Loading } from '#web/ui/Toast.tsx';
 
 const AcknowledgeDialog = lazy(async () => ({
   default: (await import('./AcknowledgeDialog.tsx')).AcknowledgeDialog,

@@ -1,10 +1,10 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { IncidentSummary } from '~wire/incident.ts';
-import { acknowledgeIncident } from '../../../core/api/incidents.ts';
-import { Field, Input } from '../../../ui/Field.tsx';
-import { FormDialog } from '../../../ui/FormDialog.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { acknowledgeIncident } from '#web/core/api/incidents.ts';
+import { Field, Input } from '#web/ui/Field.tsx';
+import { FormDialog } from '#web/ui/FormDialog.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useClusterName } from './useClusterName.ts';
 
 export function AcknowledgeDialog({ incident, onClose }: { incident: IncidentSummary; onClose(): void }) {

@@ -1,9 +1,9 @@
 import { useMutation } from '@tanstack/react-query';
 import type { Silence } from '~wire/alerts.ts';
-import { endSilence } from '../../../core/api/alerts.ts';
-import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
-import { Failure } from '../../../ui/Failure.tsx';
-import { GatedButton } from '../../../ui/GatedButton.tsx';
+import { endSilence } from '#web/core/api/alerts.ts';
+import { useIsOperator } from '#web/core/components/incidents/useIsOperator.ts';
+import { Failure } from '#web/ui/Failure.tsx';
+import { GatedButton } from '#web/ui/GatedButton.tsx';
 
 /** Place it in a wrapping flex row, where an error takes a line of its own. */
 export function EndSilenceButton({ silence }: { silence: Silence }) {

@@ -1,6 +1,6 @@
 import { weekdayLabel } from '~domain/text/recurrence.ts';
 import { MAX_WINDOW_MINUTES, type Recurrence, WEEKDAYS } from '~wire/alerts.ts';
-import { Checkbox, Field, Input, Select } from '../../../ui/Field.tsx';
+import { Checkbox, Field, Input, Select } from '#web/ui/Field.tsx';
 
 const ZONES = ['UTC', ...Intl.supportedValuesOf('timeZone')];
 

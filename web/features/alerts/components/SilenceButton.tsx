@@ -1,8 +1,8 @@
 import { lazy, useState } from 'react';
-import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
-import { GatedButton } from '../../../ui/GatedButton.tsx';
-import { Suspense } from '../../../ui/Suspense.tsx';
-import { Loading } from '../../../ui/Toast.tsx';
+import { useIsOperator } from '#web/core/components/incidents/useIsOperator.ts';
+import { GatedButton } from '#web/ui/GatedButton.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
+import { Loading } from '#web/ui/Toast.tsx';
 import type { SilenceScope } from './silence-form.ts';
 
 const SilenceDialog = lazy(async () => ({ default: (await import('./SilenceDialog.tsx')).SilenceDialog }));

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import type { Silence } from '~wire/alerts.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import { alertsQuery } from '../../../core/api/alerts.ts';
-import { useNow } from '../../../core/api/live-context.tsx';
-import { useAt } from '../../../core/url/at.tsx';
-import { Badge } from '../../../ui/Badge.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { alertsQuery } from '#web/core/api/alerts.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { Badge } from '#web/ui/Badge.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { EndSilenceButton } from './EndSilenceButton.tsx';
 import { hasExpired, isActive } from './silence-state.ts';
 import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';

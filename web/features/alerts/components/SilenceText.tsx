@@ -1,8 +1,8 @@
 import { describeRecurrence } from '~domain/text/recurrence.ts';
 import type { Silence, SilenceDraft } from '~wire/alerts.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { formatInstant } from '../../../lib/time/instant.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatInstant } from '#web/lib/time/instant.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useClusterName } from './useClusterName.ts';
 
 /** Older versions stored any number as a time, including numbers that `Date` cannot represent. */

@@ -1,8 +1,8 @@
 import { HOUR_MS } from '~domain/time.ts';
 import { type Recurrence, type SilenceDraft, WEEKDAYS } from '~wire/alerts.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import { parseDateTimeValue } from '../../../lib/time/date-time-value.ts';
-import type { Zone } from '../../../lib/time/instant.ts';
+import { parseDateTimeValue } from '#web/lib/time/date-time-value.ts';
+import type { Zone } from '#web/lib/time/instant.ts';
 
 /** The user selects whatever the scope leaves open. `members` are suggestions for the member field. */
 export type SilenceScope = {

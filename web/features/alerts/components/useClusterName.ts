@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { clustersQuery } from '../../../core/api/queries.ts';
+import { clustersQuery } from '#web/core/api/queries.ts';
 
 /** Returns a function that looks up a cluster's name. It falls back to the key for a removed cluster. */
 export function useClusterName(): (key: string) => string {

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useNow } from '../../../core/api/live-context.tsx';
+import { useNow } from '#web/core/api/live-context.tsx';
 
 /** Returns the proxy's time at which a query last succeeded. Its `dataUpdatedAt` is on the browser's clock. */
 export function useLoadedAt(dataUpdatedAt: number): number {

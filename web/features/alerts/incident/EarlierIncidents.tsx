@@ -6,16 +6,16 @@ import { subjectKey, subjectLabel, subjectsOf } from '~domain/summary/lead-up.ts
 import { SECOND_MS } from '~domain/time.ts';
 import type { Incident } from '~wire/incident.ts';
 import type { EarlierIncidents as EarlierResponse } from '~wire/lead-up.ts';
-import { get } from '../../../core/api/client.ts';
-import { INCIDENTS_KEY } from '../../../core/api/queries.ts';
-import { withBasePath } from '../../../core/url/base-path.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { usePaths } from '../../../core/url/paths.ts';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { formatClock, formatDay, formatFull } from '../../../lib/time/instant.ts';
-import { Panel } from '../../../ui/Panel.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { get } from '#web/core/api/client.ts';
+import { INCIDENTS_KEY } from '#web/core/api/queries.ts';
+import { withBasePath } from '#web/core/url/base-path.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { keepUnits } from '#web/lib/text/keep-units.ts';
+import { formatClock, formatDay, formatFull } from '#web/lib/time/instant.ts';
+import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { fullListOf } from './earlier-subjects.ts';
 
 const RETRY_MS = 15 * SECOND_MS;

@@ -1,9 +1,9 @@
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { IncidentResponse } from '~wire/incident.ts';
 import type { SummaryEntry } from '~wire/review.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { formatInstant } from '../../../lib/time/instant.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatInstant } from '#web/lib/time/instant.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type EvidenceProps = { incident: IncidentResponse; summary: readonly SummaryEntry[]; nowMs: number };
 

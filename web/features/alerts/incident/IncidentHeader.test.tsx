@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
-import { incidentOf } from '../../../testing/incidents.ts';
-import { renderText } from '../../../testing/render-component.tsx';
+import { incidentOf } from '#web/testing/incidents.ts';
+import { renderText } from '#web/testing/render-component.tsx';
 import { IncidentHeader } from './IncidentHeader.tsx';
 
 it.each([

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { isFaultItem } from '~domain/briefing/statement.ts';
-import { useFollow } from '../../../core/api/live-context.tsx';
-import { clusterQuery } from '../../../core/api/queries.ts';
-import { AffectedInstances } from '../../../core/components/band/AffectedInstances.tsx';
-import { NextStepButton, NextStepText } from '../../../core/components/band/NextStep.tsx';
-import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { ActionRuns } from '../../actions/ActionRuns.tsx';
+import { useFollow } from '#web/core/api/live-context.tsx';
+import { clusterQuery } from '#web/core/api/queries.ts';
+import { AffectedInstances } from '#web/core/components/band/AffectedInstances.tsx';
+import { NextStepButton, NextStepText } from '#web/core/components/band/NextStep.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { ActionRuns } from '#web/features/actions/ActionRuns.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** The overview lists the rest. */
 const MAX_ITEMS = 4;

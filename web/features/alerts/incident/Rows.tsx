@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { Button } from '../../../ui/Button.tsx';
+import { Button } from '#web/ui/Button.tsx';
 
 /** `preview` is the part of `items` that is shown until the list is expanded or printed. */
 type RowsProps<T> = {

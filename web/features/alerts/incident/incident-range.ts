@@ -1,6 +1,6 @@
 import { SECOND_MS } from '~domain/time.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 
 /** An open incident extends to the current time. */
 export const rangeOf = (

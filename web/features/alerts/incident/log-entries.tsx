@@ -8,9 +8,9 @@ import type { Note } from '~wire/history.ts';
 import type { Delivery, IncidentEntry } from '~wire/incident.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { EarlierChange, OtherChanges, ReviewLogEntry } from '~wire/review.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Markdown } from '../../notes/Markdown.tsx';
+import { Markdown } from '#web/features/notes/Markdown.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** The entry links to the dashboard at `visibleAtMs`, which defaults to `atMs`. */
 export type LogEntry = Reportable & {

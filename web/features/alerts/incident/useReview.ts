@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 import type { Incident } from '~wire/incident.ts';
 import type { ReviewResponse } from '~wire/review.ts';
-import { reviewQuery } from '../../../core/api/review.ts';
-import { useZone } from '../../../core/url/display.tsx';
+import { reviewQuery } from '#web/core/api/review.ts';
+import { useZone } from '#web/core/url/display.tsx';
 import { cachingOf } from './caching.ts';
 
 /** `data` is undefined until the first response. It is kept if a later request fails. */

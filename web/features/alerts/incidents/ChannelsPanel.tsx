@@ -1,24 +1,24 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { isChannelFailing } from '~features/alerts/rules/channel-state.ts';
 import type { ChannelState } from '~wire/alerts.ts';
-import { alertsQuery, testChannel } from '../../../core/api/alerts.ts';
-import { useNow } from '../../../core/api/live-context.tsx';
+import { alertsQuery, testChannel } from '#web/core/api/alerts.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
 import {
   setNotificationsEnabled,
   useNotificationState,
-} from '../../../core/components/frame/useNotifications.ts';
-import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { formatCount } from '../../../lib/text/units.ts';
-import { Badge } from '../../../ui/Badge.tsx';
-import { Button } from '../../../ui/Button.tsx';
-import { DocLink } from '../../../ui/DocLink.tsx';
-import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { Failure } from '../../../ui/Failure.tsx';
-import { Checkbox } from '../../../ui/Field.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+} from '#web/core/components/frame/useNotifications.ts';
+import { useIsOperator } from '#web/core/components/incidents/useIsOperator.ts';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { formatCount } from '#web/lib/text/units.ts';
+import { Badge } from '#web/ui/Badge.tsx';
+import { Button } from '#web/ui/Button.tsx';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { Failure } from '#web/ui/Failure.tsx';
+import { Checkbox } from '#web/ui/Field.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useStaleness } from './useStaleness.tsx';
 
 const UNAVAILABLE_MESSAGES = {

@@ -2,15 +2,15 @@ import { useState } from 'react';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { Severity } from '~wire/incident.ts';
-import { useReadClock } from '../../../core/api/live-context.tsx';
-import { ParamLinks } from '../../../core/components/ParamLinks.tsx';
-import { TextFilter } from '../../../core/components/TextFilter.tsx';
-import { useZone } from '../../../core/url/display.tsx';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { formatDateTimeValue, parseDateTimeValue } from '../../../lib/time/date-time-value.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { DateTimeField } from '../../../ui/DateTimeField.tsx';
-import { Select } from '../../../ui/Field.tsx';
+import { useReadClock } from '#web/core/api/live-context.tsx';
+import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
+import { TextFilter } from '#web/core/components/TextFilter.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { formatDateTimeValue, parseDateTimeValue } from '#web/lib/time/date-time-value.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { DateTimeField } from '#web/ui/DateTimeField.tsx';
+import { Select } from '#web/ui/Field.tsx';
 import {
   INCIDENT_FILTER,
   INCIDENT_RANGES,

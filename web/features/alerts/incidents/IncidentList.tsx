@@ -1,9 +1,9 @@
 import { LEVEL_RANK } from '~domain/problems/record.ts';
 import { describeIncidentLength } from '~domain/summary/incident-facts.ts';
 import type { ListedIncident } from '~wire/incident.ts';
-import { useNow } from '../../../core/api/live-context.tsx';
-import { StackedTable } from '../../../core/components/StackedTable.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { StackedTable } from '#web/core/components/StackedTable.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useClusterName } from '../components/useClusterName.ts';
 import { Cause, Handling, Instances } from './incident-cells.tsx';
 import type { Staleness } from './useStaleness.tsx';

@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
 import type { AlertsResponse, ChannelState, Silence } from '~wire/alerts.ts';
 import type { IncidentSummary, ListedIncident } from '~wire/incident.ts';
-import { alertsQuery } from '../../../core/api/alerts.ts';
-import { incidentsQuery } from '../../../core/api/incidents.ts';
-import { renderHtml } from '../../../testing/render-component.tsx';
+import { alertsQuery } from '#web/core/api/alerts.ts';
+import { incidentsQuery } from '#web/core/api/incidents.ts';
+import { renderHtml } from '#web/testing/render-component.tsx';
 import { SilenceNote } from '../components/SilenceNote.tsx';
 import { IncidentsPage } from './IncidentsPage.tsx';
 

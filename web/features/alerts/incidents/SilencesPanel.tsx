@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
-import { alertsQuery } from '../../../core/api/alerts.ts';
-import { useNow } from '../../../core/api/live-context.tsx';
-import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
-import { DocLink } from '../../../ui/DocLink.tsx';
-import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { alertsQuery } from '#web/core/api/alerts.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { useIsOperator } from '#web/core/components/incidents/useIsOperator.ts';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { EndSilenceButton } from '../components/EndSilenceButton.tsx';
 import { hasExpired, isActive } from '../components/silence-state.ts';
 import { SilencePeriod, SilenceSubject } from '../components/SilenceText.tsx';

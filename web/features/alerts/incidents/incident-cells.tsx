@@ -2,14 +2,14 @@
 
 import { lookOf } from '~domain/verdict/look.ts';
 import type { ListedIncident } from '~wire/incident.ts';
-import { AcknowledgedBy } from '../../../core/components/incidents/AcknowledgedBy.tsx';
-import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { usePaths } from '../../../core/url/paths.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { AcknowledgedBy } from '#web/core/components/incidents/AcknowledgedBy.tsx';
+import { SilencedBy } from '#web/core/components/incidents/SilencedBy.tsx';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
 import { SilenceButton } from '../components/SilenceButton.tsx';
 

@@ -1,7 +1,7 @@
 import { type ReactNode } from 'react';
-import { useConnection, useNow } from '../../../core/api/live-context.tsx';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { useConnection, useNow } from '#web/core/api/live-context.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useLoadedAt } from '../components/useLoadedAt.ts';
 
 /** Three poll intervals. It catches requests that hang and tabs that were suspended. */

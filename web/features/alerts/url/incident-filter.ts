@@ -3,7 +3,7 @@
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
 import { DAY_MS } from '~domain/time.ts';
 import { Severity } from '~wire/incident.ts';
-import type { Param } from '../../../core/url/param.ts';
+import type { Param } from '#web/core/url/param.ts';
 
 export const INCIDENT_RANGES = [
   { name: '24h', label: 'Last 24 hours', ms: DAY_MS },

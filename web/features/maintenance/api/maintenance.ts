@@ -9,10 +9,10 @@ import type {
   MaintenanceRun,
   MaintenanceRuns,
 } from '~wire/maintenance-run.ts';
-import { send } from '../../../core/api/actions.ts';
-import { ProxyFailure, get } from '../../../core/api/client.ts';
-import { resilienceApiPaths as paths } from '../../../core/url/resilience.ts';
-import { urlOf } from '../../../lib/url.ts';
+import { send } from '#web/core/api/actions.ts';
+import { ProxyFailure, get } from '#web/core/api/client.ts';
+import { resilienceApiPaths as paths } from '#web/core/url/resilience.ts';
+import { urlOf } from '#web/lib/url.ts';
 
 /** The stream does not announce changes to a run's gates or log. */
 const RUN_REFRESH_MS = 2000;

@@ -3,13 +3,13 @@ import { isOutOfService } from '~domain/maintenance/maintenance.ts';
 import { conclusionOf } from '~domain/members/conclusion.ts';
 import { describeRole, readingsOf } from '~domain/members/readings.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { Checkbox } from '../../../ui/Field.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import type { MemberSelection } from '../../resilience/useSelectedMembers.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import type { MemberSelection } from '#web/features/resilience/useSelectedMembers.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Checkbox } from '#web/ui/Field.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type MemberPickerProps = { members: readonly Member[]; selection: MemberSelection; disabled: boolean };
 

@@ -1,8 +1,8 @@
 import { INSTANCE_OUTCOMES } from '~wire/instance-plan.ts';
 import type { MaintenancePlan } from '~wire/maintenance-run.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { OutcomeLabel } from '../../actions/dialog/OutcomeLabel.tsx';
+import { OutcomeLabel } from '#web/features/actions/dialog/OutcomeLabel.tsx';
+import { formatCount } from '#web/lib/text/units.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** Counts the predicted outcomes of all evacuations, and names the members that have no prediction. */
 export function PlanTotals({ members }: Pick<MaintenancePlan, 'members'>) {

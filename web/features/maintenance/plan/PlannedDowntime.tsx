@@ -1,6 +1,6 @@
 import { plannedInterruptions } from '~features/maintenance/rules/interruptions.ts';
 import type { MaintenancePlan } from '~wire/maintenance-run.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** Names the running instances that the run interrupts. */
 export function PlannedDowntime({ members, warnings }: Pick<MaintenancePlan, 'members' | 'warnings'>) {

@@ -2,14 +2,14 @@ import type { ReactNode } from 'react';
 import { useParams } from 'react-router';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
-import { StackedTable } from '../../../core/components/StackedTable.tsx';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { usePaths } from '../../../core/url/paths.ts';
-import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { StackedTable } from '#web/core/components/StackedTable.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { RUN_STATES, describeProgress } from '../run-state.ts';
 
 const COLUMNS = [

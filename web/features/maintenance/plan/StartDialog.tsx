@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { MaintenancePlan } from '~wire/maintenance-run.ts';
-import { Field, Input } from '../../../ui/Field.tsx';
-import { FormDialog } from '../../../ui/FormDialog.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Field, Input } from '#web/ui/Field.tsx';
+import { FormDialog } from '#web/ui/FormDialog.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { PlannedDowntime } from './PlannedDowntime.tsx';
 import { PlanTotals } from './PlanTotals.tsx';
 

@@ -2,11 +2,11 @@ import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useNavigate, useParams } from 'react-router';
 import type { MaintenancePlan, MaintenanceRequest } from '~wire/maintenance-run.ts';
-import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { usePaths } from '../../../core/url/paths.ts';
-import { newId } from '../../../lib/new-id.ts';
-import { Checkbox } from '../../../ui/Field.tsx';
-import { GatedButton } from '../../../ui/GatedButton.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { newId } from '#web/lib/new-id.ts';
+import { Checkbox } from '#web/ui/Field.tsx';
+import { GatedButton } from '#web/ui/GatedButton.tsx';
 import { startRun } from '../api/maintenance.ts';
 import { StartDialog } from './StartDialog.tsx';
 

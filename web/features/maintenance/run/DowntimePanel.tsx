@@ -1,12 +1,12 @@
 import type { InstanceDowntime, MaintenanceReport } from '~wire/maintenance-run.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { formatCount } from '../../../lib/text/units.ts';
-import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { LongTable } from '../../../ui/LongTable.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import type { TableColumn } from '../../../ui/TableRow.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { INSTANCE_NAME_COLUMNS } from '../../resilience/ScenarioImpact.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { INSTANCE_NAME_COLUMNS } from '#web/features/resilience/ScenarioImpact.tsx';
+import { formatCount } from '#web/lib/text/units.ts';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { LongTable } from '#web/ui/LongTable.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import type { TableColumn } from '#web/ui/TableRow.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { formatDowntime } from './format-downtime.ts';
 
 const isBack = ({ status, location, member }: InstanceDowntime): boolean =>

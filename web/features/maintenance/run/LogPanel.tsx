@@ -1,9 +1,9 @@
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { ErrorDetails } from '../../../ui/ErrorDetails.tsx';
-import { Message } from '../../../ui/Message.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { ErrorDetails } from '#web/ui/ErrorDetails.tsx';
+import { Message } from '#web/ui/Message.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 export function LogPanel({ log, nowMs }: { log: MaintenanceRun['log']; nowMs: number }) {
   return (

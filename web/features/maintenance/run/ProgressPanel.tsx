@@ -2,11 +2,11 @@ import { HOST_LABELS, STEP_LABELS } from '~domain/maintenance/maintenance-run.ts
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { MaintenanceCommand, MaintenanceRun, RunMember } from '~wire/maintenance-run.ts';
-import { MemberLink } from '../../../core/components/MemberLink.tsx';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { GatedButton } from '../../../ui/GatedButton.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { MemberLink } from '#web/core/components/MemberLink.tsx';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { GatedButton } from '#web/ui/GatedButton.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { RUN_STATES, describeProgress } from '../run-state.ts';
 
 const STEPS = ['gates', 'evacuating', 'ready', 'returning', 'restoring', 'verifying'] as const;

@@ -1,5 +1,5 @@
 import type { MaintenanceCommand, MaintenanceCommandName, MaintenanceRun } from '~wire/maintenance-run.ts';
-import { GatedButton } from '../../../ui/GatedButton.tsx';
+import { GatedButton } from '#web/ui/GatedButton.tsx';
 import { isBlocking } from '../GateList.tsx';
 
 const ORDER = ['resume', 'continue', 'override', 'pause', 'skip', 'abort'] as const;

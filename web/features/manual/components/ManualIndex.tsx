@@ -1,4 +1,4 @@
-import { type ManualPage, manualTitle } from '../../../lib/manual.ts';
+import { type ManualPage, manualTitle } from '#web/lib/manual.ts';
 import { ManualLink } from './ManualLink.tsx';
 
 export type ManualEntry = readonly [page: ManualPage, summary: string];

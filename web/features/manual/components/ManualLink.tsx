@@ -1,7 +1,7 @@
 import { type ComponentProps, use } from 'react';
-import { KeptAtContext } from '../../../lib/time/kept-at.ts';
-import { timeParam, urlOf } from '../../../lib/url.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
+import { KeptAtContext } from '#web/lib/time/kept-at.ts';
+import { timeParam, urlOf } from '#web/lib/url.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
 
 /** Keeps the selected time, unless the link leads to another site. */
 export function ManualLink({ to, ...props }: ComponentProps<typeof TextLink> & { to: string }) {

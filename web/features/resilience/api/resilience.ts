@@ -2,10 +2,10 @@
 
 import { queryOptions } from '@tanstack/react-query';
 import type { Resilience, ScenarioDetail } from '~features/resilience/wire/resilience.ts';
-import { get } from '../../../core/api/client.ts';
-import { keyOf } from '../../../core/api/queries.ts';
-import type { At } from '../../../core/url/at.tsx';
-import { resilienceApiPaths } from '../../../core/url/resilience.ts';
+import { get } from '#web/core/api/client.ts';
+import { keyOf } from '#web/core/api/queries.ts';
+import type { At } from '#web/core/url/at.tsx';
+import { resilienceApiPaths } from '#web/core/url/resilience.ts';
 
 /** Nothing invalidates a prediction after the user leaves its cluster, so it is cached only briefly. */
 const CACHE_OPTIONS = { staleTime: Infinity, gcTime: 5000, refetchOnMount: true } as const;

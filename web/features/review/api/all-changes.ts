@@ -2,9 +2,9 @@
 
 import { queryOptions } from '@tanstack/react-query';
 import type { AllChangesResponse } from '~wire/history.ts';
-import { get } from '../../../core/api/client.ts';
-import type { FleetFilter } from '../../../core/url/fleet.ts';
-import { type TimeRange, historyApiPaths } from '../../../core/url/history-paths.ts';
+import { get } from '#web/core/api/client.ts';
+import type { FleetFilter } from '#web/core/url/fleet.ts';
+import { type TimeRange, historyApiPaths } from '#web/core/url/history-paths.ts';
 
 /**
  * `newest` is the ID of the latest change. It is part of the query key, so a new change triggers a refetch.

@@ -3,11 +3,11 @@
 import { queryOptions } from '@tanstack/react-query';
 import { MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 import type { IncidentTotals, RepeatedSubjects } from '~wire/incident-totals.ts';
-import { request } from '../../../core/api/client.ts';
-import { INCIDENTS_KEY } from '../../../core/api/queries.ts';
-import { withBasePath } from '../../../core/url/base-path.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
-import { rangeParams, urlOf } from '../../../lib/url.ts';
+import { request } from '#web/core/api/client.ts';
+import { INCIDENTS_KEY } from '#web/core/api/queries.ts';
+import { withBasePath } from '#web/core/url/base-path.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { rangeParams, urlOf } from '#web/lib/url.ts';
 
 export type TotalsScope = {
   /** Null for all clusters. */

@@ -1,19 +1,19 @@
-import { useNow } from '../../../core/api/live-context.tsx';
-import { DataAge } from '../../../core/components/moment/DataAge.tsx';
-import { ShortLivedNote } from '../../../core/components/moment/ShortLivedNote.tsx';
-import { TimeField } from '../../../core/components/moment/TimeField.tsx';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { type At } from '../../../core/url/at.tsx';
-import { useZone } from '../../../core/url/display.tsx';
-import { usePaths } from '../../../core/url/paths.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { formatFull } from '../../../lib/time/instant.ts';
-import { formatRelative } from '../../../lib/time/relative.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { DataAge } from '#web/core/components/moment/DataAge.tsx';
+import { ShortLivedNote } from '#web/core/components/moment/ShortLivedNote.tsx';
+import { TimeField } from '#web/core/components/moment/TimeField.tsx';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { type At } from '#web/core/url/at.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { formatFull } from '#web/lib/time/instant.ts';
+import { formatRelative } from '#web/lib/time/relative.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type ComparisonSideProps = {
   title: string;

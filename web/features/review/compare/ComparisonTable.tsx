@@ -1,8 +1,8 @@
 /** The table that all panels of the comparison share, so that their columns line up. */
 
 import type { ReactNode } from 'react';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** `subject` is the header of the first column. */
 export const ComparisonTable = ({ subject, children }: { subject: string; children: ReactNode }) => (

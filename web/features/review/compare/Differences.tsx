@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react';
-import { useZone } from '../../../core/url/display.tsx';
-import { Button } from '../../../ui/Button.tsx';
-import { LongText } from '../../../ui/LongText.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { Button } from '#web/ui/Button.tsx';
+import { LongText } from '#web/ui/LongText.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { compare } from './compare.ts';
 import { ComparisonGroup, ComparisonRow, ComparisonTable, NameLink } from './ComparisonTable.tsx';
 import { type DifferenceGroup, groupByMember } from './groups.ts';

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
-import { formatCount } from '../../../lib/text/units.ts';
-import { Button } from '../../../ui/Button.tsx';
+import { formatCount } from '#web/lib/text/units.ts';
+import { Button } from '#web/ui/Button.tsx';
 import { ComparisonGroup } from './ComparisonTable.tsx';
 
 /** Each group is cut short, so that the moves of an evacuation do not hide one stop. */

@@ -5,15 +5,15 @@ import { describeEdit } from '~domain/edits/differences.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import type { Instance } from '~wire/instance.ts';
-import { instanceEditsQuery } from '../../../core/api/history-queries.ts';
-import { clusterInstancesQuery } from '../../../core/api/member-queries.ts';
-import { InstanceShape } from '../../../core/components/instances/InstanceStatus.tsx';
-import { useZone } from '../../../core/url/display.tsx';
-import type { PagePaths } from '../../../core/url/paths.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { formatFull } from '../../../lib/time/instant.ts';
-import { Panel } from '../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { instanceEditsQuery } from '#web/core/api/history-queries.ts';
+import { clusterInstancesQuery } from '#web/core/api/member-queries.ts';
+import { InstanceShape } from '#web/core/components/instances/InstanceStatus.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import type { PagePaths } from '#web/core/url/paths.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { formatFull } from '#web/lib/time/instant.ts';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import {
   CHANGE_KINDS,
   type InstanceChange,

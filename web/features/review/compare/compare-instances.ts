@@ -10,9 +10,9 @@ import type { InstancesResponse } from '~wire/detail.ts';
 import type { Difference, LifecycleEvent } from '~wire/event.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { findingsOf } from '../../../core/components/instances/findings.ts';
-import { shownStatus, toRows } from '../../../core/components/instances/instance-rows.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
+import { findingsOf } from '#web/core/components/instances/findings.ts';
+import { shownStatus, toRows } from '#web/core/components/instances/instance-rows.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
 import type { SnapshotAtTime } from './compare.ts';
 
 export type InstancesAtTime = SnapshotAtTime & { list: InstancesResponse };

@@ -10,9 +10,9 @@ import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { ClusterGroup, ClusterSnapshot, Member, PartState, PoolTotal } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
-import { textInZone } from '../../../lib/status/in-zone.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { type Zone, formatFull } from '../../../lib/time/instant.ts';
+import { textInZone } from '#web/lib/status/in-zone.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { type Zone, formatFull } from '#web/lib/time/instant.ts';
 import { type Difference, type Fact, differences, measuredShare, yesNo } from './difference.ts';
 import { memberFacts } from './member-facts.ts';
 

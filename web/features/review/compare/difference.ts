@@ -1,6 +1,6 @@
 /** Compares two snapshots that have been flattened into lists of labeled values. */
 
-import { formatShare } from '../../../lib/text/units.ts';
+import { formatShare } from '#web/lib/text/units.ts';
 
 export type FactValue = {
   /** The display text, or null if the value is absent. */

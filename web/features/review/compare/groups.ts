@@ -1,4 +1,4 @@
-import { compareNatural } from '../../../lib/text/natural.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
 import type { Difference } from './difference.ts';
 
 /** `member` is null for cluster-wide differences. */

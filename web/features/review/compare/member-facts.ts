@@ -14,9 +14,9 @@ import {
 import { share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import { LxdMember, type Member, type SnapshotFrame } from '~wire/snapshot.ts';
-import { versionOf } from '../../../lib/status/member-version.ts';
-import { formatLoad, formatShare } from '../../../lib/text/units.ts';
-import { type Zone, formatFull } from '../../../lib/time/instant.ts';
+import { versionOf } from '#web/lib/status/member-version.ts';
+import { formatLoad, formatShare } from '#web/lib/text/units.ts';
+import { type Zone, formatFull } from '#web/lib/time/instant.ts';
 import { type Fact, type FactValue, measured, measuredShare, yesNo } from './difference.ts';
 
 function configValue(key: string, value: string | undefined): FactValue {

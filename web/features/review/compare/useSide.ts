@@ -1,8 +1,8 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
-import { clusterQuery } from '../../../core/api/queries.ts';
-import type { At } from '../../../core/url/at.tsx';
-import { useDisplay } from '../../../core/url/display.tsx';
-import { type PagePaths, pagePaths } from '../../../core/url/paths.ts';
+import { clusterQuery } from '#web/core/api/queries.ts';
+import type { At } from '#web/core/url/at.tsx';
+import { useDisplay } from '#web/core/url/display.tsx';
+import { type PagePaths, pagePaths } from '#web/core/url/paths.ts';
 import type { SnapshotAtTime } from './compare.ts';
 
 /** One of the two times, with the cluster's state and the links that open pages at that time. */

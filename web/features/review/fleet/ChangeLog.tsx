@@ -9,19 +9,19 @@ import {
   ActivityLine,
   ActivityLines,
   ChangeDescription,
-} from '../../../core/components/activity/ActivityList.tsx';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { type FleetFilter, useFleetFilter } from '../../../core/url/fleet.ts';
-import { usePaths } from '../../../core/url/paths.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useThrottledValue } from '../../../ui/useThrottledValue.ts';
+} from '#web/core/components/activity/ActivityList.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { type FleetFilter, useFleetFilter } from '#web/core/url/fleet.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { useThrottledValue } from '#web/ui/useThrottledValue.ts';
 import { allChangesQuery } from '../api/all-changes.ts';
 import type { TimelineView } from '../url/period.ts';
 import { FleetFilterTools } from './FleetFilterTools.tsx';

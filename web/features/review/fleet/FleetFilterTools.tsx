@@ -1,9 +1,9 @@
 import type { ClusterSummary } from '~wire/api.ts';
-import { labelsOf } from '../../../core/pages/fleet/labels.ts';
-import type { FleetFilter } from '../../../core/url/fleet.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
-import { Select } from '../../../ui/Field.tsx';
+import { labelsOf } from '#web/core/pages/fleet/labels.ts';
+import type { FleetFilter } from '#web/core/url/fleet.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
+import { Select } from '#web/ui/Field.tsx';
 
 /** Most severe first. */
 const LEVELS = ['critical', 'unknown', 'degraded', 'ok'] as const;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 import type { ClusterTotals } from '~wire/incident-totals.ts';
-import { renderLinks, renderText } from '../../../testing/render-component.tsx';
+import { renderLinks, renderText } from '#web/testing/render-component.tsx';
 import { ClusterTotalsTable } from './ClusterTotalsTable.tsx';
 import { countAllIncidents, describeInstances, describeTotals } from './totals.ts';
 

@@ -4,8 +4,8 @@ import { formatBounds, longestOf } from '~domain/summary/incident-span.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { ClusterTotals, IncidentTotals } from '~wire/incident-totals.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 

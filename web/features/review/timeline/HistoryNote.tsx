@@ -1,7 +1,7 @@
-import { ShortLivedNote } from '../../../core/components/moment/ShortLivedNote.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { formatCount } from '../../../lib/text/units.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
+import { ShortLivedNote } from '#web/core/components/moment/ShortLivedNote.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { formatCount } from '#web/lib/text/units.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import type { HistoryExtent } from './bounds.ts';
 import type { LoadedHistory } from './useTimelineHistory.ts';
 

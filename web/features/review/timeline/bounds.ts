@@ -2,8 +2,8 @@
 
 import { DAY_MS, HOUR_MS, MAX_RANGE_MS, MINUTE_MS } from '~domain/time.ts';
 import type { SnapshotFrame } from '~wire/snapshot.ts';
-import type { At } from '../../../core/url/at.tsx';
-import type { Bounds } from '../../../lib/time/intervals.ts';
+import type { At } from '#web/core/url/at.tsx';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import type { Period, Range } from '../url/period.ts';
 
 const RANGE_MS: Readonly<Record<Exclude<Range, 'all'>, number>> = {

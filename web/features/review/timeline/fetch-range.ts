@@ -1,7 +1,7 @@
 /** Computes the history range to request: the visible range plus a margin on each side. */
 
 import { HOUR_MS } from '~domain/time.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import { type HistoryExtent, earliestOf } from './bounds.ts';
 
 /** Records can arrive late, so an hour is considered final only after this delay. */

@@ -1,4 +1,4 @@
-import { hasWords } from '../../../lib/rows.ts';
+import { hasWords } from '#web/lib/rows.ts';
 import { type TimelineFilter, includesKind } from '../url/timeline-filter.ts';
 import type { TimelineEvent } from './events/timeline-event.ts';
 

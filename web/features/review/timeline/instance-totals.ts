@@ -3,7 +3,7 @@
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { lengthWithin, totalLength } from '~domain/summary/incident-span.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import type { SubjectLane } from './lanes/subject-lanes.ts';
 
 type InstanceDowntime = Pick<SubjectLane, 'downtime' | 'isLost'>;

@@ -15,8 +15,8 @@ import { MINUTE_MS } from '~domain/time.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { Level } from '~wire/verdict.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import type { InstanceTotals } from './instance-totals.ts';
 
 type Incidents = readonly Pick<IncidentSummary, 'startedAtMs' | 'endedAtMs'>[];

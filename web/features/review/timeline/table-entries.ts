@@ -7,9 +7,9 @@ import {
   laneProbeLabel,
   statusShape,
   laneStatusLabel,
-} from '../../../core/components/lanes/member-lanes.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { type Bounds, type ValueInterval, within } from '../../../lib/time/intervals.ts';
+} from '#web/core/components/lanes/member-lanes.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { type Bounds, type ValueInterval, within } from '#web/lib/time/intervals.ts';
 import type { TimelineFilter, TimelineKind } from '../url/timeline-filter.ts';
 import { type TimelineEvent, eventFromInterval, eventsWithin } from './events/timeline-event.ts';
 import { matchesEvent, matchesText } from './filter.ts';

@@ -17,12 +17,8 @@ import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { MemberRename, StatusHistory } from '~wire/series.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { kindLabel } from '../../../core/components/lanes/kind-label.ts';
-import {
-  memberStates,
-  problemsByMember,
-  resourceStates,
-} from '../../../core/components/lanes/lane-states.ts';
+import { kindLabel } from '#web/core/components/lanes/kind-label.ts';
+import { memberStates, problemsByMember, resourceStates } from '#web/core/components/lanes/lane-states.ts';
 import {
   type Lane,
   endLane,
@@ -30,9 +26,9 @@ import {
   lanesOf,
   silencesOf,
   waitsOf,
-} from '../../../core/components/lanes/member-lanes.ts';
-import { hasWords } from '../../../lib/rows.ts';
-import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../../lib/time/intervals.ts';
+} from '#web/core/components/lanes/member-lanes.ts';
+import { hasWords } from '#web/lib/rows.ts';
+import { type Bounds, type ValueInterval, endedAt, toIntervals } from '#web/lib/time/intervals.ts';
 import { type TimelineFilter, includesKind } from '../url/timeline-filter.ts';
 import { collectEvents } from './events/collect-events.ts';
 import type { EventSources } from './events/event-sources.ts';

@@ -11,12 +11,12 @@ import {
   rangeChangesQuery,
   rangeEventsQuery,
   rangeStatusHistoryQuery,
-} from '../../../core/api/history-queries.ts';
-import { rangeIncidentsQuery } from '../../../core/api/incidents.ts';
-import { instanceSpansQuery } from '../../../core/api/instance-queries.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
-import { useThrottledValue } from '../../../ui/useThrottledValue.ts';
-import { runsQuery } from '../../maintenance/api/maintenance.ts';
+} from '#web/core/api/history-queries.ts';
+import { rangeIncidentsQuery } from '#web/core/api/incidents.ts';
+import { instanceSpansQuery } from '#web/core/api/instance-queries.ts';
+import { runsQuery } from '#web/features/maintenance/api/maintenance.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { useThrottledValue } from '#web/ui/useThrottledValue.ts';
 import { keepPreviousForCluster } from '../api/keep-previous.ts';
 import type { EventSources } from './events/event-sources.ts';
 import type { FetchRange } from './fetch-range.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withParam } from '../../../core/url/param.ts';
+import { withParam } from '#web/core/url/param.ts';
 import { COMPARED } from './compare.ts';
 
 const moments = fc.integer({ min: 0, max: Date.UTC(2100, 0) });

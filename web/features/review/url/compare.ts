@@ -1,8 +1,8 @@
 /** The two times to compare: `?from=2026-11-20T03:10:00Z&to=2026-11-20T03:20:00Z`, or `&to=now`. */
 
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
-import type { At } from '../../../core/url/at.tsx';
-import type { Param } from '../../../core/url/param.ts';
+import type { At } from '#web/core/url/at.tsx';
+import type { Param } from '#web/core/url/param.ts';
 
 /** In chronological order. `before` is null if the URL contains no valid time. */
 export type ComparedTimes = { before: number | null; after: At };

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { withParam } from '../../../core/url/param.ts';
+import { withParam } from '#web/core/url/param.ts';
 import { FORM, LANES, type Period, RANGES, SELECTION, periodParam } from './period.ts';
 
 const throughAddressBar = (params: URLSearchParams): URLSearchParams =>

@@ -2,8 +2,8 @@
 
 import { useMemo } from 'react';
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
-import { AT, type At } from '../../../core/url/at.tsx';
-import { type Param, enumParam, useParam } from '../../../core/url/param.ts';
+import { AT, type At } from '#web/core/url/at.tsx';
+import { type Param, enumParam, useParam } from '#web/core/url/param.ts';
 import { TIMELINE_FILTER } from './timeline-filter.ts';
 
 /** Relative ranges that end at the current time. */

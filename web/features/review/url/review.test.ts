@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withParam } from '../../../core/url/param.ts';
+import { withParam } from '#web/core/url/param.ts';
 import { AVAILABILITY_COLUMNS, AVAILABILITY_FORM, AVAILABILITY_FORMS, AVAILABILITY_SORT } from './review.ts';
 
 const columns = fc.constantFrom(...AVAILABILITY_COLUMNS);

@@ -2,7 +2,7 @@
  * URL state of the availability panel: the view (`?availability=calendar`) and sort order (`?by=unknown`).
  */
 
-import { enumParam, sortParam } from '../../../core/url/param.ts';
+import { enumParam, sortParam } from '#web/core/url/param.ts';
 
 /** The table covers the displayed range. The calendar has one square for each recent day. */
 export const AVAILABILITY_FORMS = ['table', 'calendar'] as const;

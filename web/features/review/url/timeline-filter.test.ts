@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withParam } from '../../../core/url/param.ts';
+import { withParam } from '#web/core/url/param.ts';
 import {
   TIMELINE_FILTER,
   TIMELINE_KINDS,

@@ -1,7 +1,7 @@
 /** Timeline filters: `?member=`, `?kind=` and `?q=`. */
 
-import { formatList, parseList } from '../../../core/url/lists.ts';
-import type { Param } from '../../../core/url/param.ts';
+import { formatList, parseList } from '#web/core/url/lists.ts';
+import type { Param } from '#web/core/url/param.ts';
 
 /** `answers` covers probe results. `config` covers member and cluster configuration changes. */
 export const TIMELINE_KINDS = [

@@ -1,9 +1,9 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { AuditResponse, AuditEntry } from '~wire/audit.ts';
-import { get } from '../../../core/api/client.ts';
-import { type PagedList, PAGE_SIZE, fetchAllPages } from '../../../core/api/history-queries.ts';
-import { withBasePath } from '../../../core/url/base-path.ts';
-import { urlOf, timeParam } from '../../../lib/url.ts';
+import { get } from '#web/core/api/client.ts';
+import { type PagedList, PAGE_SIZE, fetchAllPages } from '#web/core/api/history-queries.ts';
+import { withBasePath } from '#web/core/url/base-path.ts';
+import { urlOf, timeParam } from '#web/lib/url.ts';
 
 /** Audit log entries from `fromMs` until now, newest first. */
 export const auditQuery = (fromMs: number) =>

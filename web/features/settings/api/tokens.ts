@@ -2,9 +2,9 @@
 
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { Token, TokenDraft, CreateTokenResponse, TokensResponse } from '~wire/token.ts';
-import { send } from '../../../core/api/actions.ts';
-import { get } from '../../../core/api/client.ts';
-import { withBasePath } from '../../../core/url/base-path.ts';
+import { send } from '#web/core/api/actions.ts';
+import { get } from '#web/core/api/client.ts';
+import { withBasePath } from '#web/core/url/base-path.ts';
 
 const PATH = withBasePath('/api/tokens');
 const KEY = ['tokens'];

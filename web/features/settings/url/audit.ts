@@ -1,7 +1,7 @@
 /** Audit log filters: `?days=`, `?kind=`, `?name=` and `?action=`. */
 
 import { AuditKind } from '~wire/audit.ts';
-import type { Param } from '../../../core/url/param.ts';
+import type { Param } from '#web/core/url/param.ts';
 
 export const AUDIT_DAYS = [1, 7, 30, 365] as const;
 type Days = (typeof AUDIT_DAYS)[number];

@@ -1,11 +1,11 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { ClustersResponse } from '~wire/api.ts';
 import type { Enrollment, EnrollmentDraft, EnrollmentOffer } from '~wire/enrollment.ts';
-import { send } from '../../../core/api/actions.ts';
-import { get } from '../../../core/api/client.ts';
-import { isNotLoggedIn } from '../../../core/api/session.ts';
-import { withBasePath } from '../../../core/url/base-path.ts';
-import { apiPaths } from '../../../core/url/paths.ts';
+import { send } from '#web/core/api/actions.ts';
+import { get } from '#web/core/api/client.ts';
+import { isNotLoggedIn } from '#web/core/api/session.ts';
+import { withBasePath } from '#web/core/url/base-path.ts';
+import { apiPaths } from '#web/core/url/paths.ts';
 
 const PATH = withBasePath('/api/enrolment');
 /** The proxy retries for up to 10 s if the cluster is slow to trust the new certificate. */

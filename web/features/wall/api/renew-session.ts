@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { apiPaths } from '../../../core/url/paths.ts';
+import { apiPaths } from '#web/core/url/paths.ts';
 
 /** Much shorter than the idle timeout of a session. */
 const RENEW_INTERVAL_MS = 15 * 60_000;

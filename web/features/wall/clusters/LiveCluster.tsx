@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { lookOfCluster } from '~domain/verdict/look.ts';
-import { useFollow } from '../../../core/api/live-context.tsx';
-import { clusterQuery } from '../../../core/api/queries.ts';
-import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { useFollow } from '#web/core/api/live-context.tsx';
+import { clusterQuery } from '#web/core/api/queries.ts';
+import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { WallDashboard } from '../dashboard/WallDashboard.tsx';
 import { useSummaryWatchdog } from '../recovery/useWatchdog.ts';
 import { FittingText } from '../text/FittingText.tsx';

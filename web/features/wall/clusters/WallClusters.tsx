@@ -1,5 +1,5 @@
-import { useNow } from '../../../core/api/live-context.tsx';
-import { Prose } from '../../../ui/Prose.tsx';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { Prose } from '#web/ui/Prose.tsx';
 import { WallSite } from '../site/WallSite.tsx';
 import { useWallDisplay } from '../wall-display.ts';
 import { LiveCluster } from './LiveCluster.tsx';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
 import { FittingList } from '../text/FittingList.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 import { type WallSummary, levelAppearance } from '../wall-summary.ts';

@@ -1,9 +1,9 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { useConnection, useNow } from '../../../core/api/live-context.tsx';
-import { clustersQuery } from '../../../core/api/queries.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { summaryInZone } from '../../../lib/status/in-zone.ts';
+import { useConnection, useNow } from '#web/core/api/live-context.tsx';
+import { clustersQuery } from '#web/core/api/queries.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { summaryInZone } from '#web/lib/status/in-zone.ts';
 import { type WallSummary, staleAtMs, wallSummaries } from '../wall-summary.ts';
 
 type Summaries = {

@@ -1,8 +1,8 @@
 import { type AffectedList, affectedLists } from '~domain/briefing/affected-instances.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { InstanceGroup } from '~wire/account.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { formatCount } from '../../../lib/text/units.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { formatCount } from '#web/lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 
 /** A column is as wide as the longest name, within these limits. */

@@ -2,10 +2,10 @@ import { type CSSProperties, useMemo } from 'react';
 import { isFresh, staleAfterMs } from '~domain/freshness.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { formatDuration } from '~domain/text/duration.ts';
-import { useConnection } from '../../../core/api/live-context.tsx';
-import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { formatInstant } from '../../../lib/time/instant.ts';
+import { useConnection } from '#web/core/api/live-context.tsx';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatInstant } from '#web/lib/time/instant.ts';
 import { wallLookOf } from './wall-look.ts';
 
 /** The member list is overdue after this many poll intervals. */

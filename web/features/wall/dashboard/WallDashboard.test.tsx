@@ -11,9 +11,9 @@ import {
   snapshotOf,
 } from '~domain/testing/snapshots.ts';
 import type { ClusterSummary } from '~wire/api.ts';
-import { clusterQuery, clustersQuery } from '../../../core/api/queries.ts';
-import { WALL_DEFAULTS } from '../../../core/url/wall-settings.ts';
-import { renderHtml } from '../../../testing/render-component.tsx';
+import { clusterQuery, clustersQuery } from '#web/core/api/queries.ts';
+import { WALL_DEFAULTS } from '#web/core/url/wall-settings.ts';
+import { renderHtml } from '#web/testing/render-component.tsx';
 import { summaryOf } from '../testing/summaries.ts';
 import { WallDisplayContext, estimateDisplay } from '../wall-display.ts';
 import { WallDashboard } from './WallDashboard.tsx';

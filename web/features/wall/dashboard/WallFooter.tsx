@@ -1,9 +1,9 @@
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { Quorum } from '~wire/verdict.ts';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { formatClock, zoneName } from '../../../lib/time/instant.ts';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatClock, zoneName } from '#web/lib/time/instant.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { useWallDisplay } from '../wall-display.ts';
 import { WallAge } from './WallAge.tsx';

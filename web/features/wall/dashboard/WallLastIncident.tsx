@@ -2,9 +2,9 @@ import { queryOptions, useQuery } from '@tanstack/react-query';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { LastIncident } from '~wire/incident.ts';
-import { get } from '../../../core/api/client.ts';
-import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { apiPaths } from '../../../core/url/paths.ts';
+import { get } from '#web/core/api/client.ts';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { apiPaths } from '#web/core/url/paths.ts';
 import { FittingText } from '../text/FittingText.tsx';
 
 /** `openId` is the open incident. The result changes when that one is resolved. */

@@ -5,7 +5,7 @@ import {
   runWarning,
 } from '~domain/maintenance/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 
 type WallMaintenanceProps = { run: MaintenanceSummary; cluster?: string };

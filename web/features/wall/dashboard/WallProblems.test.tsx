@@ -14,7 +14,7 @@ import {
 } from '~domain/testing/snapshots.ts';
 import { lookOfCluster } from '~domain/verdict/look.ts';
 import type { Acknowledgment, IncidentSummary } from '~wire/incident.ts';
-import { pageAssessment } from '../../../lib/status/page-assessment.ts';
+import { pageAssessment } from '#web/lib/status/page-assessment.ts';
 import { WallProblems } from './WallProblems.tsx';
 
 function textOf(scene: SnapshotOverrides, nowMs = NOW_MS): string {

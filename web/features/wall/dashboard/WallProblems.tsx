@@ -1,9 +1,9 @@
 import { rankedFaults } from '~domain/verdict/attention.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
-import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { SilencedBy } from '#web/core/components/incidents/SilencedBy.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { FittingList } from '../text/FittingList.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';

@@ -1,9 +1,9 @@
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import { shapeOf } from '~domain/members/member-status.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
 

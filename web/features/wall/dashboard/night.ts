@@ -1,6 +1,6 @@
 import type { Level } from '~wire/verdict.ts';
-import type { NightHours } from '../../../core/url/wall-settings.ts';
-import { type Zone, formatClock } from '../../../lib/time/instant.ts';
+import type { NightHours } from '#web/core/url/wall-settings.ts';
+import { type Zone, formatClock } from '#web/lib/time/instant.ts';
 
 /** The screen stays bright for this long after a change. */
 const AWAKE_MS = 5 * 60_000;

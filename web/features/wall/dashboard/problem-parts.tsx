@@ -2,10 +2,10 @@
 
 import { formatDuration } from '~domain/text/duration.ts';
 import type { BriefingItem, Standing } from '~wire/briefing.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { formatClock, formatDay, zoneName } from '../../../lib/time/instant.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { keepUnits } from '#web/lib/text/keep-units.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { formatClock, formatDay, zoneName } from '#web/lib/time/instant.ts';
 import { useWallDisplay } from '../wall-display.ts';
 
 /** A longer next step would make all text too small. */

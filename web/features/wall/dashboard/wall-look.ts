@@ -1,9 +1,9 @@
 import { rankedFaults } from '~domain/verdict/attention.ts';
 import { toneOf } from '~domain/verdict/look.ts';
 import type { Level } from '~wire/verdict.ts';
-import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import type { ClusterStyle } from '../../../lib/status/cluster-style.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import type { ClusterStyle } from '#web/lib/status/cluster-style.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 
 export type WallLook = ClusterStyle & {
   /** The level whose colors the wall takes. */

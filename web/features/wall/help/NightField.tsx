@@ -1,5 +1,5 @@
-import type { NightHours } from '../../../core/url/wall-settings.ts';
-import { Checkbox, Input } from '../../../ui/Field.tsx';
+import type { NightHours } from '#web/core/url/wall-settings.ts';
+import { Checkbox, Input } from '#web/ui/Field.tsx';
 import { FieldGroup, GroupNote } from './fields.tsx';
 
 const DEFAULT_NIGHT: NightHours = { fromMin: 22 * 60, toMin: 7 * 60 };

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
-import { defaultZone } from '../../../core/url/display.tsx';
+import { defaultZone } from '#web/core/url/display.tsx';
 import {
   SCALES,
   type SettingProblem,
   WALL_PARTS,
   type WallPart,
   type WallSettings,
-} from '../../../core/url/wall-settings.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
-import { Checkbox, Field, Input, Select } from '../../../ui/Field.tsx';
+} from '#web/core/url/wall-settings.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
+import { Checkbox, Field, Input, Select } from '#web/ui/Field.tsx';
 import type { WallChoice } from '../url/wall-link.ts';
 import { FieldGroup, GroupNote, OptionField, problemText } from './fields.tsx';
 import { NightField } from './NightField.tsx';

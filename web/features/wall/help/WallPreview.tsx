@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
-import { DisplayOverride } from '../../../core/url/display.tsx';
-import { TitleContext } from '../../../ui/usePageTitle.ts';
-import { type Size, useSize } from '../../../ui/useSize.ts';
+import { DisplayOverride } from '#web/core/url/display.tsx';
+import { TitleContext } from '#web/ui/usePageTitle.ts';
+import { type Size, useSize } from '#web/ui/useSize.ts';
 import { LiveCluster } from '../clusters/LiveCluster.tsx';
 import { useSummaries } from '../clusters/useSummaries.ts';
 import { WallClusters } from '../clusters/WallClusters.tsx';

@@ -1,9 +1,9 @@
 /** Parts of the wall settings form. */
 
 import type { ComponentProps, ReactNode } from 'react';
-import type { SettingProblem } from '../../../core/url/wall-settings.ts';
-import { stripBidiControls } from '../../../lib/text/untrusted-text.ts';
-import { Field, Select } from '../../../ui/Field.tsx';
+import type { SettingProblem } from '#web/core/url/wall-settings.ts';
+import { stripBidiControls } from '#web/lib/text/untrusted-text.ts';
+import { Field, Select } from '#web/ui/Field.tsx';
 
 export const problemText = (problem: SettingProblem | undefined): string | null =>
   problem === undefined

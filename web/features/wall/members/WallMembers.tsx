@@ -1,8 +1,8 @@
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
 import { productName } from '~domain/members/member-status.ts';
-import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { useSize } from '../../../ui/useSize.ts';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { useSize } from '#web/ui/useSize.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { useWallDisplay } from '../wall-display.ts';
 import { useLoadTrends } from './useLoadTrends.ts';

@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
-import { Sparkline } from '../../../core/components/charts/Sparkline.tsx';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { formatShare } from '../../../lib/text/units.ts';
+import { Sparkline } from '#web/core/components/charts/Sparkline.tsx';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { formatShare } from '#web/lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import type { TileGrid } from './wall-grid.ts';
 import type { MemberShape, WallMember } from './wall-members.ts';

@@ -9,8 +9,8 @@ import {
 } from '~domain/trend-ranges.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { LoadTrends } from '~wire/trends.ts';
-import { get } from '../../../core/api/client.ts';
-import { apiPaths } from '../../../core/url/paths.ts';
+import { get } from '#web/core/api/client.ts';
+import { apiPaths } from '#web/core/url/paths.ts';
 
 /** Load per CPU thread. All members share `top`, the end of the scale. */
 export type LoadTrend = { values: (number | null)[]; current: number | null; top: number; period: string };

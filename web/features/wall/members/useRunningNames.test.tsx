@@ -1,8 +1,8 @@
 import { QueryClient } from '@tanstack/react-query';
 import { expect, it } from 'vitest';
 import { snapshotOf } from '~domain/testing/snapshots.ts';
-import { distinctMember } from '../../../testing/distinct-cluster.ts';
-import { renderText } from '../../../testing/render-component.tsx';
+import { distinctMember } from '#web/testing/distinct-cluster.ts';
+import { renderText } from '#web/testing/render-component.tsx';
 import { useRunningNames } from './useRunningNames.ts';
 
 function Names(): string | undefined {

@@ -3,9 +3,9 @@ import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { MAX_DETAILED_MEMBERS } from '~domain/trend-ranges.ts';
 import type { InstanceStates } from '~wire/instance-states.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { get } from '../../../core/api/client.ts';
-import { apiPaths } from '../../../core/url/paths.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
+import { get } from '#web/core/api/client.ts';
+import { apiPaths } from '#web/core/url/paths.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
 
 /** With more, a tile could name only a small part of its instances. */
 const MAX_PER_MEMBER = 24;

@@ -17,7 +17,7 @@ import {
 } from '~domain/testing/snapshots.ts';
 import type { Flapping } from '~wire/flapping.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { pageAssessment } from '../../../lib/status/page-assessment.ts';
+import { pageAssessment } from '#web/lib/status/page-assessment.ts';
 import { membersWithProblems, wallMembers } from './wall-members.ts';
 
 function tilesOf(scene: SnapshotOverrides, { nowMs = NOW_MS, flapping = [] as Flapping[] } = {}) {

@@ -1,6 +1,6 @@
 /** Applies the shortening of names to the wall, whose sizes are relative to the font. */
 
-import { shortenNames, textWidthRem } from '../../../lib/text/short-names.ts';
+import { shortenNames, textWidthRem } from '#web/lib/text/short-names.ts';
 
 /** The font size that `textWidthRem` assumes. */
 const BASE_FONT_REM = 0.875;

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useLocation } from 'react-router';
-import { clustersQuery } from '../../../core/api/queries.ts';
-import { TextLink } from '../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { clustersQuery } from '#web/core/api/queries.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** More links would leave no room for the error message. */
 const MAX_LINKS = 6;

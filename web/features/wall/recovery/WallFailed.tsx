@@ -1,8 +1,8 @@
-import { useReloadAfter } from '../../../core/api/reload.ts';
-import { isNotLoggedIn } from '../../../core/api/session.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { usePageFailure } from '../../../core/pages/usePageFailure.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { useReloadAfter } from '#web/core/api/reload.ts';
+import { isNotLoggedIn } from '#web/core/api/session.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { usePageFailure } from '#web/core/pages/usePageFailure.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import { WallClusterLinks } from './WallClusterLinks.tsx';
 import { WallLoggedOut } from './WallLoggedOut.tsx';
 

@@ -1,6 +1,6 @@
-import { withBasePath, pagePath } from '../../../core/url/base-path.ts';
-import { logInPath } from '../../../core/url/log-in.ts';
-import { TextAnchor } from '../../../ui/TextLink.tsx';
+import { withBasePath, pagePath } from '#web/core/url/base-path.ts';
+import { logInPath } from '#web/core/url/log-in.ts';
+import { TextAnchor } from '#web/ui/TextLink.tsx';
 
 const DISPLAY_ERROR_CODES: readonly string[] = ['display-revoked', 'unknown-display', 'too-many-attempts'];
 

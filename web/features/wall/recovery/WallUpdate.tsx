@@ -1,8 +1,8 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import type { Level } from '~wire/verdict.ts';
-import { useConnection, useNow, useUpdates } from '../../../core/api/live-context.tsx';
-import { cachedView, clustersQuery } from '../../../core/api/queries.ts';
+import { useConnection, useNow, useUpdates } from '#web/core/api/live-context.tsx';
+import { cachedView, clustersQuery } from '#web/core/api/queries.ts';
 import { shouldReload } from './should-reload.ts';
 
 /**

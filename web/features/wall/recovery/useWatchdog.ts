@@ -1,13 +1,13 @@
 import { useLayoutEffect } from 'react';
 import { staleAfterMs } from '~domain/freshness.ts';
 import type { ClusterSummary } from '~wire/api.ts';
-import { useNow } from '../../../core/api/live-context.tsx';
-import { reloadWhenReachable } from '../../../core/api/reload.ts';
-import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { pagePath } from '../../../core/url/base-path.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { readBrowserClocks } from '../../../lib/time/browser-clocks.ts';
-import { formatClock, zoneName } from '../../../lib/time/instant.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { reloadWhenReachable } from '#web/core/api/reload.ts';
+import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { pagePath } from '#web/core/url/base-path.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { readBrowserClocks } from '#web/lib/time/browser-clocks.ts';
+import { formatClock, zoneName } from '#web/lib/time/instant.ts';
 import { type WallHeartbeat, createWatchdog } from './watchdog.ts';
 
 const initialClocks = readBrowserClocks();

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
-import { useNow } from '../../../core/api/live-context.tsx';
-import type { WallSettings } from '../../../core/url/wall-settings.ts';
-import { useHydrating } from '../../../ui/Suspense.tsx';
-import { useSize } from '../../../ui/useSize.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import type { WallSettings } from '#web/core/url/wall-settings.ts';
+import { useHydrating } from '#web/ui/Suspense.tsx';
+import { useSize } from '#web/ui/useSize.ts';
 import { WallDisplayContext, readablePx, estimateDisplay } from '../wall-display.ts';
 import { shiftAt } from './pixel-shift.ts';
 import { useIdle } from './useIdle.ts';

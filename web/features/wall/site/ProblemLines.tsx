@@ -1,11 +1,11 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Concern } from '~domain/verdict/attention.ts';
 import type { ProblemSummary } from '~wire/briefing.ts';
-import { useNow } from '../../../core/api/live-context.tsx';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { styleOfProblem } from '../../../lib/status/cluster-style.ts';
-import { describeHandling } from '../../../lib/status/handling.ts';
-import { formatCount } from '../../../lib/text/units.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { styleOfProblem } from '#web/lib/status/cluster-style.ts';
+import { describeHandling } from '#web/lib/status/handling.ts';
+import { formatCount } from '#web/lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import type { WallSummary } from '../wall-summary.ts';
 import { outageTitleOf, shortTitlesOf } from './problem-title.ts';

@@ -1,7 +1,7 @@
 import { useQueries } from '@tanstack/react-query';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
-import { useNow } from '../../../core/api/live-context.tsx';
+import { useNow } from '#web/core/api/live-context.tsx';
 import { DataAge } from '../dashboard/WallAge.tsx';
 import { Clock, QuorumNote } from '../dashboard/WallFooter.tsx';
 import { lastIncidentQuery } from '../dashboard/WallLastIncident.tsx';

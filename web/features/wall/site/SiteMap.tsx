@@ -1,7 +1,7 @@
 import { memo } from 'react';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { STATE_LABELS } from '../../../lib/status/member-counts.ts';
-import { formatCount } from '../../../lib/text/units.ts';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { STATE_LABELS } from '#web/lib/status/member-counts.ts';
+import { formatCount } from '#web/lib/text/units.ts';
 import { FittingText, RefitContext } from '../text/FittingText.tsx';
 import { useWallDisplay } from '../wall-display.ts';
 import { type Card, type Room, layOutMap } from './map-layout.ts';

@@ -1,10 +1,10 @@
 import { staleAfterMs } from '~domain/freshness.ts';
 import { inOrderOfAttention, isUnhandled, leadingConcern, seriousnessOf } from '~domain/verdict/attention.ts';
 import { worstLook } from '~domain/verdict/look.ts';
-import { useNow } from '../../../core/api/live-context.tsx';
-import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
-import { TONES } from '../../../core/components/StatusShape.tsx';
-import { useStableValue } from '../../../ui/useStableValue.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
+import { TONES } from '#web/core/components/StatusShape.tsx';
+import { useStableValue } from '#web/ui/useStableValue.ts';
 import { WallMaintenance } from '../dashboard/WallMaintenance.tsx';
 import { WallNight } from '../dashboard/WallNight.tsx';
 import { useHeartbeat } from '../recovery/useWatchdog.ts';

@@ -2,8 +2,8 @@
 
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ClusterUsage, MemberGroup } from '~wire/api.ts';
-import { distinctParts } from '../../../lib/text/distinct-parts.ts';
-import { formatCount } from '../../../lib/text/units.ts';
+import { distinctParts } from '#web/lib/text/distinct-parts.ts';
+import { formatCount } from '#web/lib/text/units.ts';
 import { type WallSummary, levelAppearance } from '../wall-summary.ts';
 
 /** A cell stands for one member, or for the `count` of those that are not listed. */

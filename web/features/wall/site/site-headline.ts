@@ -4,8 +4,8 @@ import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import { inOrderOfAttention } from '~domain/verdict/attention.ts';
 import type { ClusterSummary } from '~wire/api.ts';
-import { styleOfProblem } from '../../../lib/status/cluster-style.ts';
-import { formatCount } from '../../../lib/text/units.ts';
+import { styleOfProblem } from '#web/lib/status/cluster-style.ts';
+import { formatCount } from '#web/lib/text/units.ts';
 
 export type SiteHeadline = { shape: StatusShapeKind; title: string; detail: string };
 

@@ -2,8 +2,8 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { useParams } from 'react-router';
 import { isFresh } from '~domain/freshness.ts';
-import { useNow } from '../../../core/api/live-context.tsx';
-import { clustersQuery } from '../../../core/api/queries.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { clustersQuery } from '#web/core/api/queries.ts';
 import { type ChimeState, chimeFor } from './chime-for.ts';
 import { type ChimePlayer, createChimePlayer } from './chime.ts';
 

@@ -1,5 +1,5 @@
 import { type ReactElement, useLayoutEffect, useRef, useState } from 'react';
-import { useHydrating } from '../../../ui/Suspense.tsx';
+import { useHydrating } from '#web/ui/Suspense.tsx';
 import { contentFits, largestFitting } from './fit.ts';
 import { RefitContext, FittingText } from './FittingText.tsx';
 

@@ -1,5 +1,5 @@
 import { createContext, use, useLayoutEffect, useRef } from 'react';
-import { clip } from '../../../lib/text/untrusted-text.ts';
+import { clip } from '#web/lib/text/untrusted-text.ts';
 import { fittingText } from './fit.ts';
 
 /** Changing this context's value makes every `FittingText` below the provider measure itself again. */

@@ -5,8 +5,8 @@ import {
   type WallSettings,
   parseWallSettings,
   wallParams,
-} from '../../../core/url/wall-settings.ts';
-import { urlOf } from '../../../lib/url.ts';
+} from '#web/core/url/wall-settings.ts';
+import { urlOf } from '#web/lib/url.ts';
 
 /** A null `cluster` means all clusters. */
 export type WallChoice = { cluster: string | null; settings: WallSettings };

@@ -5,12 +5,12 @@
 
 import { once } from 'node:events';
 import { z } from 'zod';
-import { createLxdClient } from '../../../lxd/client.ts';
-import { createCostlyRequests } from '../../../lxd/costly-requests.ts';
-import { createEndpoints } from '../../../lxd/endpoints.ts';
-import { systemClock } from '../../../util/clock.ts';
-import { createMemberDetails } from '../../state/member-details.ts';
-import { firstSnapshot } from '../../state/snapshot.ts';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { firstSnapshot } from '#core/cluster/state/snapshot.ts';
+import { createLxdClient } from '#core/lxd/client.ts';
+import { createCostlyRequests } from '#core/lxd/costly-requests.ts';
+import { createEndpoints } from '#core/lxd/endpoints.ts';
+import { systemClock } from '#core/util/clock.ts';
 import { pollCluster } from '../poll-cluster.ts';
 
 const Watched = z.object({

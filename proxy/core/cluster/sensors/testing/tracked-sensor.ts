@@ -1,5 +1,6 @@
-import type { MonitoringConfig } from '../../../config/config.ts';
-import type { SensorCode } from '../../../domain/problems/sensor-reading.ts';
+import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import type { MonitoringConfig } from '#core/config/config.ts';
+import type { SensorCode } from '#core/domain/problems/sensor-reading.ts';
 import {
   NOW_MS,
   SECOND,
@@ -7,10 +8,9 @@ import {
   ok,
   pollState,
   snapshotOf,
-} from '../../../domain/testing/snapshots.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
-import { trackProblems } from '../../problems/tracker.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Sensor } from '../sensor.ts';
 
 /** Feeds a sensor's readings to the problem tracker every 10 s. */

@@ -1,15 +1,15 @@
 /** Converts the state that store format 5 and earlier left behind, so that an upgrade continues open problems. */
 
-import { namesIn } from '../../../domain/instances/instance-lists.ts';
-import { parseQualifiedName } from '../../../domain/instances/instance-name.ts';
-import { instanceId } from '../../../domain/instances/instance.ts';
-import type { Attribution, InstanceRecord } from '../../../domain/instances/interruption.ts';
-import { shapeOf } from '../../../domain/members/member-status.ts';
-import type { SavedInstances } from '../../../history/resume/saved-instances.ts';
-import type { AbsenceFact } from '../../../history/stored/instance-problem.ts';
-import type { InstanceProblem } from '../../../wire/instance-problem.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import type { ClusterSnapshot, Member, Since } from '../../../wire/snapshot.ts';
+import { namesIn } from '#core/domain/instances/instance-lists.ts';
+import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import type { Attribution, InstanceRecord } from '#core/domain/instances/interruption.ts';
+import { shapeOf } from '#core/domain/members/member-status.ts';
+import type { SavedInstances } from '#core/history/resume/saved-instances.ts';
+import type { AbsenceFact } from '#core/history/stored/instance-problem.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot, Member, Since } from '#core/wire/snapshot.ts';
 import { openRecord } from '../open-interruptions.ts';
 
 /** The next observation adds the outage, if there is one. */

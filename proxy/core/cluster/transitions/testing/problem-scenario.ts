@@ -1,6 +1,8 @@
 /** Runs the disruptions and the instance states against a scripted server, on a simulated clock. */
 
-import type { WatchRules } from '../../../domain/instances/instance-watch.ts';
+import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import { createInstances } from '#core/cluster/state/instances.ts';
+import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
 import {
   NOW_MS,
   answering,
@@ -9,15 +11,13 @@ import {
   silent,
   snapshotOf,
   threeHealthy,
-} from '../../../domain/testing/snapshots.ts';
-import { toEvent } from '../../../lxd/read/events.ts';
-import type { InstanceProblem } from '../../../wire/instance-problem.ts';
-import type { Instance } from '../../../wire/instance.ts';
-import type { Operation } from '../../../wire/operation.ts';
-import type { ClusterSnapshot, Member, PartState } from '../../../wire/snapshot.ts';
-import type { Warning } from '../../../wire/warning.ts';
-import { trackProblems } from '../../problems/tracker.ts';
-import { createInstances } from '../../state/instances.ts';
+} from '#core/domain/testing/snapshots.ts';
+import { toEvent } from '#core/lxd/read/events.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import type { ClusterSnapshot, Member, PartState } from '#core/wire/snapshot.ts';
+import type { Warning } from '#core/wire/warning.ts';
 import { trackDisruptions } from '../disruptions.ts';
 import { deriveInstanceFindings } from '../instance-findings.ts';
 import { trackInstanceStates } from '../instance-tracker.ts';

@@ -1,20 +1,24 @@
 /** The member list cannot be read, for a reason other than a failure of the database. */
 
-import type { ProblemParams } from '../../../wire/problem-params.ts';
-import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
-import type { ReasonCode } from '../../../wire/verdict.ts';
-import { refusesConnections } from '../../database/cut-off.ts';
-import { mayBeElecting } from '../../database/quorum.ts';
-import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../database/reachability.ts';
-import { isHostSilent, isDaemonOnly } from '../../disruptions/outage.ts';
-import { isFresh } from '../../freshness.ts';
-import { failureLabel, hasNoRoute } from '../../members/member-status.ts';
-import { isStandalone } from '../../members/standalone.ts';
-import { diagnoseUnreachable, isHostUp } from '../../members/unreachable.ts';
-import { isUpgradeDisruptive, missingMembers } from '../../members/upgrade-roles.ts';
-import { ROUTINE_RESTART_MS, SNAP_FOLLOWS_MS, UPGRADE_PAUSE_MS } from '../../server-timings.ts';
-import { paragraph } from '../../text/clause.ts';
-import { formatDuration } from '../../text/duration.ts';
+import { refusesConnections } from '#core/domain/database/cut-off.ts';
+import { mayBeElecting } from '#core/domain/database/quorum.ts';
+import {
+  anyServerResponds,
+  isDatabaseFailing,
+  isMemberListCurrent,
+} from '#core/domain/database/reachability.ts';
+import { isHostSilent, isDaemonOnly } from '#core/domain/disruptions/outage.ts';
+import { isFresh } from '#core/domain/freshness.ts';
+import { failureLabel, hasNoRoute } from '#core/domain/members/member-status.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { diagnoseUnreachable, isHostUp } from '#core/domain/members/unreachable.ts';
+import { isUpgradeDisruptive, missingMembers } from '#core/domain/members/upgrade-roles.ts';
+import { ROUTINE_RESTART_MS, SNAP_FOLLOWS_MS, UPGRADE_PAUSE_MS } from '#core/domain/server-timings.ts';
+import { paragraph } from '#core/domain/text/clause.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { ProblemParams } from '#core/wire/problem-params.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import type { Described, Detected, Finding } from '../finding.ts';
 import { CLUSTER, type Predicate, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
 import { crashAdvice, crashParams, crashTitle, followsCrash } from '../own-crash.ts';

@@ -1,4 +1,4 @@
-import { abridge } from '../../text/abridge.ts';
+import { abridge } from '#core/domain/text/abridge.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, did, has, instanceNameOf, textParam } from '../kind.ts';
 import { nameList } from '../phrases.ts';

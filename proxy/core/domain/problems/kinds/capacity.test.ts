@@ -1,12 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { trackProblems } from '../../../cluster/problems/tracker.ts';
-import type { MemberMetrics } from '../../../wire/member-metrics.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import type { ClusterSnapshot, Member, PoolTotal } from '../../../wire/snapshot.ts';
-import { REPLICAS_NOTE } from '../../resources/pools.ts';
-import { DEFAULT_THRESHOLDS } from '../../resources/thresholds.ts';
-import { one, testReasons, three, two, verdictOf } from '../../testing/reasons.ts';
+import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import { REPLICAS_NOTE } from '#core/domain/resources/pools.ts';
+import { DEFAULT_THRESHOLDS } from '#core/domain/resources/thresholds.ts';
+import { one, testReasons, three, two, verdictOf } from '#core/domain/testing/reasons.ts';
 import {
   GIB,
   MINUTE,
@@ -18,7 +15,10 @@ import {
   pollState,
   snapshotOf,
   vitals,
-} from '../../testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { MemberMetrics } from '#core/wire/member-metrics.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot, Member, PoolTotal } from '#core/wire/snapshot.ts';
 
 const pool = (usedGib: number, name = 'local', totalGib = 1000): Partial<MemberMetrics> => ({
   fullestPool: { name, usedBytes: usedGib * GIB, totalBytes: totalGib * GIB },

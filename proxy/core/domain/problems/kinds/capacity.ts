@@ -1,20 +1,20 @@
 /** Nearly full storage pools and memory. Only fresh metrics are considered. */
 
-import type { ProblemSubject } from '../../../wire/incident.ts';
-import type { PoolSpace } from '../../../wire/member-metrics.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
-import type { UsageLimits } from '../../../wire/thresholds.ts';
-import type { ReasonCode } from '../../../wire/verdict.ts';
-import { GRACE_MS } from '../../disruptions/grace.ts';
-import { isReadingFresh } from '../../freshness.ts';
-import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
-import { hasNoRoute } from '../../members/member-status.ts';
-import { isZfsCache } from '../../resources/member-memory.ts';
-import { EXT4_RESERVE, REPLICAS_NOTE, countsReplicas, poolSpacesOf } from '../../resources/pools.ts';
-import { hasOwnLimits, memoryLimits, poolLimits } from '../../resources/thresholds.ts';
-import { memoryShare, percentOf, share } from '../../resources/usage.ts';
-import { MINUTE_MS } from '../../time.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { isReadingFresh } from '#core/domain/freshness.ts';
+import { isEvacuatedByOperator } from '#core/domain/maintenance/maintenance.ts';
+import { hasNoRoute } from '#core/domain/members/member-status.ts';
+import { isZfsCache } from '#core/domain/resources/member-memory.ts';
+import { EXT4_RESERVE, REPLICAS_NOTE, countsReplicas, poolSpacesOf } from '#core/domain/resources/pools.ts';
+import { hasOwnLimits, memoryLimits, poolLimits } from '#core/domain/resources/thresholds.ts';
+import { memoryShare, percentOf, share } from '#core/domain/resources/usage.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { PoolSpace } from '#core/wire/member-metrics.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { UsageLimits } from '#core/wire/thresholds.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemGroup, type ProblemKind, is, subjectOf, was } from '../kind.ts';
 import { namesOf, percentRange } from '../phrases.ts';

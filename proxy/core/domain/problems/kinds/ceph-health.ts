@@ -1,9 +1,9 @@
 /** What Ceph's managers report. `params.id` separates blocked I/O, other faults, warnings and the loss of the managers. */
 
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import { namesIn } from '../../instances/instance-lists.ts';
-import { describePoolUsers } from '../../resources/pool-users.ts';
-import { paragraph } from '../../text/clause.ts';
+import { namesIn } from '#core/domain/instances/instance-lists.ts';
+import { describePoolUsers } from '#core/domain/resources/pool-users.ts';
+import { paragraph } from '#core/domain/text/clause.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type Predicate, type ProblemKind, type Tense, did, has, is, textParam, was } from '../kind.ts';

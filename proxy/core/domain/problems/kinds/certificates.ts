@@ -1,11 +1,11 @@
 /** Certificates that have changed or are about to expire. */
 
-import { changedCertificate, shortFingerprint } from '../../access/trust.ts';
-import { isMemberListCurrent } from '../../database/reachability.ts';
-import { isStandalone } from '../../members/standalone.ts';
-import { capitalize } from '../../text/clause.ts';
-import { formatDuration } from '../../text/duration.ts';
-import { DAY_MS, MINUTE_MS } from '../../time.ts';
+import { changedCertificate, shortFingerprint } from '#core/domain/access/trust.ts';
+import { isMemberListCurrent } from '#core/domain/database/reachability.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { capitalize } from '#core/domain/text/clause.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import { DAY_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { Described, Finding } from '../finding.ts';
 import { CLUSTER, type ProblemKind, is, seenAt, textParam, was } from '../kind.ts';
 import { byMemberList } from '../recovery.ts';

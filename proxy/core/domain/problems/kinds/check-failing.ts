@@ -1,4 +1,4 @@
-import { capitalize } from '../../text/clause.ts';
+import { capitalize } from '#core/domain/text/clause.ts';
 import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, is, textParam, was } from '../kind.ts';

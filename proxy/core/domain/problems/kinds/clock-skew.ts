@@ -1,9 +1,9 @@
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import { failsProbe } from '../../disruptions/outage.ts';
-import { SKEW_WARNING_MS } from '../../server-timings.ts';
-import { formatDuration } from '../../text/duration.ts';
-import { SECOND_MS } from '../../time.ts';
+import { failsProbe } from '#core/domain/disruptions/outage.ts';
+import { SKEW_WARNING_MS } from '#core/domain/server-timings.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, did, has, subjectOf } from '../kind.ts';
 import { namesOf } from '../phrases.ts';

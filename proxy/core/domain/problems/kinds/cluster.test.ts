@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { cutOff, one, testReasons, verdictOf } from '../../testing/reasons.ts';
+import { cutOff, one, testReasons, verdictOf } from '#core/domain/testing/reasons.ts';
 import {
   DAY,
   MINUTE,
@@ -13,7 +13,7 @@ import {
   presentedBy,
   silent,
   threeHealthy,
-} from '../../testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
 
 testReasons(
   {

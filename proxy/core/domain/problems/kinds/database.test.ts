@@ -7,7 +7,7 @@ import {
   testReasons,
   three,
   two,
-} from '../../testing/reasons.ts';
+} from '#core/domain/testing/reasons.ts';
 import {
   DAY,
   MINUTE,
@@ -18,7 +18,7 @@ import {
   notProbed,
   online,
   threeHealthy,
-} from '../../testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
 
 const everyone = threeHealthy().map((each) => ({ ...each, status: 'Offline' }));
 

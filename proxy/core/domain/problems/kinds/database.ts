@@ -1,16 +1,13 @@
 /** Outages of the cluster database, during which servers respond but member list requests fail. */
 
-import type { ProblemParams } from '../../../wire/problem-params.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import type { ReasonCode } from '../../../wire/verdict.ts';
-import { voteOf, allReportedOffline } from '../../conditions.ts';
+import { voteOf, allReportedOffline } from '#core/domain/conditions.ts';
 import {
   databaseRecord,
   hiddenMembers,
   namesHiddenBy,
   refusesConnections,
   rulesOutPartition,
-} from '../../database/cut-off.ts';
+} from '#core/domain/database/cut-off.ts';
 import {
   LIST_OUTDATED,
   electingMs,
@@ -21,9 +18,9 @@ import {
   mayBeElecting,
   quorumLostSince,
   votersReachable,
-} from '../../database/quorum.ts';
-import { isDatabaseFailing } from '../../database/reachability.ts';
-import { isVoter, usesVoterRole } from '../../database/roles.ts';
+} from '#core/domain/database/quorum.ts';
+import { isDatabaseFailing } from '#core/domain/database/reachability.ts';
+import { isVoter, usesVoterRole } from '#core/domain/database/roles.ts';
 import {
   countOf,
   listParams,
@@ -31,10 +28,13 @@ import {
   omittedIn,
   omittedParams,
   recordedListParams,
-} from '../../instances/instance-lists.ts';
-import { isBeingReplaced, isUpgradeDisruptive } from '../../members/upgrade-roles.ts';
-import { ELECTION_LIMIT_MS, UPGRADE_PAUSE_MS } from '../../server-timings.ts';
-import { formatDuration } from '../../text/duration.ts';
+} from '#core/domain/instances/instance-lists.ts';
+import { isBeingReplaced, isUpgradeDisruptive } from '#core/domain/members/upgrade-roles.ts';
+import { ELECTION_LIMIT_MS, UPGRADE_PAUSE_MS } from '#core/domain/server-timings.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { ProblemParams } from '#core/wire/problem-params.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
 import { CLUSTER, type ProblemKind, did, is, textParam, was } from '../kind.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Operation } from '../../../wire/operation.ts';
-import type { ObservedSnapshot } from '../../instances/instance-evidence.ts';
-import { one, third, two } from '../../testing/reasons.ts';
-import { MINUTE, NOW_MS, SECOND, answering, offline, snapshotOf } from '../../testing/snapshots.ts';
+import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
+import { one, third, two } from '#core/domain/testing/reasons.ts';
+import { MINUTE, NOW_MS, SECOND, answering, offline, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import type { Operation } from '#core/wire/operation.ts';
 import { detectProblems } from '../detect.ts';
 import { subjectOf } from '../kind.ts';
 import { RECOVERED } from '../recovery.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { InstanceProblem } from '../../../wire/instance-problem.ts';
-import { NO_METRICS } from '../../../wire/member-metrics.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import { problemOf } from '../../testing/problem-records.ts';
-import { DAY, NOW_MS, online, snapshotOf } from '../../testing/snapshots.ts';
+import { problemOf } from '#core/domain/testing/problem-records.ts';
+import { DAY, NOW_MS, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
+import { NO_METRICS } from '#core/wire/member-metrics.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { situationOf } from '../situation.ts';
 import { instanceError } from './instances.ts';
 

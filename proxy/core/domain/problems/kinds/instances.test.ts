@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { InstanceProblem } from '../../../wire/instance-problem.ts';
-import { listFailing, verdictOf } from '../../testing/reasons.ts';
-import { DAY, MINUTE, NOW_MS, failed, pollState, snapshotOf } from '../../testing/snapshots.ts';
-import { assess } from '../../verdict/assess.ts';
+import { listFailing, verdictOf } from '#core/domain/testing/reasons.ts';
+import { DAY, MINUTE, NOW_MS, failed, pollState, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { InstanceProblem } from '#core/wire/instance-problem.ts';
 import { identify } from '../detect.ts';
 
 const since = { atMs: NOW_MS - 3000, witnessed: true };

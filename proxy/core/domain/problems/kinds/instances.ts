@@ -1,16 +1,16 @@
 /** Instances that stopped, failed, stay frozen or restart in a loop. */
 
-import type { InstanceProblem, InstanceProblemKind } from '../../../wire/instance-problem.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import { GRACE_MS } from '../../disruptions/grace.ts';
-import { isReadingFresh } from '../../freshness.ts';
-import { boundedSince } from '../../instances/downtime.ts';
-import { qualifiedName } from '../../instances/instance-name.ts';
-import { operationNoun } from '../../instances/instance-requests.ts';
-import { instanceId, instanceLabel } from '../../instances/instance.ts';
-import { stepsToEvacuateAgain, workErrorOf } from '../../maintenance/maintenance.ts';
-import { isOutOfSpace, poolSpacesOf } from '../../resources/pools.ts';
-import { timeRange } from '../../text/time-range.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { isReadingFresh } from '#core/domain/freshness.ts';
+import { boundedSince } from '#core/domain/instances/downtime.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { operationNoun } from '#core/domain/instances/instance-requests.ts';
+import { instanceId, instanceLabel } from '#core/domain/instances/instance.ts';
+import { stepsToEvacuateAgain, workErrorOf } from '#core/domain/maintenance/maintenance.ts';
+import { isOutOfSpace, poolSpacesOf } from '#core/domain/resources/pools.ts';
+import { timeRange } from '#core/domain/text/time-range.ts';
+import type { InstanceProblem, InstanceProblemKind } from '#core/wire/instance-problem.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { Described } from '../finding.ts';
 import { type ProblemKind, instanceNameOf, instanceRefOf, is, textParam, was } from '../kind.ts';
 import { afterCause, nameList } from '../phrases.ts';

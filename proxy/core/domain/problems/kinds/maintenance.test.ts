@@ -1,7 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { Maintenance } from '../../../wire/maintenance.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import type { Verdict } from '../../../wire/verdict.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -13,8 +10,11 @@ import {
   silent,
   snapshotOf,
   threeHealthy,
-} from '../../testing/snapshots.ts';
-import { assess } from '../../verdict/assess.ts';
+} from '#core/domain/testing/snapshots.ts';
+import { assess } from '#core/domain/verdict/assess.ts';
+import type { Maintenance } from '#core/wire/maintenance.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { Verdict } from '#core/wire/verdict.ts';
 
 const record = (fields: Partial<Maintenance> = {}): Maintenance => ({
   id: 'op',

@@ -1,29 +1,29 @@
 /** Detects and words each phase of a member's outage. */
 
-import type { Member } from '../../../wire/snapshot.ts';
-import { changedCertificate } from '../../access/trust.ts';
-import { isRunning } from '../../activity/operation.ts';
-import { memberCondition, allReportedOffline } from '../../conditions.ts';
-import { isMemberListCurrent } from '../../database/reachability.ts';
+import { changedCertificate } from '#core/domain/access/trust.ts';
+import { isRunning } from '#core/domain/activity/operation.ts';
+import { memberCondition, allReportedOffline } from '#core/domain/conditions.ts';
+import { isMemberListCurrent } from '#core/domain/database/reachability.ts';
 import {
   MAX_REBOOT_MS,
   type UnplannedDowntime,
   allowsDowntime,
   unplannedDowntime,
-} from '../../maintenance/maintenance-run.ts';
-import { isDownForMaintenance } from '../../maintenance/maintenance.ts';
+} from '#core/domain/maintenance/maintenance-run.ts';
+import { isDownForMaintenance } from '#core/domain/maintenance/maintenance.ts';
 import {
   isInService,
   type ReportedStatus,
   awaitsHeartbeat,
   failureLabel,
   hasRespondedSinceStatus,
-} from '../../members/member-status.ts';
-import { statusStart } from '../../members/outage-start.ts';
-import { isStandalone } from '../../members/standalone.ts';
-import { adviceFor } from '../../members/unreachable.ts';
-import { isAwayForUpgrade, leftBehind } from '../../members/upgrade-roles.ts';
-import { formatDuration } from '../../text/duration.ts';
+} from '#core/domain/members/member-status.ts';
+import { statusStart } from '#core/domain/members/outage-start.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { adviceFor } from '#core/domain/members/unreachable.ts';
+import { isAwayForUpgrade, leftBehind } from '#core/domain/members/upgrade-roles.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemKind, textParam } from '../kind.ts';
 import {

@@ -1,11 +1,11 @@
 /** What all phases of a member's outage share: one key, one word, one start and one way to end. */
 
-import type { Member } from '../../../wire/snapshot.ts';
-import { memberCondition } from '../../conditions.ts';
-import { mayBeBehindPartition } from '../../database/cut-off.ts';
-import { GRACE_MS } from '../../disruptions/grace.ts';
-import { hasRejoinedSince, isDaemonOnly } from '../../disruptions/outage.ts';
-import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
+import { memberCondition } from '#core/domain/conditions.ts';
+import { mayBeBehindPartition } from '#core/domain/database/cut-off.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { hasRejoinedSince, isDaemonOnly } from '#core/domain/disruptions/outage.ts';
+import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '#core/domain/members/member-status.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, has, is, subjectOf, was } from '../kind.ts';
 import { downSince } from '../phrases.ts';

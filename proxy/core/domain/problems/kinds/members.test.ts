@@ -1,4 +1,4 @@
-import { cutOff, one, silentNow, testReasons, third, three, two } from '../../testing/reasons.ts';
+import { cutOff, one, silentNow, testReasons, third, three, two } from '#core/domain/testing/reasons.ts';
 import {
   DAY,
   MINUTE,
@@ -18,7 +18,7 @@ import {
   threeHealthy,
   presentedBy,
   wrong,
-} from '../../testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
 
 const slowly = (latencyMs: number) => ({
   ...answering(),

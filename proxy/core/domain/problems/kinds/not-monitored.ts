@@ -1,6 +1,6 @@
 /** A poll that keeps failing, and whose failure no other problem reports. */
 
-import { capitalize } from '../../text/clause.ts';
+import { capitalize } from '#core/domain/text/clause.ts';
 import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, is, textParam, was } from '../kind.ts';

@@ -1,5 +1,5 @@
-import { formatDuration } from '../../text/duration.ts';
-import { MINUTE_MS } from '../../time.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, did, has, instanceNameOf, textParam } from '../kind.ts';
 import { nameList } from '../phrases.ts';

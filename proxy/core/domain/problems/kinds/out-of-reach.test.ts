@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { testReasons, third, verdictOf } from '../../testing/reasons.ts';
-import { NOW_MS, SECOND, notProbed, offline, online } from '../../testing/snapshots.ts';
+import { testReasons, third, verdictOf } from '#core/domain/testing/reasons.ts';
+import { NOW_MS, SECOND, notProbed, offline, online } from '#core/domain/testing/snapshots.ts';
 
 const failure = { kind: 'timeout', message: 'no connection' } as const;
 const probe = { ...notProbed(90 * SECOND), failure, observedAtMs: NOW_MS - SECOND };

@@ -1,20 +1,20 @@
 /** Evacuations, restores and downtime that an operator has planned. */
 
-import type { Maintenance } from '../../../wire/maintenance.ts';
-import type { Since } from '../../../wire/since.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import { memberCondition } from '../../conditions.ts';
-import { listParams } from '../../instances/instance-lists.ts';
-import { evacuationDoubt } from '../../maintenance/evacuation-doubt.ts';
+import { memberCondition } from '#core/domain/conditions.ts';
+import { listParams } from '#core/domain/instances/instance-lists.ts';
+import { evacuationDoubt } from '#core/domain/maintenance/evacuation-doubt.ts';
 import {
   evacuationBehind,
   isEvacuatedByOperator,
   isEvacuationIncomplete,
   runningMaintenance,
-} from '../../maintenance/maintenance.ts';
-import { isPartitioned } from '../../members/member-status.ts';
-import { paragraph } from '../../text/clause.ts';
-import { formatDuration } from '../../text/duration.ts';
+} from '#core/domain/maintenance/maintenance.ts';
+import { isPartitioned } from '#core/domain/members/member-status.ts';
+import { paragraph } from '#core/domain/text/clause.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { Maintenance } from '#core/wire/maintenance.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemKind, is, seenAt, subjectOf, was } from '../kind.ts';
 import { durationSuffix, instanceCount, namesOf, namesWithBe, namesWithHave } from '../phrases.ts';

@@ -1,6 +1,6 @@
 /** A storage pool whose usage cannot be read, although its member responds. */
 
-import { describePoolUsers } from '../../resources/pool-users.ts';
+import { describePoolUsers } from '#core/domain/resources/pool-users.ts';
 import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type Predicate, type ProblemKind, did, is, textParam, was } from '../kind.ts';

@@ -1,12 +1,12 @@
 /** Probes that are outdated, slow or impossible. */
 
-import type { Since } from '../../../wire/since.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import { memberCondition } from '../../conditions.ts';
-import { anyServerResponds } from '../../database/reachability.ts';
-import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
-import { formatLatency, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
-import { MINUTE_MS } from '../../time.ts';
+import { memberCondition } from '#core/domain/conditions.ts';
+import { anyServerResponds } from '#core/domain/database/reachability.ts';
+import { isEvacuatedByOperator } from '#core/domain/maintenance/maintenance.ts';
+import { formatLatency, hasNoRoute, probeStatusOf } from '#core/domain/members/member-status.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { type ProblemKind, did, has, is, seenAt, subjectOf, was } from '../kind.ts';
 import { durationSuffix, namesOf, namesWithBe, singularOrPlural } from '../phrases.ts';
 import { RECOVERED, byMember, byMemberList } from '../recovery.ts';

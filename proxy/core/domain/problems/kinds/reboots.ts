@@ -1,13 +1,13 @@
 /** Outages that the uptimes reveal afterwards. They are recorded with their end, so no verdict lists them. */
 
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import { beganWithDatabase } from '../../database/cut-off.ts';
-import { quorumOf } from '../../database/roles.ts';
-import { listParams } from '../../instances/instance-lists.ts';
-import { isInService } from '../../members/member-status.ts';
-import { DETECTION_MS, type Reboot } from '../../members/reboot.ts';
-import { unseenSince } from '../../summary/incident-span.ts';
+import { beganWithDatabase } from '#core/domain/database/cut-off.ts';
+import { quorumOf } from '#core/domain/database/roles.ts';
+import { listParams } from '#core/domain/instances/instance-lists.ts';
+import { isInService } from '#core/domain/members/member-status.ts';
+import { DETECTION_MS, type Reboot } from '#core/domain/members/reboot.ts';
+import { unseenSince } from '#core/domain/summary/incident-span.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import type { Described, PastFinding } from '../finding.ts';
 import { CLUSTER, type ProblemKind, did, is, was } from '../kind.ts';
 import { UNREACHABLE_KEY, isWithdrawn, memberDownKey } from '../record.ts';

@@ -1,6 +1,6 @@
 /** Rollcall cannot write its history. This is notified, but says nothing about the cluster's health. */
 
-import { MINUTE_MS } from '../../time.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
 import { CLUSTER, type ProblemKind, did, is, seenAt, textParam } from '../kind.ts';
 import { atOnce } from '../recovery.ts';
 

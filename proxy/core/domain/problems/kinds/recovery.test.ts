@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FailureKind, Member } from '../../../wire/snapshot.ts';
-import { codesOf, one, spare, third, two, verdictOf } from '../../testing/reasons.ts';
+import { codesOf, one, spare, third, two, verdictOf } from '#core/domain/testing/reasons.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -10,7 +9,8 @@ import {
   offline,
   online,
   silent,
-} from '../../testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { FailureKind, Member } from '#core/wire/snapshot.ts';
 
 const ago = (ms: number, witnessed = true) => ({ atMs: NOW_MS - ms, witnessed });
 const dead = (name: string, forMs: number): Member => online(name, undefined, { probe: silent({ forMs }) });

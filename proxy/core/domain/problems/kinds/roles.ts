@@ -1,21 +1,21 @@
 /** Database roles that are vacant, badly spread or have just changed. */
 
-import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
-import type { Quorum } from '../../../wire/verdict.ts';
-import { isMemberListCurrent } from '../../database/reachability.ts';
-import { isLeader, isVoter, mayVote, usesVoterRole } from '../../database/roles.ts';
-import { failureDomains, isSinglePointOfFailure } from '../../database/voter-spread.ts';
-import { failsProbe } from '../../disruptions/outage.ts';
-import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
+import { isMemberListCurrent } from '#core/domain/database/reachability.ts';
+import { isLeader, isVoter, mayVote, usesVoterRole } from '#core/domain/database/roles.ts';
+import { failureDomains, isSinglePointOfFailure } from '#core/domain/database/voter-spread.ts';
+import { failsProbe } from '#core/domain/disruptions/outage.ts';
+import { isEvacuatedByOperator } from '#core/domain/maintenance/maintenance.ts';
 import {
   isInService,
   awaitsHeartbeat,
   hasRespondedSinceStatus,
   shapeOf,
-} from '../../members/member-status.ts';
-import { isStandalone } from '../../members/standalone.ts';
-import { VOTE_GRACE_MS, heartbeatLagMs } from '../../server-timings.ts';
-import { formatDuration } from '../../text/duration.ts';
+} from '#core/domain/members/member-status.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { VOTE_GRACE_MS, heartbeatLagMs } from '#core/domain/server-timings.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { Quorum } from '#core/wire/verdict.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
 import {

@@ -1,8 +1,8 @@
 /** The outage of a standalone server, which the kinds `silent` and `unreachable` share. */
 
-import { failureLabel } from '../../members/member-status.ts';
-import { isStandalone } from '../../members/standalone.ts';
-import { formatDuration } from '../../text/duration.ts';
+import { failureLabel } from '#core/domain/members/member-status.ts';
+import { isStandalone } from '#core/domain/members/standalone.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemGroup, subjectOf } from '../kind.ts';
 import type { Situation } from '../situation.ts';

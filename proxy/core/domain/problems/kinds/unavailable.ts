@@ -1,11 +1,15 @@
 /** Storage pools and networks that a member failed to bring up. */
 
-import type { ProblemSubject } from '../../../wire/incident.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import type { UnavailableResource } from '../../../wire/unavailable.ts';
-import { qualifiedName } from '../../instances/instance-name.ts';
-import { RESOURCE_LABELS, currentUnavailable, describeDependents } from '../../resources/unavailable.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import {
+  RESOURCE_LABELS,
+  currentUnavailable,
+  describeDependents,
+} from '#core/domain/resources/unavailable.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { UnavailableResource } from '#core/wire/unavailable.ts';
 import { type ProblemKind, is, was } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
 import { RECOVERED, byMember } from '../recovery.ts';

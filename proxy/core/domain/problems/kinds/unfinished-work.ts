@@ -1,20 +1,20 @@
 /** Evacuations that failed, or that no restore has followed. */
 
-import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
-import { isReadingFresh } from '../../freshness.ts';
-import { countOf, listParams, recordedListParams } from '../../instances/instance-lists.ts';
-import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';
+import { isReadingFresh } from '#core/domain/freshness.ts';
+import { countOf, listParams, recordedListParams } from '#core/domain/instances/instance-lists.ts';
+import { allowsDowntime, isWorkingOnMember } from '#core/domain/maintenance/maintenance-run.ts';
 import {
   isDeniedOperations,
   isEvacuationIncomplete,
   runningMaintenance,
   stepsToEvacuateAgain,
   workErrorOf,
-} from '../../maintenance/maintenance.ts';
-import { restoreDeadlineOf } from '../../maintenance/restore-deadline.ts';
-import { DEFAULT_THRESHOLDS } from '../../resources/thresholds.ts';
-import { paragraph } from '../../text/clause.ts';
-import { formatDuration } from '../../text/duration.ts';
+} from '#core/domain/maintenance/maintenance.ts';
+import { restoreDeadlineOf } from '#core/domain/maintenance/restore-deadline.ts';
+import { DEFAULT_THRESHOLDS } from '#core/domain/resources/thresholds.ts';
+import { paragraph } from '#core/domain/text/clause.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { Described, Finding } from '../finding.ts';
 import {
   type Predicate,

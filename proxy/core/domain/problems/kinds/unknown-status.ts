@@ -1,6 +1,6 @@
 /** Statuses that Rollcall has no rule for. */
 
-import type { Member } from '../../../wire/snapshot.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemKind, has, is, subjectOf, textParam, was } from '../kind.ts';
 import { namesWithBe } from '../phrases.ts';

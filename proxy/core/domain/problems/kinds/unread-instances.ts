@@ -1,5 +1,5 @@
-import { listParams } from '../../instances/instance-lists.ts';
-import { MINUTE_MS } from '../../time.ts';
+import { listParams } from '#core/domain/instances/instance-lists.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
 import { CLUSTER, type ProblemKind, is, was } from '../kind.ts';
 import { listedNames } from '../phrases.ts';
 import { openWithCode } from '../record.ts';

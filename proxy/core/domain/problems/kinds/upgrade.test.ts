@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Member } from '../../../wire/snapshot.ts';
-import { testReasons, verdictOf } from '../../testing/reasons.ts';
+import { testReasons, verdictOf } from '#core/domain/testing/reasons.ts';
 import {
   MINUTE,
   answering,
@@ -11,7 +10,8 @@ import {
   online,
   silent,
   snapshotOf,
-} from '../../testing/snapshots.ts';
+} from '#core/domain/testing/snapshots.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 
 const older = (name: string, roles = ['database-voter']) =>
   blocked(name, 'LXD version is older than other members', { roles });

@@ -1,17 +1,22 @@
 /** Upgrades and version differences. `members/upgrade.ts` has decided their phase and each member's role. */
 
-import type { ProblemParams } from '../../../wire/problem-params.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import type { Upgrade } from '../../../wire/upgrade.ts';
-import { GRACE_MS } from '../../disruptions/grace.ts';
-import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
-import { hasNoRoute } from '../../members/member-status.ts';
-import { isUpgradeDisruptive, leftBehind, membersIn, membersToUpgrade } from '../../members/upgrade-roles.ts';
-import { areAllProbed, compareVersions, isRestarting } from '../../members/upgrade.ts';
-import { ROUTINE_RESTART_MS, UPGRADE_STALL_MS } from '../../server-timings.ts';
-import { formatDuration } from '../../text/duration.ts';
-import { HOUR_MS } from '../../time.ts';
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { countOf, listParams, namesIn } from '#core/domain/instances/instance-lists.ts';
+import { hasNoRoute } from '#core/domain/members/member-status.ts';
+import {
+  isUpgradeDisruptive,
+  leftBehind,
+  membersIn,
+  membersToUpgrade,
+} from '#core/domain/members/upgrade-roles.ts';
+import { areAllProbed, compareVersions, isRestarting } from '#core/domain/members/upgrade.ts';
+import { ROUTINE_RESTART_MS, UPGRADE_STALL_MS } from '#core/domain/server-timings.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import type { ProblemParams } from '#core/wire/problem-params.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Member } from '#core/wire/snapshot.ts';
+import type { Upgrade } from '#core/wire/upgrade.ts';
 import type { Described, Finding } from '../finding.ts';
 import { CLUSTER, type Predicate, type ProblemKind, did, is, subjectOf, was } from '../kind.ts';
 import {

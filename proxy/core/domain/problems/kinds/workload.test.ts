@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { problemOf } from '../../testing/problem-records.ts';
+import { problemOf } from '#core/domain/testing/problem-records.ts';
 import { clauseOf, predicateOf } from '../describe.ts';
 
 it.each([

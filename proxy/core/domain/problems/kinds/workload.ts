@@ -1,10 +1,10 @@
 /** A member's outage lasts until the instances that it ran are back. */
 
-import type { ProblemRecord } from '../../../wire/problem.ts';
-import { mayBeBehindPartition } from '../../database/cut-off.ts';
-import { areInstancesLive } from '../../freshness.ts';
-import { countOf, namesIn } from '../../instances/instance-lists.ts';
-import { formatDuration } from '../../text/duration.ts';
+import { mayBeBehindPartition } from '#core/domain/database/cut-off.ts';
+import { areInstancesLive } from '#core/domain/freshness.ts';
+import { countOf, namesIn } from '#core/domain/instances/instance-lists.ts';
+import { formatDuration } from '#core/domain/text/duration.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, did } from '../kind.ts';
 import { instanceCount, listedNames } from '../phrases.ts';

@@ -1,10 +1,10 @@
 /** Validates the content of rows against the stored schemas, for `history check` and `history import`. */
 
 import type * as z from 'zod/mini';
-import { StoredOccurrence } from '../../stored/occurrence.ts';
-import { type UnreadableRow, parseJson, readRow } from '../../stored/read.ts';
-import { StoredGrant } from '../../stored/token.ts';
-import { factSchema, recordSchema } from '../../upkeep/row-schemas.ts';
+import { StoredOccurrence } from '#core/history/stored/occurrence.ts';
+import { type UnreadableRow, parseJson, readRow } from '#core/history/stored/read.ts';
+import { StoredGrant } from '#core/history/stored/token.ts';
+import { factSchema, recordSchema } from '#core/history/upkeep/row-schemas.ts';
 import { decodeChunk } from '../samples/sample-chunks.ts';
 import { TIERS } from '../samples/tiers.ts';
 import { USAGE_CHUNKS_MS, unpackUsage } from '../samples/usage-format.ts';

@@ -1,7 +1,7 @@
 /** Opens one connection as libpq does: it tries each server until one matches `target_session_attrs`. */
 
 import type { Client } from 'pg';
-import { type PostgresLocation, type PostgresServer, formatServer } from '../../location/location.ts';
+import { type PostgresLocation, type PostgresServer, formatServer } from '#core/history/location/location.ts';
 import { NO_TLS, TIMEOUT, codeOf, describeError, noConnection } from './errors.ts';
 import { tlsAttempts } from './tls.ts';
 

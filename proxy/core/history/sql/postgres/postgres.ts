@@ -13,7 +13,7 @@ import {
   PostgresQueryCompiler,
 } from 'kysely';
 import type { Client } from 'pg';
-import type { PostgresLocation, PostgresServer } from '../../location/location.ts';
+import type { PostgresLocation, PostgresServer } from '#core/history/location/location.ts';
 import type { Sql, Tables } from '../tables.ts';
 import { type ClientOptions, connectClient } from './connect.ts';
 import { codeOf, connectionError, isServerError } from './errors.ts';

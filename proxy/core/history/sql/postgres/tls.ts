@@ -7,7 +7,7 @@ import {
   checkServerIdentity,
   getCACertificates,
 } from 'node:tls';
-import { type PostgresServer, type PostgresTls, isSocket } from '../../location/location.ts';
+import { type PostgresServer, type PostgresTls, isSocket } from '#core/history/location/location.ts';
 
 /** The TLS settings to try for a server, in order. `false` is an unencrypted connection. */
 export function tlsAttempts(server: PostgresServer, tls: PostgresTls | null): (ConnectionOptions | false)[] {

@@ -1,5 +1,5 @@
-import { type Result, err, ok } from '../../../util/result.ts';
-import { reportDamagedRow } from '../../upkeep/damaged-rows.ts';
+import { reportDamagedRow } from '#core/history/upkeep/damaged-rows.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';
 import { pack, unpack, unpackLast } from './packing.ts';

@@ -1,6 +1,6 @@
-import { isMetric } from '../../../domain/resources/metrics.ts';
-import { coveringSteps } from '../../read/steps.ts';
-import type { SampleRow, SamplesQuery, Steps } from '../../store.ts';
+import { isMetric } from '#core/domain/resources/metrics.ts';
+import { coveringSteps } from '#core/history/read/steps.ts';
+import type { SampleRow, SamplesQuery, Steps } from '#core/history/store.ts';
 import type { Sql } from '../tables.ts';
 import { type Point, rollUp } from './points.ts';
 import { readTierCutoffs, readChunks, readLastPoints } from './sample-chunks.ts';

@@ -3,7 +3,7 @@
  * example across a restart.
  */
 
-import type { Sample } from '../../store.ts';
+import type { Sample } from '#core/history/store.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';
 import { type Point, rollUp } from './points.ts';

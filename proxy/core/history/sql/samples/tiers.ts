@@ -3,7 +3,7 @@
  * (rollups).
  */
 
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../domain/time.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 
 /**
  * One sample resolution. `stepMs` is the time between points, and `chunkMs` is the time span of one database

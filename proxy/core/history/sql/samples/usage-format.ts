@@ -10,10 +10,10 @@
 
 import { crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as z from 'zod/mini';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../domain/time.ts';
-import type { InstanceRef } from '../../../wire/instance-problem.ts';
-import type { Retention, UsageQuery } from '../../store.ts';
-import { StoredUsagePeaks, StoredUsageTrack } from '../../stored/usage.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { Retention, UsageQuery } from '#core/history/store.ts';
+import { StoredUsagePeaks, StoredUsageTrack } from '#core/history/stored/usage.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { Tier } from './tiers.ts';
 
 export type UsageTier = Tier & { retentionMs(retention: Retention): number };

@@ -1,10 +1,10 @@
 import Database from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
-import { openSqlite } from '../../sqlite.ts';
-import { DAY_0, MINUTE, batch, usageSample } from '../../testing/batches.ts';
-import { makeScratch } from '../../testing/scratch.ts';
-import { valueOf } from '../../testing/store-suite.ts';
-import { checkHistory } from '../../upkeep/check.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import { DAY_0, MINUTE, batch, usageSample } from '#core/history/testing/batches.ts';
+import { makeScratch } from '#core/history/testing/scratch.ts';
+import { valueOf } from '#core/history/testing/store-suite.ts';
+import { checkHistory } from '#core/history/upkeep/check.ts';
 
 test('a damaged usage row is reported, and does not stop recording', async () => {
   const scratch = await makeScratch();

@@ -1,11 +1,11 @@
 /** Reads the stored usage of instances. */
 
-import { instanceKey } from '../../../domain/instances/instance-events.ts';
-import { MINUTE_MS } from '../../../domain/time.ts';
-import type { InstanceRef } from '../../../wire/instance-problem.ts';
-import type { ParsedRows, UsagePoint, UsageQuery } from '../../store.ts';
-import type { UnreadableRow } from '../../stored/read.ts';
-import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '../../stored/usage.ts';
+import { instanceKey } from '#core/domain/instances/instance-events.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { ParsedRows, UsagePoint, UsageQuery } from '#core/history/store.ts';
+import type { UnreadableRow } from '#core/history/stored/read.ts';
+import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '#core/history/stored/usage.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { Sql } from '../tables.ts';
 import { floorTo } from './tiers.ts';
 import { USAGE_METRIC, USAGE_TIERS, shardOf, unpackUsage } from './usage-format.ts';

@@ -1,9 +1,9 @@
 /** Writes instance usage, and moves expired rows to the next coarser tier. */
 
-import { MINUTE_MS } from '../../../domain/time.ts';
-import type { Retention, UsageSample } from '../../store.ts';
-import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '../../stored/usage.ts';
-import { reportDamagedRow } from '../../upkeep/damaged-rows.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import type { Retention, UsageSample } from '#core/history/store.ts';
+import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '#core/history/stored/usage.ts';
+import { reportDamagedRow } from '#core/history/upkeep/damaged-rows.ts';
 import type { Sql } from '../tables.ts';
 import { type Tier, floorTo } from './tiers.ts';
 import {

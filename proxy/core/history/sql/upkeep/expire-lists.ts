@@ -1,4 +1,4 @@
-import type { ChangeKind } from '../../../wire/change.ts';
+import type { ChangeKind } from '#core/wire/change.ts';
 import { distinctValues } from '../distinct.ts';
 import type { Sql } from '../tables.ts';
 

@@ -3,7 +3,7 @@
  * rebuilt from partial data.
  */
 
-import type { Retention } from '../../store.ts';
+import type { Retention } from '#core/history/store.ts';
 import { readTierCutoffs } from '../samples/sample-chunks.ts';
 import { MINUTE, QUARTER, RAW, TIERS, type Tier, coarserThan, floorTo } from '../samples/tiers.ts';
 import type { Sql } from '../tables.ts';

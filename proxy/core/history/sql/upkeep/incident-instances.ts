@@ -1,13 +1,13 @@
 /** Decides which deleted instances the review of an incident still needs. */
 
-import { parseQualifiedName } from '../../../domain/instances/instance-name.ts';
-import { ok } from '../../../util/result.ts';
-import { instanceName } from '../../facts.ts';
-import { incidentsDuring, readIncident } from '../../read/incidents.ts';
-import type { RecordParser } from '../../read/record-parser.ts';
-import { unwrap } from '../../read/store-reads.ts';
-import type { RecordsQuery } from '../../store.ts';
-import { IMPACT_KIND, StoredImpact } from '../../stored/incident-records.ts';
+import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
+import { instanceName } from '#core/history/facts.ts';
+import { incidentsDuring, readIncident } from '#core/history/read/incidents.ts';
+import type { RecordParser } from '#core/history/read/record-parser.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import type { RecordsQuery } from '#core/history/store.ts';
+import { IMPACT_KIND, StoredImpact } from '#core/history/stored/incident-records.ts';
+import { ok } from '#core/util/result.ts';
 import { listRecords } from '../records.ts';
 import type { Sql } from '../tables.ts';
 import { type Lifetime, isFault } from './lifetimes.ts';

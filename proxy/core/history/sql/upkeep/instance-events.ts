@@ -1,12 +1,12 @@
 /** Reads the stored events, operations and changes that concern instances, and tells which instances those are. */
 
 import * as z from 'zod/mini';
-import { parseQualifiedName } from '../../../domain/instances/instance-name.ts';
-import { namesOperationProjects } from '../../../domain/server-behavior.ts';
-import { instanceKind, instanceName } from '../../facts.ts';
-import { FrameFact } from '../../stored/cluster.ts';
-import { StoredEvent } from '../../stored/event.ts';
-import { parseJson } from '../../stored/read.ts';
+import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
+import { namesOperationProjects } from '#core/domain/server-behavior.ts';
+import { instanceKind, instanceName } from '#core/history/facts.ts';
+import { FrameFact } from '#core/history/stored/cluster.ts';
+import { StoredEvent } from '#core/history/stored/event.ts';
+import { parseJson } from '#core/history/stored/read.ts';
 import { factsOver } from '../facts.ts';
 import type { Sql } from '../tables.ts';
 import { EVENT_MARGIN_MS, type TimeRange } from './lifetimes.ts';

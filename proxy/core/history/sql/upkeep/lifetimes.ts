@@ -2,13 +2,13 @@
 
 import { sql } from 'kysely';
 import * as z from 'zod/mini';
-import { MINUTE_MS } from '../../../domain/time.ts';
-import { instanceName, memberOfInstanceKind } from '../../facts.ts';
-import { InstanceProblemFact } from '../../stored/instance-problem.ts';
-import { InstanceFact } from '../../stored/instance.ts';
-import { StoredSince } from '../../stored/part.ts';
-import { ProblemFact } from '../../stored/problem.ts';
-import { parseJson } from '../../stored/read.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
+import { instanceName, memberOfInstanceKind } from '#core/history/facts.ts';
+import { InstanceProblemFact } from '#core/history/stored/instance-problem.ts';
+import { InstanceFact } from '#core/history/stored/instance.ts';
+import { StoredSince } from '#core/history/stored/part.ts';
+import { ProblemFact } from '#core/history/stored/problem.ts';
+import { parseJson } from '#core/history/stored/read.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';
 

@@ -1,6 +1,6 @@
 import { SqliteQueryCompiler } from 'kysely';
 import { expect, onTestFinished, test } from 'vitest';
-import { GROWING_TABLES, periodicQueries } from '../../testing/periodic-queries.ts';
+import { GROWING_TABLES, periodicQueries } from '#core/history/testing/periodic-queries.ts';
 import { MEMORY, connect } from '../connect.ts';
 
 /** A range of row IDs is a scan too. */

@@ -3,7 +3,7 @@
  * rows, so rollups are idempotent and tolerate late samples.
  */
 
-import { reportDamagedRow } from '../../upkeep/damaged-rows.ts';
+import { reportDamagedRow } from '#core/history/upkeep/damaged-rows.ts';
 import type { Point } from '../samples/points.ts';
 import { rollUp } from '../samples/points.ts';
 import { readChunks, writeChunks } from '../samples/sample-chunks.ts';

@@ -4,12 +4,12 @@
  */
 
 import { sql } from 'kysely';
-import { HOUR_MS } from '../../../domain/time.ts';
-import { instanceKind, instanceName, memberOfInstanceKind } from '../../facts.ts';
-import { InstanceProblemFact } from '../../stored/instance-problem.ts';
-import { ProblemFact } from '../../stored/problem.ts';
-import { parseJson } from '../../stored/read.ts';
-import { InstanceStateFact } from '../../stored/transitions.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import { instanceKind, instanceName, memberOfInstanceKind } from '#core/history/facts.ts';
+import { InstanceProblemFact } from '#core/history/stored/instance-problem.ts';
+import { ProblemFact } from '#core/history/stored/problem.ts';
+import { parseJson } from '#core/history/stored/read.ts';
+import { InstanceStateFact } from '#core/history/stored/transitions.ts';
 import { advanceShortLivedCutoff, readShortLivedCutoff } from '../short-lived-cutoff.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';

@@ -3,7 +3,7 @@
  * whole history. Incidents, notes, the audit log and the current state are never deleted to free space.
  */
 
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../domain/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import { TIERS, floorTo } from '../samples/tiers.ts';
 import { USAGE_CHUNKS_MS } from '../samples/usage-format.ts';
 import { dropUsageBefore } from '../samples/usage-writes.ts';

@@ -1,6 +1,6 @@
 /** Periodic maintenance. Each call does a bounded amount of each kind of work. */
 
-import type { Retention } from '../../store.ts';
+import type { Retention } from '#core/history/store.ts';
 import { expireAudit } from '../audit-and-sessions.ts';
 import { expireUsage } from '../samples/usage-writes.ts';
 import type { Sql } from '../tables.ts';

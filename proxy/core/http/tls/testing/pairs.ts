@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import type { TlsPair } from '../../../config/config.ts';
-import { makePair } from '../../../config/testing/certificates.ts';
+import type { TlsPair } from '#core/config/config.ts';
+import { makePair } from '#core/config/testing/certificates.ts';
 
 export const DAY_MS = 86_400_000;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { JOIN_TOKEN, SECRET, UNPACKING } from '../../../lxd/redact/testing/frames.ts';
+import { JOIN_TOKEN, SECRET, UNPACKING } from '#core/lxd/redact/testing/frames.ts';
 import { REDACTIONS, redactBody } from './response.ts';
 
 const redact = (kind: 'server' | 'operations' | 'operation', json: unknown): unknown => {

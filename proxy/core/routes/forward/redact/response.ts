@@ -1,8 +1,8 @@
 /** Redacts forwarded responses by rebuilding the envelope from allowed fields. */
 
 import { z } from 'zod';
-import { UUID, redactOperation } from '../../../lxd/redact/operation.ts';
-import { withoutRejectedValues } from '../../../wire/rejected-values.ts';
+import { UUID, redactOperation } from '#core/lxd/redact/operation.ts';
+import { withoutRejectedValues } from '#core/wire/rejected-values.ts';
 import type { Resource } from '../allow-list.ts';
 
 /** Returns the redacted metadata, or null if it does not have the shape expected for the endpoint. */

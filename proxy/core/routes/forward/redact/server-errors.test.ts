@@ -1,12 +1,12 @@
 // Covers each place where the text of a server's error enters Rollcall.
 
 import { expect, it } from 'vitest';
-import { errorEnvelope, parseWriteResponse } from '../../../lxd/envelope.ts';
-import { toEvent } from '../../../lxd/read/events.ts';
-import { OperationSchema } from '../../../lxd/read/operations.ts';
-import { WarningSchema } from '../../../lxd/read/warnings.ts';
-import { redactFrame } from '../../../lxd/redact/event.ts';
-import { OPERATION_FRAME, UNPACKING } from '../../../lxd/redact/testing/frames.ts';
+import { errorEnvelope, parseWriteResponse } from '#core/lxd/envelope.ts';
+import { toEvent } from '#core/lxd/read/events.ts';
+import { OperationSchema } from '#core/lxd/read/operations.ts';
+import { WarningSchema } from '#core/lxd/read/warnings.ts';
+import { redactFrame } from '#core/lxd/redact/event.ts';
+import { OPERATION_FRAME, UNPACKING } from '#core/lxd/redact/testing/frames.ts';
 import { REDACTIONS, redactBody } from './response.ts';
 
 const ERROR = 'Invalid config: Invalid raw.lxc line: lxc.environment PASSWORD:hunter2';

@@ -1,12 +1,7 @@
 /** Builders for the input of the failure prediction. Instances are on node-3 by default. */
 
-import {
-  type ServerName,
-  instance,
-  member,
-  stateOf,
-} from '../../../../core/domain/placement/testing/state.ts';
-import type { PlacementInstance } from '../../../../core/domain/placement/types.ts';
+import { type ServerName, instance, member, stateOf } from '#core/domain/placement/testing/state.ts';
+import type { PlacementInstance } from '#core/domain/placement/types.ts';
 import type { ResilienceInput, ResilienceMember } from '../types.ts';
 
 export const host = (name: string, options: Partial<ResilienceMember> = {}): ResilienceMember => ({

@@ -2,8 +2,8 @@
 
 import { delimiter, dirname } from 'node:path';
 import { z } from 'zod';
-import { INVOCATION } from '../../../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../../../core/util/result.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { type EnrollFailure, configFailure, serverFailure } from '../failure.ts';
 import { type RunAs, type Variables, findProgram, runProgram, sudoUser } from './program.ts';
 

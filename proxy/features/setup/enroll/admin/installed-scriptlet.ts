@@ -1,7 +1,7 @@
 /** Reads and changes the authorization scriptlet of an Incus server through the administrator's client. */
 
 import { z } from 'zod';
-import { type Result, ok } from '../../../../core/util/result.ts';
+import { type Result, ok } from '#core/util/result.ts';
 import type { EnrollFailure } from '../failure.ts';
 import { rowOf, scriptletOwner } from '../scriptlet-source.ts';
 import { type AdminClient, type AdminRequest, listOf, query } from './client.ts';

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { accessSync, constants, readFileSync, statSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { type Result, err, ok } from '../../../../core/util/result.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { reasonOf } from '../failure.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ok } from '../../../../core/util/result.ts';
+import { ok } from '#core/util/result.ts';
 import type { AdminClient } from './client.ts';
 import { inspectServer } from './server.ts';
 

@@ -1,10 +1,10 @@
 /** Checks through the administrator's client that a server can be enrolled. */
 
 import { z } from 'zod';
-import { SCRIPTLET_EXTENSION } from '../../../../core/domain/access/grant.ts';
-import { shellArg } from '../../../../core/domain/text/shell.ts';
-import { IDENTITIES_EXTENSION } from '../../../../core/lxd/read/grant.ts';
-import { type Result, err, ok } from '../../../../core/util/result.ts';
+import { SCRIPTLET_EXTENSION } from '#core/domain/access/grant.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { IDENTITIES_EXTENSION } from '#core/lxd/read/grant.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { type EnrollFailure, serverFailure } from '../failure.ts';
 import { type AdminClient, listOf, query } from './client.ts';
 

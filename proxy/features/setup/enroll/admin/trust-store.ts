@@ -2,7 +2,7 @@
 
 import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
-import { type Result, ok } from '../../../../core/util/result.ts';
+import { type Result, ok } from '#core/util/result.ts';
 import { fingerprintOf } from '../client-pair.ts';
 import type { EnrollFailure } from '../failure.ts';
 import { freeName } from '../free-name.ts';

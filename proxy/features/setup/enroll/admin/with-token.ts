@@ -1,7 +1,7 @@
 /** Creates a token for one use, and revokes it if it was not used. */
 
-import { shellArg } from '../../../../core/domain/text/shell.ts';
-import { type Result, err } from '../../../../core/util/result.ts';
+import { shellArg } from '#core/domain/text/shell.ts';
+import { type Result, err } from '#core/util/result.ts';
 import type { EnrollFailure } from '../failure.ts';
 import { freeName } from '../free-name.ts';
 import type { Progress } from '../progress.ts';

@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
-import { editConfigText } from '../../../../core/config/edit-file.ts';
-import { err, ok } from '../../../../core/util/result.ts';
+import { editConfigText } from '#core/config/edit-file.ts';
+import { err, ok } from '#core/util/result.ts';
 import type { EnrollFileSystem } from '../file-system.ts';
 
 /** An in-memory file system. Writes to the paths in `full` fail with ENOSPC. */

@@ -1,9 +1,9 @@
 /** Decides how to remove a cluster from the configuration, including the references that would become invalid. */
 
-import { hasOtherLogin } from '../../../../core/config/edit-accounts.ts';
-import { type ConfigEdit, contentOf, editConfigText, valueAt } from '../../../../core/config/edit-file.ts';
-import { INVOCATION } from '../../../../core/util/invocation.ts';
-import { type Result, err, ok } from '../../../../core/util/result.ts';
+import { hasOtherLogin } from '#core/config/edit-accounts.ts';
+import { type ConfigEdit, contentOf, editConfigText, valueAt } from '#core/config/edit-file.ts';
+import { INVOCATION } from '#core/util/invocation.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { clusterIn } from '../edit-config.ts';
 
 /** `text` is the edited file, and `labels` describe what the edits remove. */

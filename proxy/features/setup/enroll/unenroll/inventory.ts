@@ -1,8 +1,8 @@
 /** Reads everything on a server that enrollment may have created. */
 
 import { z } from 'zod';
-import { TrustedCertificate } from '../../../../core/lxd/read/trust-store.ts';
-import { type Result, ok } from '../../../../core/util/result.ts';
+import { TrustedCertificate } from '#core/lxd/read/trust-store.ts';
+import { type Result, ok } from '#core/util/result.ts';
 import { type AdminClient, listOf } from '../admin/client.ts';
 import { type InstalledScriptlet, readScriptlet } from '../admin/installed-scriptlet.ts';
 import type { AdminServer } from '../admin/server.ts';

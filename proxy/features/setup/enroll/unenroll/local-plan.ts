@@ -1,10 +1,10 @@
 /** Decides what to remove from this host: the cluster's configuration, and the files that only it uses. */
 
 import { dirname, join, resolve } from 'node:path';
-import { endpointCacheFile } from '../../../../core/cluster/endpoint-cache.ts';
-import { contentOf, valueAt } from '../../../../core/config/edit-file.ts';
-import { storedPinFile } from '../../../../core/config/stored-pin.ts';
-import { type Result, err, ok } from '../../../../core/util/result.ts';
+import { endpointCacheFile } from '#core/cluster/endpoint-cache.ts';
+import { contentOf, valueAt } from '#core/config/edit-file.ts';
+import { storedPinFile } from '#core/config/stored-pin.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import { fingerprintOf, isCreatedByRollcall } from '../client-pair.ts';
 import { type ConfiguredCluster, readRequired } from '../configured-cluster.ts';
 import { clusterIn } from '../edit-config.ts';

@@ -1,7 +1,7 @@
 /** Removes what enrollment added to a cluster, to the configuration file and next to that file. */
 
-import { idFromName } from '../../../../core/config/values.ts';
-import { type Result, err, ok } from '../../../../core/util/result.ts';
+import { idFromName } from '#core/config/values.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import type { AdminClient } from '../admin/client.ts';
 import { inspectServer } from '../admin/server.ts';
 import { findCluster, readRequired } from '../configured-cluster.ts';

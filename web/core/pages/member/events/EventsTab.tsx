@@ -1,12 +1,12 @@
 import { MAX_OPERATIONS, MAX_WARNINGS } from '~domain/activity/limits.ts';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { TextLink } from '../../../../ui/TextLink.tsx';
-import { ActivityFeed } from '../../../components/activity/ActivityFeed.tsx';
-import { OperationList } from '../../../components/activity/OperationList.tsx';
-import { WarningList } from '../../../components/activity/WarningList.tsx';
-import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
-import { RecordedSince } from '../../../components/time/RecordedSince.tsx';
-import { usePaths } from '../../../url/paths.ts';
+import { ActivityFeed } from '#web/core/components/activity/ActivityFeed.tsx';
+import { OperationList } from '#web/core/components/activity/OperationList.tsx';
+import { WarningList } from '#web/core/components/activity/WarningList.tsx';
+import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
+import { RecordedSince } from '#web/core/components/time/RecordedSince.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { useMember } from '../member-context.tsx';
 import { changesOf, operationsOn, warningsOn } from './member-filters.ts';
 

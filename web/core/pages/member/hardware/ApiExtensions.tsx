@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { Input } from '../../../../ui/Field.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { Input } from '#web/ui/Field.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 export function ApiExtensions({ extensions }: { extensions: readonly string[] }) {
   const [text, setText] = useState('');

@@ -2,8 +2,8 @@
 
 import { type ReactNode, useState } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
-import { formatCount, formatMegabits } from '../../../../lib/text/units.ts';
-import { DataTable } from '../../../../ui/DataTable.tsx';
+import { formatCount, formatMegabits } from '#web/lib/text/units.ts';
+import { DataTable } from '#web/ui/DataTable.tsx';
 import { CellLines, CellText } from '../CellText.tsx';
 import { joinParts, productOf } from '../format-hardware.ts';
 import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';

@@ -1,8 +1,8 @@
 import type { Hardware } from '~wire/hardware.ts';
-import { formatBytes, formatCount, formatMegahertz } from '../../../../lib/text/units.ts';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.tsx';
+import { Fact, FactList, TextFact, Unknown } from '#web/core/components/FactList.tsx';
+import { formatBytes, formatCount, formatMegahertz } from '#web/lib/text/units.ts';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { type Socket, frequencyRangeOf, countSocket, flagsOf, joinParts } from '../format-hardware.ts';
 import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
-import { formatBytes, formatCount } from '../../../../lib/text/units.ts';
-import { DataTable } from '../../../../ui/DataTable.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { formatBytes, formatCount } from '#web/lib/text/units.ts';
+import { DataTable } from '#web/ui/DataTable.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { CellLines, CellText } from '../CellText.tsx';
 import { type Disk, diskKind, joinParts, busAddressOf } from '../format-hardware.ts';
 import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';

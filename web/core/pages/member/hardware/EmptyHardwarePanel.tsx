@@ -1,4 +1,4 @@
-import { Panel } from '../../../../ui/Panel.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 
 /** Placeholder for a hardware category that is empty or that the server does not report. */
 export function EmptyHardwarePanel({ title, reported = false }: { title: string; reported?: boolean }) {

@@ -1,8 +1,8 @@
 import type { Hardware } from '~wire/hardware.ts';
-import { formatCount } from '../../../../lib/text/units.ts';
-import { DataTable } from '../../../../ui/DataTable.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { formatCount } from '#web/lib/text/units.ts';
+import { DataTable } from '#web/ui/DataTable.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { CellLines, CellText } from '../CellText.tsx';
 import { idsOf, joinParts, busAddressOf, productOf } from '../format-hardware.ts';
 import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';

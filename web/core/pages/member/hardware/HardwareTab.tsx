@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import { detailQuery, hardwareQuery } from '../../../api/member-queries.ts';
-import { prefetchLoader } from '../../../api/prefetch-loader.ts';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
+import { detailQuery, hardwareQuery } from '#web/core/api/member-queries.ts';
+import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { PciPanel, UsbPanel } from './BusPanels.tsx';

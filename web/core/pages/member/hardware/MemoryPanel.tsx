@@ -1,8 +1,8 @@
 import type { Hardware } from '~wire/hardware.ts';
-import { formatBytes, formatCount } from '../../../../lib/text/units.ts';
-import { DataTable } from '../../../../ui/DataTable.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
+import { Fact, FactList, Unknown } from '#web/core/components/FactList.tsx';
+import { formatBytes, formatCount } from '#web/lib/text/units.ts';
+import { DataTable } from '#web/ui/DataTable.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 import { LastKnownNote } from '../last-known.tsx';
 import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 

@@ -1,6 +1,6 @@
 import type { Hardware } from '~wire/hardware.ts';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { FactList, TextFact } from '../../../components/FactList.tsx';
+import { FactList, TextFact } from '#web/core/components/FactList.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 import { joinParts, productOf } from '../format-hardware.ts';
 import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 

@@ -3,18 +3,12 @@ import type { ReactNode } from 'react';
 import { describeAge, readingsOf } from '~domain/members/readings.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { MemberState } from '~wire/detail.ts';
-import {
-  formatBytes,
-  formatCount,
-  formatLoad,
-  formatShare,
-  formatUptime,
-} from '../../../../lib/text/units.ts';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { detailQuery } from '../../../api/member-queries.ts';
-import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
-import { ReadingAge } from '../../../components/time/ReadingAge.tsx';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
+import { detailQuery } from '#web/core/api/member-queries.ts';
+import { Fact, FactList, Unknown } from '#web/core/components/FactList.tsx';
+import { ReadingAge } from '#web/core/components/time/ReadingAge.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { formatBytes, formatCount, formatLoad, formatShare, formatUptime } from '#web/lib/text/units.ts';
+import { Panel } from '#web/ui/Panel.tsx';
 import { LastKnownNote, useFreshness } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
-import { usageQuery } from '../../../api/instance-queries.ts';
-import { instancesQuery } from '../../../api/member-queries.ts';
-import { prefetchLoader } from '../../../api/prefetch-loader.ts';
-import { InstanceList } from '../../../components/instances/InstanceList.tsx';
-import { INSTANCE_COLUMNS } from '../../../url/instances.ts';
+import { usageQuery } from '#web/core/api/instance-queries.ts';
+import { instancesQuery } from '#web/core/api/member-queries.ts';
+import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
+import { InstanceList } from '#web/core/components/instances/InstanceList.tsx';
+import { INSTANCE_COLUMNS } from '#web/core/url/instances.ts';
 import { useMember } from '../member-context.tsx';
 import { useMemberUsage } from '../member-usage.ts';
 

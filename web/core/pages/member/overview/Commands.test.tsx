@@ -19,9 +19,9 @@ import {
   snapshotOf,
   wrong,
 } from '~domain/testing/snapshots.ts';
-import { detailQuery } from '../../../api/member-queries.ts';
-import { Evidence } from '../../../components/band/Evidence.tsx';
-import type { At } from '../../../url/at.tsx';
+import { detailQuery } from '#web/core/api/member-queries.ts';
+import { Evidence } from '#web/core/components/band/Evidence.tsx';
+import type { At } from '#web/core/url/at.tsx';
 import { MemberContext } from '../member-context.tsx';
 import { Commands } from './Commands.tsx';
 

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { commandsOf } from '../../../../lib/cli.ts';
-import { whyMemberUnreachable } from '../../../../lib/status/why-unreachable.ts';
-import { Collapsible } from '../../../../ui/Collapsible.tsx';
-import { Message } from '../../../../ui/Message.tsx';
-import { actionsQuery } from '../../../api/cluster-actions.ts';
-import { CommandLine } from '../../../components/CommandLine.tsx';
+import { actionsQuery } from '#web/core/api/cluster-actions.ts';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import { commandsOf } from '#web/lib/cli.ts';
+import { whyMemberUnreachable } from '#web/lib/status/why-unreachable.ts';
+import { Collapsible } from '#web/ui/Collapsible.tsx';
+import { Message } from '#web/ui/Message.tsx';
 import { useMember } from '../member-context.tsx';
 
 /** Lists copyable CLI commands that apply to the member in its current state. */

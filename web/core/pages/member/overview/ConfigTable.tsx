@@ -1,9 +1,9 @@
 import { counted } from '~domain/summary/phrases.ts';
-import { compareNatural } from '../../../../lib/text/natural.ts';
-import { clip } from '../../../../lib/text/untrusted-text.ts';
-import { Collapsible } from '../../../../ui/Collapsible.tsx';
-import { LongText } from '../../../../ui/LongText.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { compareNatural } from '#web/lib/text/natural.ts';
+import { clip } from '#web/lib/text/untrusted-text.ts';
+import { Collapsible } from '#web/ui/Collapsible.tsx';
+import { LongText } from '#web/ui/LongText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 export function ConfigTable({ config }: { config: Readonly<Record<string, string>> }) {
   const entries = Object.entries(config).toSorted(([a], [b]) => compareNatural(a, b));

@@ -1,6 +1,6 @@
-import { usageQuery } from '../../../api/instance-queries.ts';
-import { instancesQuery, serverQuery } from '../../../api/member-queries.ts';
-import { prefetchLoader } from '../../../api/prefetch-loader.ts';
+import { usageQuery } from '#web/core/api/instance-queries.ts';
+import { instancesQuery, serverQuery } from '#web/core/api/member-queries.ts';
+import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
 import { InstancesPanel } from './InstancesPanel.tsx';
 import { MemberFacts } from './MemberFacts.tsx';
 import { MemberOutages, useMemberHistory } from './MemberOutages.tsx';

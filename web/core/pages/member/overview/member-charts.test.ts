@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { GIB, NOW_MS } from '~domain/testing/snapshots.ts';
 import type { Series } from '~wire/series.ts';
-import { hasValues, readingOf, timeAxisOf, valueAt } from '../../../components/charts/chart-data.ts';
+import { hasValues, readingOf, timeAxisOf, valueAt } from '#web/core/components/charts/chart-data.ts';
 import { chartsOf } from './member-charts.ts';
 
 const series = (differs: Partial<Series> = {}): Series => ({

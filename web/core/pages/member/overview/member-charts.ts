@@ -2,8 +2,6 @@
 
 import { formatLatency } from '~domain/members/member-status.ts';
 import type { Series } from '~wire/series.ts';
-import { formatBytes, formatCount, formatLoad, formatShare } from '../../../../lib/text/units.ts';
-import type { ChartLine, ChartValue } from '../../../../ui/Chart.tsx';
 import {
   BINARY_STEPS,
   type ChartData,
@@ -11,7 +9,9 @@ import {
   LINE_STYLES,
   timeAxisOf,
   valueAt,
-} from '../../../components/charts/chart-data.ts';
+} from '#web/core/components/charts/chart-data.ts';
+import { formatBytes, formatCount, formatLoad, formatShare } from '#web/lib/text/units.ts';
+import type { ChartLine, ChartValue } from '#web/ui/Chart.tsx';
 
 export const CHART_KEYS = ['load', 'memory', 'storage', 'latency'] as const;
 export type ChartKey = (typeof CHART_KEYS)[number];

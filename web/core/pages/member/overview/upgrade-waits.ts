@@ -1,5 +1,5 @@
 import type { MemberOutage } from '~domain/account/member-outages.ts';
-import type { Lane, LaneProbeState } from '../../../components/lanes/member-lanes.ts';
+import type { Lane, LaneProbeState } from '#web/core/components/lanes/member-lanes.ts';
 
 const UNOBSERVED: ReadonlySet<LaneProbeState> = new Set(['unknown', 'pending', 'absent']);
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { CopyButton } from '../../../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { CopyButton } from '#web/ui/CopyButton.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 type RawJsonProps = {
   title: string;

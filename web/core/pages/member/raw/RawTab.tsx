@@ -1,15 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { CopyButton } from '../../../../ui/CopyButton.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { TextAnchor } from '../../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
-import { prefetchLoader } from '../../../api/prefetch-loader.ts';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { memberApiPaths } from '../../../url/member-paths.ts';
-import { apiPaths } from '../../../url/paths.ts';
+import { detailQuery, hardwareQuery, instancesQuery } from '#web/core/api/member-queries.ts';
+import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { memberApiPaths } from '#web/core/url/member-paths.ts';
+import { apiPaths } from '#web/core/url/paths.ts';
+import { CopyButton } from '#web/ui/CopyButton.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { TextAnchor } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useMember } from '../member-context.tsx';
 import { RawJson } from './RawJson.tsx';
 

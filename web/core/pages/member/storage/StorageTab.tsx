@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { useLocation } from 'react-router';
-import { TextLink } from '../../../../ui/TextLink.tsx';
-import { detailQuery, hardwareQuery } from '../../../api/member-queries.ts';
-import { prefetchLoader } from '../../../api/prefetch-loader.ts';
-import { chosenRange } from '../../../url/chart-range.ts';
-import { usePaths } from '../../../url/paths.ts';
+import { detailQuery, hardwareQuery } from '#web/core/api/member-queries.ts';
+import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
+import { chosenRange } from '#web/core/url/chart-range.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { DiskPanel } from '../hardware/DiskPanel.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';

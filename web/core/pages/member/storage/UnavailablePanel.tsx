@@ -1,13 +1,13 @@
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { RESOURCE_LABELS, currentUnavailable, resourceKey } from '~domain/resources/unavailable.ts';
 import type { UnavailableResource } from '~wire/unavailable.ts';
-import { formatCount } from '../../../../lib/text/units.ts';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { TextLink } from '../../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { StatusShape } from '../../../components/StatusShape.tsx';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { usePaths } from '../../../url/paths.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useMember } from '../member-context.tsx';
 
 export function UnavailablePanel() {

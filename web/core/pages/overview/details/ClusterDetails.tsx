@@ -2,15 +2,15 @@ import { useQuery } from '@tanstack/react-query';
 import { productName } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
-import { describeVersions } from '../../../../lib/status/member-version.ts';
-import { formatFull } from '../../../../lib/time/instant.ts';
-import { DocLink } from '../../../../ui/DocLink.tsx';
-import { Modal } from '../../../../ui/Modal.tsx';
-import { thresholdsQuery } from '../../../api/cluster-details.ts';
-import { Fact, FactList, TextFact } from '../../../components/FactList.tsx';
-import { AssumedHealing } from '../../../components/slots.tsx';
-import { useAt } from '../../../url/at.tsx';
-import { useZone } from '../../../url/display.tsx';
+import { thresholdsQuery } from '#web/core/api/cluster-details.ts';
+import { Fact, FactList, TextFact } from '#web/core/components/FactList.tsx';
+import { AssumedHealing } from '#web/core/components/slots.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { describeVersions } from '#web/lib/status/member-version.ts';
+import { formatFull } from '#web/lib/time/instant.ts';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { Modal } from '#web/ui/Modal.tsx';
 import {
   describeHealing,
   describeLeader,

@@ -2,16 +2,16 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { MemberConfigKey } from '~wire/cluster-details.ts';
 import type { ClusterIdentity } from '~wire/snapshot.ts';
-import { commandFor } from '../../../../lib/cli.ts';
-import { Button } from '../../../../ui/Button.tsx';
-import { LongText } from '../../../../ui/LongText.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { memberConfigQuery } from '../../../api/cluster-details.ts';
-import { CommandLine } from '../../../components/CommandLine.tsx';
-import { Unknown } from '../../../components/FactList.tsx';
-import { StackedTable } from '../../../components/StackedTable.tsx';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { useAt } from '../../../url/at.tsx';
+import { memberConfigQuery } from '#web/core/api/cluster-details.ts';
+import { CommandLine } from '#web/core/components/CommandLine.tsx';
+import { Unknown } from '#web/core/components/FactList.tsx';
+import { StackedTable } from '#web/core/components/StackedTable.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { commandFor } from '#web/lib/cli.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { LongText } from '#web/ui/LongText.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 const TITLE = 'What a new member must provide';
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { type Bounds, toPx } from '../../../../lib/time/intervals.ts';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { type Bounds, toPx } from '#web/lib/time/intervals.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** The shared axis. `cursorMs` is null while there is no cursor. */
 export type AxisView = { bounds: Bounds; widthPx: number; cursorMs: number | null };

@@ -1,8 +1,8 @@
 import type { Incident } from '~wire/incident.ts';
 import type { IncidentMoments } from '~wire/review.ts';
-import { usePaths } from '../../../../core/url/paths.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { TextLink } from '../../../../ui/TextLink.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { rangeOf } from '../incident-range.ts';
 
 /** More would not fit on the timeline's screen, and would only make the link long. */

@@ -2,10 +2,10 @@ import { useSearchParams } from 'react-router';
 import { isListedByProject } from '~domain/account/instance-groups.ts';
 import { oneEach, sumByProject } from '~domain/instances/instance-lists.ts';
 import type { ReviewLane } from '~wire/review.ts';
-import { type Param, withParam } from '../../../../core/url/param.ts';
-import { formatCount } from '../../../../lib/text/units.ts';
-import { TextLink } from '../../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { type Param, withParam } from '#web/core/url/param.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** Limits the lanes of instances to one project. It is empty for all. */
 export const PROJECT: Param<string> = {

@@ -1,12 +1,12 @@
 import { type CSSProperties, type PointerEvent, type ReactNode, useRef, useState } from 'react';
-import { Crosshair } from '../../../../core/components/lanes/Overlays.tsx';
-import { shortTickLabel } from '../../../../core/components/lanes/tick-label.ts';
-import { useZone } from '../../../../core/url/display.tsx';
-import { formatClockOn } from '../../../../lib/time/instant.ts';
-import { type Bounds, toMs, toPx } from '../../../../lib/time/intervals.ts';
-import { timeTicks } from '../../../../lib/time/time-ticks.ts';
-import { Input } from '../../../../ui/Field.tsx';
-import { useSize } from '../../../../ui/useSize.ts';
+import { Crosshair } from '#web/core/components/lanes/Overlays.tsx';
+import { shortTickLabel } from '#web/core/components/lanes/tick-label.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatClockOn } from '#web/lib/time/instant.ts';
+import { type Bounds, toMs, toPx } from '#web/lib/time/intervals.ts';
+import { timeTicks } from '#web/lib/time/time-ticks.ts';
+import { Input } from '#web/ui/Field.tsx';
+import { useSize } from '#web/ui/useSize.ts';
 import { type AxisView, percentAt } from './AxisRow.tsx';
 
 const TICK_PX = 64;

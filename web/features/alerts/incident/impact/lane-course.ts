@@ -4,11 +4,11 @@ import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { subjectKey } from '~domain/summary/lead-up.ts';
 import type { Incident, ProblemSubject } from '~wire/incident.ts';
 import type { ReviewBar, ReviewLane, ReviewResponse } from '~wire/review.ts';
-import type { LaneStates } from '../../../../core/components/lanes/lane-states.ts';
-import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
-import type { At } from '../../../../core/url/at.tsx';
-import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
+import type { LaneStates } from '#web/core/components/lanes/lane-states.ts';
+import { intervalAt } from '#web/core/components/lanes/member-lanes.ts';
+import type { At } from '#web/core/url/at.tsx';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 
 export const SHAPE_LABELS: Readonly<Record<StatusShapeKind, string>> = {
   online: 'Up',

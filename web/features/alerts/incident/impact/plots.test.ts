@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ReviewBar } from '~wire/review.ts';
-import type { LaneStates } from '../../../../core/components/lanes/lane-states.ts';
+import type { LaneStates } from '#web/core/components/lanes/lane-states.ts';
 import { describeSteps, pathsOf, plotsOf } from './plots.ts';
 
 const BOUNDS = { fromMs: 0, toMs: 1000 };

@@ -6,7 +6,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { FigureBasis, LeadUpChart, LeadUpLine } from '~wire/lead-up.ts';
-import { type Bounds, type ValueInterval, toPx } from '../../../../lib/time/intervals.ts';
+import { type Bounds, type ValueInterval, toPx } from '#web/lib/time/intervals.ts';
 import type { Course } from './useCourses.ts';
 
 type Sample = ValueInterval<number>;

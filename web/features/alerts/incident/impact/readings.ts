@@ -1,8 +1,8 @@
 /** What each row says at the cursor. */
 
 import { formatFigure } from '~domain/summary/lead-up-figures.ts';
-import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { intervalAt } from '#web/core/components/lanes/member-lanes.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import type { Plot, PlotLine } from './plots.ts';
 import type { Course } from './useCourses.ts';
 

@@ -7,17 +7,13 @@ import type { ProblemSubject } from '~wire/incident.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ReviewLane } from '~wire/review.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { rangeStatusHistoryQuery } from '../../../../core/api/history-queries.ts';
-import { instanceSpansQuery } from '../../../../core/api/instance-queries.ts';
-import { toSpanIntervals } from '../../../../core/components/instances/span-states.ts';
-import {
-  type LaneStates,
-  memberStates,
-  problemsByMember,
-} from '../../../../core/components/lanes/lane-states.ts';
-import { endLane, lanesOf, silencesOf } from '../../../../core/components/lanes/member-lanes.ts';
-import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
-import { type Bounds, endedAt, toIntervals } from '../../../../lib/time/intervals.ts';
+import { rangeStatusHistoryQuery } from '#web/core/api/history-queries.ts';
+import { instanceSpansQuery } from '#web/core/api/instance-queries.ts';
+import { toSpanIntervals } from '#web/core/components/instances/span-states.ts';
+import { type LaneStates, memberStates, problemsByMember } from '#web/core/components/lanes/lane-states.ts';
+import { endLane, lanesOf, silencesOf } from '#web/core/components/lanes/member-lanes.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { type Bounds, endedAt, toIntervals } from '#web/lib/time/intervals.ts';
 import { SHAPE_LABELS, courseOf, previewOf } from './lane-course.ts';
 
 export type Course = ReviewLane & { states: LaneStates };

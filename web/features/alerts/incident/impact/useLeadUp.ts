@@ -4,9 +4,9 @@ import { leadUpBounds, subjectKey, subjectsOf } from '~domain/summary/lead-up.ts
 import { SECOND_MS } from '~domain/time.ts';
 import type { Incident } from '~wire/incident.ts';
 import type { LeadUpRange, LeadUpResponse } from '~wire/lead-up.ts';
-import { get } from '../../../../core/api/client.ts';
-import { apiPaths } from '../../../../core/url/paths.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { get } from '#web/core/api/client.ts';
+import { apiPaths } from '#web/core/url/paths.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import { cachingOf } from '../caching.ts';
 
 const REFETCH_MS = 15 * SECOND_MS;

@@ -1,8 +1,8 @@
-import { StatusShape } from '../../../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
-import { usePaths } from '../../../../core/url/paths.ts';
-import { TextLink } from '../../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import type { TimelineEvent } from './timeline-event.ts';
 
 /** Links the text if the event has a page of its own. */

@@ -1,6 +1,6 @@
 /** Finds the warnings that last for a whole time range. As bars, they would show no change and hide others. */
 
-import type { Bounds } from '../../../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import { type TimelineEvent, bySeverity } from './timeline-event.ts';
 
 /** `recorded` is the part of the visible range for which there is history. */

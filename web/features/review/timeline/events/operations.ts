@@ -11,7 +11,7 @@ import { actorOfOperation } from '~domain/activity/operator.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Operation } from '~wire/operation.ts';
-import { subjectLabels } from '../../../../lib/activity/progress.ts';
+import { subjectLabels } from '#web/lib/activity/progress.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 
 const FAILURE = 400;

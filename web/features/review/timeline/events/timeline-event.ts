@@ -1,7 +1,7 @@
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import type { TimelineKind } from '../../url/timeline-filter.ts';
+import type { TimelineKind } from '#web/features/review/url/timeline-filter.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 
 export type TimelineEvent = {
   key: string;

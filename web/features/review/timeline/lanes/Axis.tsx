@@ -1,7 +1,7 @@
-import { shortTickLabel, tickLabel } from '../../../../core/components/lanes/tick-label.ts';
-import { useZone } from '../../../../core/url/display.tsx';
-import { type Bounds, toPx } from '../../../../lib/time/intervals.ts';
-import type { Tick } from '../../../../lib/time/time-ticks.ts';
+import { shortTickLabel, tickLabel } from '#web/core/components/lanes/tick-label.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { type Bounds, toPx } from '#web/lib/time/intervals.ts';
+import type { Tick } from '#web/lib/time/time-ticks.ts';
 import { AXIS_PX } from './geometry.ts';
 
 const CHARACTER_PX = 7;

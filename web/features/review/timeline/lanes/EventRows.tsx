@@ -1,5 +1,5 @@
-import { MIN_TICK_GAP_PX } from '../../../../core/components/lanes/bands.ts';
-import { type Bounds, groupByPixel, toPx } from '../../../../lib/time/intervals.ts';
+import { MIN_TICK_GAP_PX } from '#web/core/components/lanes/bands.ts';
+import { type Bounds, groupByPixel, toPx } from '#web/lib/time/intervals.ts';
 import type { TimelineEvent } from '../events/timeline-event.ts';
 import { HEAD_ROW_PX } from './geometry.ts';
 

@@ -1,4 +1,4 @@
-import { type Bounds, toSegments } from '../../../../lib/time/intervals.ts';
+import { type Bounds, toSegments } from '#web/lib/time/intervals.ts';
 import type { TimelineData } from '../timeline-data.ts';
 
 type GapsProps = Pick<TimelineData, 'gaps'> & { bounds: Bounds; widthPx: number };

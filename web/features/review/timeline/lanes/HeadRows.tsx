@@ -1,7 +1,7 @@
 import { type ReactNode, memo } from 'react';
-import { useZone } from '../../../../core/url/display.tsx';
-import { zoneName } from '../../../../lib/time/instant.ts';
-import type { Tick } from '../../../../lib/time/time-ticks.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { zoneName } from '#web/lib/time/instant.ts';
+import type { Tick } from '#web/lib/time/time-ticks.ts';
 import type { RenderedScale, TimelineScale } from '../navigation/slide.ts';
 import { SlideLayer } from '../navigation/SlideLayer.tsx';
 import type { TimelineData } from '../timeline-data.ts';

@@ -1,8 +1,8 @@
 import { withoutPeriods } from '~domain/summary/intervals.ts';
 import { knownParts } from '~domain/summary/known-parts.ts';
-import { TONES } from '../../../../core/components/StatusShape.tsx';
-import { type Bounds, toPx } from '../../../../lib/time/intervals.ts';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { TONES } from '#web/core/components/StatusShape.tsx';
+import { type Bounds, toPx } from '#web/lib/time/intervals.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { type TimelineEvent, eventsWithin } from '../events/timeline-event.ts';
 
 type IncidentRowProps = {

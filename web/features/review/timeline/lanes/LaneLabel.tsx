@@ -1,11 +1,11 @@
-import { statusState } from '../../../../core/components/lanes/lane-states.ts';
-import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
-import { StatusShape } from '../../../../core/components/StatusShape.tsx';
-import { Button } from '../../../../ui/Button.tsx';
-import { Icon } from '../../../../ui/Icon.tsx';
-import { TextLink } from '../../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import type { TimelineView } from '../../url/period.ts';
+import { statusState } from '#web/core/components/lanes/lane-states.ts';
+import { intervalAt } from '#web/core/components/lanes/member-lanes.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import type { TimelineView } from '#web/features/review/url/period.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import type { SubjectLane } from './subject-lanes.ts';
 
 type LaneLabelProps = { lane: SubjectLane; to: string; atMs: number; isLeader: boolean; view: TimelineView };

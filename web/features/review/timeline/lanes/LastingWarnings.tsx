@@ -1,8 +1,8 @@
 import { counted, formatNameList } from '~domain/summary/phrases.ts';
-import { StatusShape } from '../../../../core/components/StatusShape.tsx';
-import { compareNatural } from '../../../../lib/text/natural.ts';
-import { Icon } from '../../../../ui/Icon.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { compareNatural } from '#web/lib/text/natural.ts';
+import { Icon } from '#web/ui/Icon.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { type WarningGroup, groupWarnings } from '../events/lasting-warnings.ts';
 import type { TimelineEvent } from '../events/timeline-event.ts';
 import { WARNING_SEVERITIES } from '../events/warnings.ts';

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { statusBands } from '../../../../core/components/lanes/bands.ts';
-import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
-import { Track } from '../../../../core/components/lanes/Track.tsx';
-import { type Bounds, within } from '../../../../lib/time/intervals.ts';
+import { statusBands } from '#web/core/components/lanes/bands.ts';
+import { levelShape } from '#web/core/components/lanes/member-lanes.ts';
+import { Track } from '#web/core/components/lanes/Track.tsx';
+import { type Bounds, within } from '#web/lib/time/intervals.ts';
 import { eventsWithin } from '../events/timeline-event.ts';
 import type { TimelineData } from '../timeline-data.ts';
 

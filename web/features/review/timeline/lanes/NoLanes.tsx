@@ -1,6 +1,6 @@
-import { Button } from '../../../../ui/Button.tsx';
-import { EmptyState } from '../../../../ui/EmptyState.tsx';
-import type { TimelineView } from '../../url/period.ts';
+import type { TimelineView } from '#web/features/review/url/period.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
 
 /** Explains why no member is shown. `hasData` is true if the range has members that a filter hides. */
 export function NoLanes({ view, hasData }: { view: TimelineView; hasData: boolean }) {

@@ -1,7 +1,7 @@
-import { MIN_TICK_GAP_PX, minWidthPx, statusBands } from '../../../../core/components/lanes/bands.ts';
-import { Chips } from '../../../../core/components/lanes/Chips.tsx';
-import { Track } from '../../../../core/components/lanes/Track.tsx';
-import { groupByPixel, toSegments } from '../../../../lib/time/intervals.ts';
+import { MIN_TICK_GAP_PX, minWidthPx, statusBands } from '#web/core/components/lanes/bands.ts';
+import { Chips } from '#web/core/components/lanes/Chips.tsx';
+import { Track } from '#web/core/components/lanes/Track.tsx';
+import { groupByPixel, toSegments } from '#web/lib/time/intervals.ts';
 import type { TimelineScale } from '../navigation/slide.ts';
 import type { SubjectLane } from './subject-lanes.ts';
 

@@ -1,7 +1,7 @@
 import { memo } from 'react';
-import { Leadership } from '../../../../core/components/lanes/Leadership.tsx';
-import { Grid } from '../../../../core/components/lanes/Overlays.tsx';
-import type { Tick } from '../../../../lib/time/time-ticks.ts';
+import { Leadership } from '#web/core/components/lanes/Leadership.tsx';
+import { Grid } from '#web/core/components/lanes/Overlays.tsx';
+import type { Tick } from '#web/lib/time/time-ticks.ts';
 import type { TimelineScale } from '../navigation/slide.ts';
 import type { TimelineData } from '../timeline-data.ts';
 import { StateTrack } from './StateTrack.tsx';

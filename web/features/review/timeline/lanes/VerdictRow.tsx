@@ -1,10 +1,10 @@
 import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
-import { minWidthPx, statusBands } from '../../../../core/components/lanes/bands.ts';
-import { Chips } from '../../../../core/components/lanes/Chips.tsx';
-import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
-import { Track } from '../../../../core/components/lanes/Track.tsx';
-import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
-import { type Bounds, indexAt, toSegments, within } from '../../../../lib/time/intervals.ts';
+import { minWidthPx, statusBands } from '#web/core/components/lanes/bands.ts';
+import { Chips } from '#web/core/components/lanes/Chips.tsx';
+import { levelShape } from '#web/core/components/lanes/member-lanes.ts';
+import { Track } from '#web/core/components/lanes/Track.tsx';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { type Bounds, indexAt, toSegments, within } from '#web/lib/time/intervals.ts';
 import type { TimelineData } from '../timeline-data.ts';
 import { HEAD_ROW_PX } from './geometry.ts';
 

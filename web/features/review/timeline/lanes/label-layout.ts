@@ -1,6 +1,6 @@
 /** Sizes the column of labels, and shortens the names that do not fit so that they still differ. */
 
-import { type ShortNames, shortenNames, textWidthRem } from '../../../../lib/text/short-names.ts';
+import { type ShortNames, shortenNames, textWidthRem } from '#web/lib/text/short-names.ts';
 
 const REM_PX = 16;
 const NARROW_PX = 640;

@@ -1,9 +1,9 @@
 import { mergePeriods } from '~domain/summary/intervals.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { memberStates } from '../../../../core/components/lanes/lane-states.ts';
-import type { Lane } from '../../../../core/components/lanes/member-lanes.ts';
-import { type Bounds, type ValueInterval, toIntervals, within } from '../../../../lib/time/intervals.ts';
+import { memberStates } from '#web/core/components/lanes/lane-states.ts';
+import type { Lane } from '#web/core/components/lanes/member-lanes.ts';
+import { type Bounds, type ValueInterval, toIntervals, within } from '#web/lib/time/intervals.ts';
 
 const absencesOf = (lane: Lane, problems: readonly ProblemRecord[]): Bounds[] =>
   mergePeriods([

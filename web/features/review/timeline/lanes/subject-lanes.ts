@@ -11,12 +11,12 @@ import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { MemberRename } from '~wire/series.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { toSpanIntervals } from '../../../../core/components/instances/span-states.ts';
-import { type LaneStates, statusState } from '../../../../core/components/lanes/lane-states.ts';
-import { type Lane, laneProbeLabel, laneProbeShape } from '../../../../core/components/lanes/member-lanes.ts';
-import { compareNatural } from '../../../../lib/text/natural.ts';
-import { type Bounds, within } from '../../../../lib/time/intervals.ts';
-import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
+import { toSpanIntervals } from '#web/core/components/instances/span-states.ts';
+import { type LaneStates, statusState } from '#web/core/components/lanes/lane-states.ts';
+import { type Lane, laneProbeLabel, laneProbeShape } from '#web/core/components/lanes/member-lanes.ts';
+import { type TimelineFilter, includesKind } from '#web/features/review/url/timeline-filter.ts';
+import { compareNatural } from '#web/lib/text/natural.ts';
+import { type Bounds, within } from '#web/lib/time/intervals.ts';
 import type { TimelineEvent } from '../events/timeline-event.ts';
 
 export type SubjectLane = {

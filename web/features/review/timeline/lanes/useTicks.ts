@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { useZone } from '../../../../core/url/display.tsx';
-import { type Ticks, timeTicks } from '../../../../lib/time/time-ticks.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { type Ticks, timeTicks } from '#web/lib/time/time-ticks.ts';
 import type { TimelineScale } from '../navigation/slide.ts';
 
 /** The width of an axis label, which fits a time with seconds. */

@@ -8,7 +8,7 @@ import {
   toMs,
   toPx,
   within,
-} from '../../../../lib/time/intervals.ts';
+} from '#web/lib/time/intervals.ts';
 import { type TimelineEvent, bySeverity, eventFromInterval } from '../events/timeline-event.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Converts wheel, drag and pinch input to time ranges. */
 
-import type { Bounds } from '../../../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import { type HistoryExtent, panBounds, zoomBounds } from '../bounds.ts';
 
 /** Movement of at least this distance turns a click into a drag. */

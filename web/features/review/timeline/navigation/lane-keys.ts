@@ -1,7 +1,7 @@
 /** Maps key presses on the timeline to actions. */
 
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import type { Period } from '../../url/period.ts';
+import type { Period } from '#web/features/review/url/period.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut } from '../bounds.ts';
 import type { SubjectLane } from '../lanes/subject-lanes.ts';
 import type { TimelineData } from '../timeline-data.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { toPx } from '../../../../lib/time/intervals.ts';
+import { toPx } from '#web/lib/time/intervals.ts';
 import { type RenderedScale, withoutOverscan, withOverscan, needsRerender, slideOf } from './slide.ts';
 
 const line = { bounds: { fromMs: 1000, toMs: 2000 }, widthPx: 500 };

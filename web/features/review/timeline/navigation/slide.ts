@@ -3,7 +3,7 @@
  * on every animation frame.
  */
 
-import type { Bounds } from '../../../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 
 /** Maps a time range to a width in pixels. */
 export type TimelineScale = { bounds: Bounds; widthPx: number };

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import type { At } from '../../../../core/url/at.tsx';
-import type { TimelineView } from '../../url/period.ts';
+import type { At } from '#web/core/url/at.tsx';
+import type { TimelineView } from '#web/features/review/url/period.ts';
 import { type HistoryExtent, periodIncluding } from '../bounds.ts';
 
 /** Moves the range in the URL when a time outside it is selected. The user can still pan away from that time. */

@@ -1,5 +1,5 @@
 import { type PointerEvent, type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import type { HistoryExtent } from '../bounds.ts';
 import {
   DRAG_PX,

@@ -1,6 +1,6 @@
 import { type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import type { Period } from '../../url/period.ts';
+import type { Period } from '#web/features/review/url/period.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import {
   type RenderedScale,
   type TimelineScale,

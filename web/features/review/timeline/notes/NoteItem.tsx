@@ -1,20 +1,20 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Note } from '~wire/history.ts';
-import { deleteNote, editNote } from '../../../../core/api/actions.ts';
-import { useViewer } from '../../../../core/api/live-context.tsx';
-import { RelativeTime } from '../../../../core/components/time/RelativeTime.tsx';
-import { usePaths } from '../../../../core/url/paths.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { Button } from '../../../../ui/Button.tsx';
-import { TextLink } from '../../../../ui/TextLink.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { readDraft } from '../../../notes/draft.ts';
-import { Markdown } from '../../../notes/Markdown.tsx';
-import { NoteEditor } from '../../../notes/NoteEditor.tsx';
-import { PinnedTo } from '../../../notes/PinnedTo.tsx';
-import { type NotePin, pinsOf } from '../../../notes/pins.ts';
-import { useReturnFocus } from '../../../notes/useReturnFocus.ts';
+import { deleteNote, editNote } from '#web/core/api/actions.ts';
+import { useViewer } from '#web/core/api/live-context.tsx';
+import { RelativeTime } from '#web/core/components/time/RelativeTime.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { readDraft } from '#web/features/notes/draft.ts';
+import { Markdown } from '#web/features/notes/Markdown.tsx';
+import { NoteEditor } from '#web/features/notes/NoteEditor.tsx';
+import { PinnedTo } from '#web/features/notes/PinnedTo.tsx';
+import { type NotePin, pinsOf } from '#web/features/notes/pins.ts';
+import { useReturnFocus } from '#web/features/notes/useReturnFocus.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { Revisions } from './Revisions.tsx';
 
 type NoteItemProps = {

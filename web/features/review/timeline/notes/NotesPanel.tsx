@@ -1,20 +1,20 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Note } from '~wire/history.ts';
-import { addNote, editNote } from '../../../../core/api/actions.ts';
-import { useViewer } from '../../../../core/api/live-context.tsx';
-import { notesQuery } from '../../../../core/api/notes.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { Button } from '../../../../ui/Button.tsx';
-import { DocLink } from '../../../../ui/DocLink.tsx';
-import { EmptyState } from '../../../../ui/EmptyState.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { readDraft } from '../../../notes/draft.ts';
-import { NoteEditor } from '../../../notes/NoteEditor.tsx';
-import { notesRangeOf, notesWithin } from '../../../notes/notes-range.ts';
-import { pinsOf } from '../../../notes/pins.ts';
-import { useReturnFocus } from '../../../notes/useReturnFocus.ts';
-import { keepPreviousForCluster } from '../../api/keep-previous.ts';
+import { addNote, editNote } from '#web/core/api/actions.ts';
+import { useViewer } from '#web/core/api/live-context.tsx';
+import { notesQuery } from '#web/core/api/notes.ts';
+import { readDraft } from '#web/features/notes/draft.ts';
+import { NoteEditor } from '#web/features/notes/NoteEditor.tsx';
+import { notesRangeOf, notesWithin } from '#web/features/notes/notes-range.ts';
+import { pinsOf } from '#web/features/notes/pins.ts';
+import { useReturnFocus } from '#web/features/notes/useReturnFocus.ts';
+import { keepPreviousForCluster } from '#web/features/review/api/keep-previous.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { DocLink } from '#web/ui/DocLink.tsx';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
 import { NoteItem } from './NoteItem.tsx';
 
 type NotesPanelProps = {

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import { notesQuery } from '../../../../core/api/notes.ts';
-import { type Bounds, toPx } from '../../../../lib/time/intervals.ts';
-import { notesRangeOf, notesWithin } from '../../../notes/notes-range.ts';
+import { notesQuery } from '#web/core/api/notes.ts';
+import { notesRangeOf, notesWithin } from '#web/features/notes/notes-range.ts';
+import { type Bounds, toPx } from '#web/lib/time/intervals.ts';
 import { HEAD_ROW_PX } from '../lanes/geometry.ts';
 
 type NotesRowProps = {

@@ -9,14 +9,14 @@ import {
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { StatusShape } from '../../../../core/components/StatusShape.tsx';
-import { useParam } from '../../../../core/url/param.ts';
-import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { Choice } from '../../../../ui/Choice.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { Suspense } from '../../../../ui/Suspense.tsx';
-import { AVAILABILITY_FORM, AVAILABILITY_FORMS, AVAILABILITY_SORT } from '../../url/review.ts';
+import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { useParam } from '#web/core/url/param.ts';
+import { AVAILABILITY_FORM, AVAILABILITY_FORMS, AVAILABILITY_SORT } from '#web/features/review/url/review.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { Choice } from '#web/ui/Choice.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
 import { AvailabilityTable } from './AvailabilityTable.tsx';
 import { WaitNote } from './WaitNote.tsx';
 

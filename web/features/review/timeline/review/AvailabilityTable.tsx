@@ -1,12 +1,12 @@
 import { type ReactNode, useMemo } from 'react';
 import { type MemberAvailability, formatOnlineShare } from '~domain/summary/availability.ts';
 import { formatShare } from '~domain/text/share.ts';
-import { MemberLink } from '../../../../core/components/MemberLink.tsx';
-import { TONES } from '../../../../core/components/StatusShape.tsx';
-import type { Sort } from '../../../../lib/rows.ts';
-import { LongTable } from '../../../../ui/LongTable.tsx';
-import type { TableColumn } from '../../../../ui/TableRow.tsx';
-import { AVAILABILITY_COLUMNS, type AvailabilityColumn } from '../../url/review.ts';
+import { MemberLink } from '#web/core/components/MemberLink.tsx';
+import { TONES } from '#web/core/components/StatusShape.tsx';
+import { AVAILABILITY_COLUMNS, type AvailabilityColumn } from '#web/features/review/url/review.ts';
+import type { Sort } from '#web/lib/rows.ts';
+import { LongTable } from '#web/ui/LongTable.tsx';
+import type { TableColumn } from '#web/ui/TableRow.tsx';
 import {
   EMPTY_CELL,
   availabilityRows,

@@ -1,7 +1,7 @@
 import { type MarkedToken, type Tokens, lexer } from 'marked';
 import type { ReactNode } from 'react';
-import { type MarkdownRules, MarkdownTokens } from '../../../../ui/MarkdownTokens.tsx';
-import { Markdown } from '../../../notes/Markdown.tsx';
+import { Markdown } from '#web/features/notes/Markdown.tsx';
+import { type MarkdownRules, MarkdownTokens } from '#web/ui/MarkdownTokens.tsx';
 
 /** Limits the length of the printed report. */
 const MAX_ROWS = 1000;

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { unreachablePeriods } from '~domain/summary/unreachable.ts';
-import { notesQuery } from '../../../../core/api/notes.ts';
-import { useZone } from '../../../../core/url/display.tsx';
-import { formatFull } from '../../../../lib/time/instant.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { notesRangeOf } from '../../../notes/notes-range.ts';
-import { RepeatedSubjectsPanel } from '../../fleet/RepeatedSubjectsPanel.tsx';
+import { notesQuery } from '#web/core/api/notes.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { notesRangeOf } from '#web/features/notes/notes-range.ts';
+import { RepeatedSubjectsPanel } from '#web/features/review/fleet/RepeatedSubjectsPanel.tsx';
+import { formatFull } from '#web/lib/time/instant.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import { NotesPanel } from '../notes/NotesPanel.tsx';
 import { CopyMenuItem } from '../toolbar/CopyMenuItem.tsx';
 import { AvailabilityPanel } from './AvailabilityPanel.tsx';

@@ -1,6 +1,6 @@
 import { isProbedAndWaiting } from '~domain/summary/availability.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 
 type WaitNoteProps = { statusHistory: StatusHistory; range: Bounds };
 

@@ -1,7 +1,7 @@
 import { type MemberAvailability, formatDurationShare } from '~domain/summary/availability.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
-import { type Sort, type SortKey, sortRows } from '../../../../lib/rows.ts';
-import type { AvailabilityColumn } from '../../url/review.ts';
+import type { AvailabilityColumn } from '#web/features/review/url/review.ts';
+import { type Sort, type SortKey, sortRows } from '#web/lib/rows.ts';
 
 /** Total time that the member was unreachable or returned unexpected responses. */
 export const downtimeMs = ({ probe }: MemberAvailability): number => probe.silent + probe.wrong;

@@ -9,7 +9,7 @@ import {
 } from '~domain/summary/availability.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
-import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import { downtimeMs } from './availability-rows.ts';
 
 /** A day with at least this share of downtime (about 14 min) is drawn as offline. */

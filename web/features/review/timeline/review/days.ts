@@ -1,8 +1,8 @@
 /** Calendar day boundaries in any time zone. */
 
 import { DAY_MS } from '~domain/time.ts';
-import { type Zone, zoneOffsetMs } from '../../../../lib/time/instant.ts';
-import { instantsOf } from '../../../../lib/time/zone-clock.ts';
+import { type Zone, zoneOffsetMs } from '#web/lib/time/instant.ts';
+import { instantsOf } from '#web/lib/time/zone-clock.ts';
 
 /** Shifts a timestamp so that its UTC fields equal the local time in `zone`. */
 const clockOf = (atMs: number, zone: Zone): number => atMs + zoneOffsetMs(atMs, zone);

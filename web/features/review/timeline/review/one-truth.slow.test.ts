@@ -18,14 +18,14 @@ import type { HistoryPoint } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
+import { compare } from '#web/features/review/compare/compare.ts';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import type { HistoryReader } from '../../../../../proxy/core/history/history.ts';
 import { type ExportData, collectExportData } from '../../../../../proxy/features/review/collect.ts';
 import { markdownText } from '../../../../../proxy/features/review/markdown-text.ts';
 import { incidentReport } from '../../../../../proxy/features/review/report.ts';
 import { histories, inTwoRuns } from '../../../../../proxy/testing/histories.ts';
 import { record } from '../../../../../proxy/testing/record.ts';
-import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
-import { compare } from '../../compare/compare.ts';
 
 type Words = { status: string | null; ours: string };
 /**

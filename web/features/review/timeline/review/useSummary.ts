@@ -4,9 +4,9 @@ import { type RangeHistory, summarize } from '~domain/summary/summary.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { Note } from '~wire/history.ts';
 import type { SummaryEntry } from '~wire/review.ts';
-import { reviewQuery } from '../../../../core/api/review.ts';
-import { useZone } from '../../../../core/url/display.tsx';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { reviewQuery } from '#web/core/api/review.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 
 /** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
 export type ReviewHistory = Omit<RangeHistory, 'notes'> & { completeFromMs: number };

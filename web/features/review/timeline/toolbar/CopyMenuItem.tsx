@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { copyText } from '../../../../lib/clipboard.ts';
-import { Button } from '../../../../ui/Button.tsx';
+import { copyText } from '#web/lib/clipboard.ts';
+import { Button } from '#web/ui/Button.tsx';
 
 /** A menu entry that copies `text`. The menu stays open to show the outcome. */
 export function CopyMenuItem({ label, text }: { label: string; text: string }) {

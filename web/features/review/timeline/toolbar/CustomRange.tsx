@@ -1,12 +1,12 @@
 import { type FormEvent, useState } from 'react';
-import { useZone } from '../../../../core/url/display.tsx';
-import { formatDateTimeValue } from '../../../../lib/time/date-time-value.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { Button } from '../../../../ui/Button.tsx';
-import { DateTimeField } from '../../../../ui/DateTimeField.tsx';
-import { Icon } from '../../../../ui/Icon.tsx';
-import { Popover } from '../../../../ui/Popover.tsx';
-import type { Period } from '../../url/period.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import type { Period } from '#web/features/review/url/period.ts';
+import { formatDateTimeValue } from '#web/lib/time/date-time-value.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { DateTimeField } from '#web/ui/DateTimeField.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
+import { Popover } from '#web/ui/Popover.tsx';
 import type { HistoryExtent } from '../bounds.ts';
 import { type RangeErrors, type RangeInput, ceilToMinute, parseCustomRange } from './custom-range.ts';
 

@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
-import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
-import { useZone } from '../../../../core/url/display.tsx';
-import { EXPORT_FORMATS, reviewApiPaths } from '../../../../core/url/review-paths.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { Button, ButtonAnchor } from '../../../../ui/Button.tsx';
-import { Icon } from '../../../../ui/Icon.tsx';
-import { Popover, closePopover } from '../../../../ui/Popover.tsx';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { EXPORT_FORMATS, reviewApiPaths } from '#web/core/url/review-paths.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { Button, ButtonAnchor } from '#web/ui/Button.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
+import { Popover, closePopover } from '#web/ui/Popover.tsx';
 import { CopyMenuItem } from './CopyMenuItem.tsx';
 
 type ExportMenuProps = {

@@ -1,11 +1,16 @@
-import { TextFilter } from '../../../../core/components/TextFilter.tsx';
-import { Button } from '../../../../ui/Button.tsx';
-import { Choice } from '../../../../ui/Choice.tsx';
-import { Checkbox } from '../../../../ui/Field.tsx';
-import { Icon } from '../../../../ui/Icon.tsx';
-import { Popover } from '../../../../ui/Popover.tsx';
-import { LANE_CHOICES, type TimelineView } from '../../url/period.ts';
-import { TIMELINE_KINDS, type TimelineKind, toggleKind, includesKind } from '../../url/timeline-filter.ts';
+import { TextFilter } from '#web/core/components/TextFilter.tsx';
+import { LANE_CHOICES, type TimelineView } from '#web/features/review/url/period.ts';
+import {
+  TIMELINE_KINDS,
+  type TimelineKind,
+  toggleKind,
+  includesKind,
+} from '#web/features/review/url/timeline-filter.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Choice } from '#web/ui/Choice.tsx';
+import { Checkbox } from '#web/ui/Field.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
+import { Popover } from '#web/ui/Popover.tsx';
 
 const KIND_LABELS: Readonly<Record<TimelineKind, string>> = {
   status: 'Status in LXD or Incus',

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import { ParamLinks } from '../../../../core/components/ParamLinks.tsx';
-import { useAt } from '../../../../core/url/at.tsx';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { Button } from '../../../../ui/Button.tsx';
-import { Icon } from '../../../../ui/Icon.tsx';
-import { type Period, type Range, type TimelineView, periodParam } from '../../url/period.ts';
+import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
+import { useAt } from '#web/core/url/at.tsx';
+import { type Period, type Range, type TimelineView, periodParam } from '#web/features/review/url/period.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut, boundsOf, presetAt } from '../bounds.ts';
 import { CustomRange } from './CustomRange.tsx';
 

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
-import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
-import type { At } from '../../../../core/url/at.tsx';
-import { usePaths } from '../../../../core/url/paths.ts';
-import { Button, ButtonLink } from '../../../../ui/Button.tsx';
-import { Icon } from '../../../../ui/Icon.tsx';
-import type { Selection, TimelineView } from '../../url/period.ts';
+import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import type { At } from '#web/core/url/at.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import type { Selection, TimelineView } from '#web/features/review/url/period.ts';
+import { Button, ButtonLink } from '#web/ui/Button.tsx';
+import { Icon } from '#web/ui/Icon.tsx';
 import { type HistoryExtent, periodBetween } from '../bounds.ts';
 
 type SelectionBarProps = { cluster: string; at: At; view: TimelineView; extent: HistoryExtent };

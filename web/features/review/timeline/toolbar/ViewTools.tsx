@@ -1,5 +1,5 @@
-import { Choice } from '../../../../ui/Choice.tsx';
-import { FORMS, type TimelineView } from '../../url/period.ts';
+import { FORMS, type TimelineView } from '#web/features/review/url/period.ts';
+import { Choice } from '#web/ui/Choice.tsx';
 import type { DragMode } from '../navigation/gesture.ts';
 
 const DRAG_MODES = ['mark', 'move'] as const satisfies readonly DragMode[];

@@ -1,7 +1,7 @@
 import { MINUTE_MS } from '~domain/time.ts';
-import { parseDateTimeValue } from '../../../../lib/time/date-time-value.ts';
-import type { Zone } from '../../../../lib/time/instant.ts';
-import type { Period } from '../../url/period.ts';
+import type { Period } from '#web/features/review/url/period.ts';
+import { parseDateTimeValue } from '#web/lib/time/date-time-value.ts';
+import type { Zone } from '#web/lib/time/instant.ts';
 import { type HistoryExtent, periodBetween } from '../bounds.ts';
 
 export type RangeInput = { from: string; to: string };

@@ -1,10 +1,10 @@
 import type { CreateDisplayResponse } from '~wire/display.ts';
-import { withBasePath } from '../../../../core/url/base-path.ts';
-import { withDisplayToken } from '../../../../core/url/display-link.ts';
-import { Button } from '../../../../ui/Button.tsx';
-import { CopyButton } from '../../../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { type WallChoice, wallPath } from '../../url/wall-link.ts';
+import { withBasePath } from '#web/core/url/base-path.ts';
+import { withDisplayToken } from '#web/core/url/display-link.ts';
+import { type WallChoice, wallPath } from '#web/features/wall/url/wall-link.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { CopyButton } from '#web/ui/CopyButton.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { QrCode } from '../QrCode.tsx';
 
 type NewDisplayLinkProps = { created: CreateDisplayResponse; choice: WallChoice; onDone(): void };
