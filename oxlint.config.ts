@@ -228,6 +228,7 @@ export default defineConfig({
     'import/no-cycle': ['error', { ignoreTypes: false }],
     'import/no-default-export': 'error',
     'no-restricted-imports': ['error', { patterns: GLOBAL_RESTRICTIONS }],
+    'rollcall/subpath-imports': 'error',
     // Reports exhaustive switches, which the compiler already checks.
     'typescript/consistent-return': 'off',
     // Most objects are built from closures, so their methods do not use `this`.

@@ -1,12 +1,15 @@
 import { execFile } from 'node:child_process';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, dirname, join, posix } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { FEATURE_USES } from '../../oxlint.config.ts';
+import { ALLOWED_IMPORTS, FEATURE_USES } from '../../oxlint.config.ts';
 import { ROOT } from '../program.ts';
+import { resolveImport, subpathOf } from './subpaths.ts';
 
-const IMPORTS: readonly (readonly [importer: string, imported: string, verdict: 'refused' | 'allowed'])[] = [
+type Import = readonly [importer: string, imported: string, verdict: 'refused' | 'allowed'];
+
+const EXAMPLES: readonly Import[] = [
   ['web/ui/Table.tsx', '../lib/rows.ts', 'allowed'],
   ['web/ui/Table.tsx', '../core/components/MemberBadge.tsx', 'refused'],
   ['web/ui/Table.tsx', '~wire/snapshot.ts', 'refused'],
@@ -108,46 +111,116 @@ const IMPORTS: readonly (readonly [importer: string, imported: string, verdict: 
   ['web/features/resilience/Table.tsx', '../actions/ActionButton.tsx', 'allowed'],
   ['web/features/wall/Tile.tsx', '../actions/ActionButton.tsx', 'refused'],
   ['e2e/fixtures.ts', '../web/lib/rows.ts', 'refused'],
+  ['web/core/api/client.ts', '../../../e2e/fixtures.ts', 'refused'],
+  ['web/features/wall/Tile.tsx', '../../core/pages/MemberPage.tsx', 'refused'],
+  ['web/lib/rows.ts', '~features/resilience/wire/resilience.ts', 'refused'],
+  ['proxy/core/lxd/client.ts', '~wire/snapshot.ts', 'refused'],
+  ['proxy/core/lxd/client.test.ts', '../../../e2e/fixtures.ts', 'refused'],
+  ['proxy/features/notes/routes.ts', '../../core/history/postgres.ts', 'refused'],
+  ['e2e/simulation/check/check.ts', '../../../proxy/features/alerts/wire/alerts.ts', 'allowed'],
+  ['e2e/simulation/check/check.ts', '../../../proxy/features/alerts/alerting.ts', 'refused'],
+  ['e2e/simulation/check/check.ts', '../../../proxy/sim/world.ts', 'refused'],
+  ['e2e/simulation/check/check.ts', '../../../proxy/core/wire/api.test.ts', 'refused'],
+  ['e2e/simulation/check/check.ts', '../../../web/lib/rows.ts', 'refused'],
 ];
 
-let refused = new Set<string>();
+/** Folders that no rule allows. */
+const OUTSIDERS = { proxy: 'proxy/testing', web: 'web/app', e2e: 'e2e/clusters' };
+
+/** For every folder with a rule, one import of each sibling that it may not use, and one from outside the layers. */
+const PLANTED = Object.entries(ALLOWED_IMPORTS).flatMap(([parent, folders]) =>
+  Object.entries(folders).flatMap(([name, allowed]) => {
+    const siblings = Object.keys(folders).filter((each) => each !== name && !allowed.includes(each));
+    const outsider = Object.entries(OUTSIDERS).find(([side]) => parent.startsWith(side))?.[1] ?? '';
+    const own = `${parent}/${name}/planted`;
+    return [outsider, ...siblings.map((each) => `${parent}/${each}`)].map((folder): Import => [
+      `${own}/file.ts`,
+      posix.relative(own, `${folder}/other.ts`),
+      'refused',
+    ]);
+  }),
+);
+
+/** Adds the same import as a subpath, if it has one. */
+function inBothForms(relative: Import): Import[] {
+  const [importer, imported, verdict] = relative;
+  const file = posix.join(ROOT, importer);
+  const target = resolveImport(file, imported);
+  const subpath = target && subpathOf(file, target);
+  return subpath ? [relative, [importer, subpath, verdict]] : [relative];
+}
+
+const IMPORTS = [...EXAMPLES, ...PLANTED].flatMap(inBothForms);
+
+const CYCLES = {
+  'proxy/core/util/one/first.ts': '#core/util/two/second.ts',
+  'proxy/core/util/two/second.ts': '#core/util/one/first.ts',
+  'web/lib/one/first.ts': '#web/lib/two/second.ts',
+  'web/lib/two/second.ts': '#web/lib/one/first.ts',
+};
+
+let report = '';
 let directory = '';
+
+async function write(path: string, content: string): Promise<void> {
+  await mkdir(dirname(join(directory, path)), { recursive: true });
+  await writeFile(join(directory, path), content);
+}
 
 beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'rollcall-boundaries-'));
-  const config = JSON.stringify(join(ROOT, 'oxlint.config.ts'));
-  await writeFile(join(directory, 'oxlint.config.ts'), `export { default } from ${config};\n`);
-  for (const importer of new Set(IMPORTS.map(([file]) => file))) {
-    const imports = IMPORTS.filter(([file]) => file === importer);
+  await write(
+    'oxlint.config.ts',
+    `export { default } from ${JSON.stringify(join(ROOT, 'oxlint.config.ts'))};\n`,
+  );
+  for (const manifest of ['package.json', 'web/package.json'])
+    await write(manifest, await readFile(join(ROOT, manifest), 'utf8'));
+  for (const [importer, imports] of Map.groupBy(IMPORTS, ([file]) => file)) {
     const lines = imports.map(
       ([, from], index) => `import { a as a${index} } from '${from}';\na${index}();\n`,
     );
-    await mkdir(dirname(join(directory, importer)), { recursive: true });
-    await writeFile(join(directory, importer), lines.join(''));
+    await write(importer, lines.join(''));
   }
-  refused = await findRefused();
+  for (const [importer, from] of Object.entries(CYCLES))
+    await write(importer, `import { a as other } from '${from}';\nexport const a = () => other;\n`);
+  report = await lint();
 });
 
 afterAll(async () => {
   await rm(directory, { recursive: true, force: true });
 });
 
-async function findRefused(): Promise<Set<string>> {
+function lint(): Promise<string> {
   const bin = join(ROOT, 'node_modules/.bin');
-  // These files are outside any package, so the linter finds its type-aware backend through PATH.
+  // These files have no node_modules, so the linter finds its type-aware backend through PATH.
   const env = { ...process.env, PATH: [bin, process.env['PATH']].join(delimiter) };
   // Exit code 1 is expected, because the files contain violations.
-  const report = await new Promise<string>((resolve) => {
+  return new Promise((resolve) => {
     execFile(join(bin, 'oxlint'), ['-f', 'unix'], { cwd: directory, env }, (_error, stdout) =>
       resolve(stdout),
     );
   });
-  const found = report.matchAll(/^(.+?):\d+:\d+: '(.+?)' import is restricted/gm);
-  return new Set(Array.from(found, ([, file, imported]) => `${file} → ${imported}`));
 }
 
+const isReported = (importer: string, message: string): boolean =>
+  report.split('\n').some((line) => line.startsWith(`${importer}:`) && line.includes(message));
+
 test.each(IMPORTS)('%s importing %s is %s', (importer, imported, verdict) => {
-  expect(refused.has(`${importer} → ${imported}`) ? 'refused' : 'allowed').toBe(verdict);
+  expect(isReported(importer, `'${imported}' import is restricted`) ? 'refused' : 'allowed').toBe(verdict);
+});
+
+test.each(Object.keys(CYCLES))('a cycle through a subpath is reported in %s', (importer) => {
+  expect(isReported(importer, 'import(no-cycle)')).toBe(true);
+});
+
+test.each([
+  ['proxy/core/cluster/polling/prober.ts', '../../lxd/client.ts', true],
+  ['web/core/components/table/Row.tsx', '../../../ui/Table.tsx', true],
+  ['e2e/simulation/check/check.ts', '../../../proxy/core/wire/api.ts', true],
+  ['proxy/core/cluster/cluster.ts', '../lxd/client.ts', false],
+  ['web/core/api/client.ts', '../../../proxy/core/wire/snapshot.ts', false],
+])('%s importing %s needs a subpath instead: %s', (importer, imported, needsSubpath) => {
+  expect(isReported(importer, `'${imported}' climbs`)).toBe(needsSubpath);
 });
 
 test.each(Object.entries(FEATURE_USES))('the features in %s have no cycle', (_side, uses) => {

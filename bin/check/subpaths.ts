@@ -8,7 +8,7 @@ type Subpath = { prefix: string; folder: string };
 
 const byDirectory = new Map<string, Subpath[]>();
 
-export function subpathsIn(directory: string): Subpath[] {
+function subpathsIn(directory: string): Subpath[] {
   const known = byDirectory.get(directory);
   if (known !== undefined) return known;
   const [manifest, parent] = [posix.join(directory, 'package.json'), posix.dirname(directory)];
