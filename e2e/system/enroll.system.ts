@@ -103,8 +103,8 @@ for (const target of [await realLxd(), await realIncus(6)]) {
         headers: { 'content-type': 'application/json', 'x-rollcall': '1' },
         body: JSON.stringify({ token: await fixture.token(), name: 'prod' }),
       });
-      const enrolment = Enrollment.parse(await response.json());
-      expect(enrolment).toMatchObject({ name: 'prod', members: 3, restart: null });
+      const enrollment = Enrollment.parse(await response.json());
+      expect(enrollment).toMatchObject({ name: 'prod', members: 3, restart: null });
     };
 
     it('enrolls through the HTTP API and shows the cluster without a restart', async () => {

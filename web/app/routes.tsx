@@ -212,7 +212,7 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                   shouldRevalidate: () => false,
                   children: SETTINGS_SECTIONS.map((path) => ({ path, element: null })),
                 },
-                page('enrol', async () => [(await import('../features/setup/EnrolPage.tsx')).EnrolPage]),
+                page('enrol', async () => [(await import('../features/setup/EnrollPage.tsx')).EnrollPage]),
               ],
             },
             notFound,

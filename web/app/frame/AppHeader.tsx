@@ -100,7 +100,7 @@ export function AppHeader() {
           <span className="max-xl:sr-only min-[88rem]:max-[110rem]:sr-only">
             simulated cluster with sample data
           </span>
-          <TextLink to={paths.enrol} className="max-md:hidden">
+          <TextLink to={paths.enroll} className="max-md:hidden">
             Add your own
           </TextLink>
         </p>

@@ -17,7 +17,7 @@ export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
   const { canAddCluster } = useInstallation();
   const more = [
     ...(clusters.length > 1 ? [{ to: paths.home, label: 'All clusters' }] : []),
-    ...(canAddCluster ? [{ to: paths.enrol, label: 'Add cluster' }] : []),
+    ...(canAddCluster ? [{ to: paths.enroll, label: 'Add cluster' }] : []),
   ];
   return (
     <div className="flex min-w-0">

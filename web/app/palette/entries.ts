@@ -127,7 +127,7 @@ function pageEntries({
   pages.push(
     page('Incidents', 'silences, channels', paths.incidents(), 'alerts notifications acknowledge outages'),
     page('Set up a wall display', 'settings, QR code', paths.wallHelp, 'tv kiosk screen alert sound'),
-    ...(canAddCluster ? [page('Add cluster', '', paths.enrol, 'token enrol enroll new connect')] : []),
+    ...(canAddCluster ? [page('Add cluster', '', paths.enroll, 'token enrol enroll new connect')] : []),
     page('Settings', 'clusters, access, storage', paths.settings(), 'certificates endpoints actions rights'),
     page('Access', 'settings', paths.settings('access'), 'log in login users accounts sso https tls'),
     page('Tokens and displays', 'settings', paths.settings('tokens'), 'api links revoke'),

@@ -75,7 +75,7 @@ function NoClusters() {
         <DocLink page="enrollment">How to add a cluster</DocLink>
       </p>
       {canAddCluster ? (
-        <ButtonLink look="primary" to={paths.enrol} className="self-start">
+        <ButtonLink look="primary" to={paths.enroll} className="self-start">
           Add a cluster
         </ButtonLink>
       ) : (

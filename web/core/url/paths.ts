@@ -72,7 +72,7 @@ export type PagePaths = {
   incidents(filter?: { q?: string | null; cluster?: string } & Query): string;
   incident(id: string): string;
   channels: string;
-  enrol: string;
+  enroll: string;
   /** `cluster` selects a cluster in the clusters section. */
   settings(section?: SettingsSection, cluster?: string): string;
   help: string;
@@ -118,7 +118,7 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
     incidents: (filter) => page('/incidents', filter),
     incident: (id) => page(`/incidents${below(id)}`),
     channels: page('/incidents#channels'),
-    enrol: page('/enrol'),
+    enroll: page('/enrol'),
     settings: (section, cluster) => page(`/settings${below(section)}`, { cluster }),
     help: page('/help'),
     docs: (name) => page(`/docs/${name}`),

@@ -32,7 +32,7 @@ export function ClustersSection(props: SectionProps) {
   const { canAddCluster } = useInstallation();
   const selected = clusters.find(({ key }) => key === params.get('cluster')) ?? clusters[0];
   const add = canAddCluster ? (
-    <ButtonLink look="primary" to={paths.enrol}>
+    <ButtonLink look="primary" to={paths.enroll}>
       Add a cluster
     </ButtonLink>
   ) : (

@@ -11,8 +11,8 @@ import { RestartInstructions } from './RestartInstructions.tsx';
 const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
 
 /** Shows the result of an enrollment, the certificate's permissions and the next step. */
-export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollment; endsDemo: boolean }) {
-  const { name, key, product, version, members, grant, mayRead, mayNotRead, mayChange, files } = enrolment;
+export function EnrollmentOutcome({ enrollment, endsDemo }: { enrollment: Enrollment; endsDemo: boolean }) {
+  const { name, key, product, version, members, grant, mayRead, mayNotRead, mayChange, files } = enrollment;
   const heading = useRef<HTMLHeadingElement>(null);
   // Move focus to the heading, because the form that had focus was unmounted.
   useEffect(() => heading.current?.focus(), []);
@@ -49,7 +49,7 @@ export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollme
           </Fact>
         </FactList>
       </div>
-      {[enrolment.warning, enrolment.better].map(
+      {[enrollment.warning, enrollment.better].map(
         (text) =>
           text !== null && (
             <p key={text} className="flex items-baseline gap-2">
@@ -59,11 +59,11 @@ export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollme
           ),
       )}
       <div className="flex flex-col gap-2 rounded-md border border-line bg-surface px-5 py-3.5">
-        {enrolment.restart === null ? (
-          <OverviewRedirect cluster={key} stay={enrolment.warning !== null} endsDemo={endsDemo} />
+        {enrollment.restart === null ? (
+          <OverviewRedirect cluster={key} stay={enrollment.warning !== null} endsDemo={endsDemo} />
         ) : (
           <RestartInstructions title="Restart Rollcall">
-            <UntrustedText text={enrolment.restart} full className="break-words" /> Until then, Rollcall uses
+            <UntrustedText text={enrollment.restart} full className="break-words" /> Until then, Rollcall uses
             the previous configuration.
           </RestartInstructions>
         )}

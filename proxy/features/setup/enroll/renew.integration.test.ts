@@ -20,7 +20,7 @@ const renewed = (more: Partial<RenewRequest> = {}) =>
     pause: async () => {},
     ...more,
   });
-const enrol = async (token: string) => {
+const enrollWith = async (token: string) => {
   const outcome = await here.enroll(token);
   if (!outcome.ok) throw new Error(outcome.error.what);
 };
@@ -40,7 +40,7 @@ describe.each(versionNames)('renewal on the simulated %s', (version) => {
     ['an unrestricted certificate', null],
   ])('replaces %s and keeps its permissions', async (_, projects) => {
     here = await scene(version);
-    await enrol(await here.token(projects));
+    await enrollWith(await here.token(projects));
     const old = pair();
     const settings = here.place.files.get(CONFIG);
     const done = await renewed();
@@ -64,7 +64,7 @@ describe.each(versionNames)('renewal on the simulated %s', (version) => {
 describe.each(versionNames)('renewal on the simulated %s', (version) => {
   it('with a token switches to a restricted certificate; the old one stays trusted', async () => {
     here = await scene(version);
-    await enrol(await here.token(null));
+    await enrollWith(await here.token(null));
     const old = pair();
     expect(await renewed({ token: await here.token([]) })).toMatchObject({
       ok: true,
@@ -79,7 +79,7 @@ describe.each(versionNames)('renewal on the simulated %s', (version) => {
 describe.each(['lxd-5.21', 'lxd-6'] as const)('renewal on the simulated %s', (version) => {
   it('replaces the certificate of an identity and keeps its groups', async () => {
     here = await scene(version);
-    await enrol(await here.identityToken(['viewers']));
+    await enrollWith(await here.identityToken(['viewers']));
     const old = pair();
     expect(await renewed()).toMatchObject({
       ok: true,
@@ -92,7 +92,7 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('renewal on the simulated %s', (ve
 
 it('requires a token if the old certificate is no longer trusted', async () => {
   here = await scene('lxd-5.0');
-  await enrol(await here.token([]));
+  await enrollWith(await here.token([]));
   const old = pair();
   await here.sim.control.refuseCertificate(true);
   expect(await renewed()).toEqual({
@@ -113,7 +113,7 @@ it('requires a token if the old certificate is no longer trusted', async () => {
 
 it("resumes a renewal that failed to install the trusted certificate's files", async () => {
   here = await scene('lxd-5.0');
-  await enrol(await here.token([]));
+  await enrollWith(await here.token([]));
   const old = pair();
   for (const path of [at('prod.crt'), at('prod.key')]) {
     here.place.full.add(path);
@@ -133,7 +133,7 @@ it("resumes a renewal that failed to install the trusted certificate's files", a
 
 it('changes no files if no member responds', async () => {
   here = await scene('lxd-5.0');
-  await enrol(await here.token([]));
+  await enrollWith(await here.token([]));
   const before = new Map(here.place.files);
   for (const { name } of await here.sim.control.members()) await here.sim.control.stop(name);
   expect(await renewed()).toMatchObject({ ok: false, error: { kind: 'server' } });
@@ -142,7 +142,7 @@ it('changes no files if no member responds', async () => {
 
 it('discards a pending key pair that is not trusted', async () => {
   here = await scene('lxd-5.0');
-  await enrol(await here.token([]));
+  await enrollWith(await here.token([]));
   here.place.files.set(at('prod.crt.new'), here.sim.serverCertPem);
   here.place.files.set(at('prod.key.new'), 'no key');
   expect(await renewed()).toMatchObject({ ok: true, value: { by: 'certificate' } });
@@ -154,13 +154,13 @@ it.each([
   ['prod', `${CONFIG} does not exist`],
 ])('reports a missing cluster or configuration file: %s', async (name, what) => {
   here = await scene('lxd-5.0');
-  if (name === 'other') await enrol(await here.token([]));
+  if (name === 'other') await enrollWith(await here.token([]));
   expect(await renewed({ name })).toMatchObject({ ok: false, error: { kind: 'settings', what } });
 });
 
 it('rejects the token of another cluster', async () => {
   here = await scene('lxd-5.0');
-  await enrol(await here.token([]));
+  await enrollWith(await here.token([]));
   const token = Buffer.from(await here.token([]), 'base64')
     .toString()
     .replace(here.sim.serverFingerprint, 'ab'.repeat(32));
@@ -173,7 +173,7 @@ it('rejects the token of another cluster', async () => {
 
 it('renews through a discovered member after the configured one has left', async () => {
   here = await scene('lxd-5.21');
-  await enrol(await here.token([]));
+  await enrollWith(await here.token([]));
   const [current, , former] = here.sim.endpoints;
   here.place.edit(CONFIG, [{ set: ['clusters', 0, 'endpoints'], value: [former] }]);
   await here.sim.control.remove('node-3');

@@ -23,19 +23,19 @@ const DONE: Enrollment = {
 };
 const LATER: Enrollment = { ...DONE, restart: 'It listens elsewhere by now.' };
 
-async function begin(enrol: Enroller['enroll'] | null, endsDemo = true) {
+async function begin(enroll: Enroller['enroll'] | null, endsDemo = true) {
   const drafts: EnrollmentDraft[] = [];
   const takenUp = vi.fn<() => void>();
   const lines: string[] = [];
   const enroller: Enroller | null =
-    enrol === null
+    enroll === null
       ? null
       : {
           configFile: '/etc/rollcall/rollcall.yaml',
           endsDemo,
           enroll(draft) {
             drafts.push(draft);
-            return enrol(draft);
+            return enroll(draft);
           },
           apply: takenUp,
         };

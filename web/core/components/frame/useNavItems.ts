@@ -32,7 +32,7 @@ const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined
 
 const globalItemsOf = (paths: PagePaths) => [
   item('incidents', 'Incidents', 'incidents', paths.incidents()),
-  item('add', 'Add cluster', 'add', paths.enrol),
+  item('add', 'Add cluster', 'add', paths.enroll),
   item('settings', 'Settings', 'settings', paths.settings()),
   item('help', 'Help', 'help', paths.help, /^\/docs(\/|$)/),
 ];

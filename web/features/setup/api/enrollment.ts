@@ -14,7 +14,7 @@ const TIMEOUT_MS = 90_000;
 /** Fails with `not-offered` if enrollment is only available from the CLI. */
 export const enrollmentOfferQuery = () =>
   queryOptions({
-    queryKey: ['enrolment'],
+    queryKey: ['enrollment'],
     queryFn: ({ signal }) => get<EnrollmentOffer>(PATH, signal),
     retry: false,
     staleTime: 0,
@@ -25,7 +25,7 @@ const POLL_INTERVAL_MS = 500;
 /** Polls until the proxy serves the new cluster or starts to require a login. */
 export const servedQuery = (added: string) =>
   queryOptions({
-    queryKey: ['enrolment', 'served', added],
+    queryKey: ['enrollment', 'served', added],
     queryFn: async ({ signal }) => {
       try {
         const { clusters } = await get<ClustersResponse>(apiPaths.clusters(), signal);

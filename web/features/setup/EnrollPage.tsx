@@ -18,7 +18,7 @@ import { enrollCluster, enrollmentOfferQuery } from './api/enrollment.ts';
 import { EnrollmentOutcome } from './EnrollmentOutcome.tsx';
 
 /** Enrolls a cluster with a trust token, which creates its configuration and certificates. */
-export function EnrolPage() {
+export function EnrollPage() {
   usePageTitle('Add a cluster');
   const offer = useQuery(enrollmentOfferQuery());
   const [result, setResult] = useState<Enrollment | null>(null);
@@ -37,7 +37,7 @@ export function EnrolPage() {
       {result === null ? (
         <Steps onDone={setResult} />
       ) : (
-        <EnrollmentOutcome enrolment={result} endsDemo={offer.data.endsDemo} />
+        <EnrollmentOutcome enrollment={result} endsDemo={offer.data.endsDemo} />
       )}
     </main>
   );
@@ -83,7 +83,7 @@ const SERVERS = [
   },
 ];
 
-function Steps({ onDone }: { onDone(enrolment: Enrollment): void }) {
+function Steps({ onDone }: { onDone(enrollment: Enrollment): void }) {
   return (
     <>
       <Panel
@@ -117,7 +117,7 @@ function Steps({ onDone }: { onDone(enrolment: Enrollment): void }) {
   );
 }
 
-function TokenForm({ onDone }: { onDone(enrolment: Enrollment): void }) {
+function TokenForm({ onDone }: { onDone(enrollment: Enrollment): void }) {
   const [token, setToken] = useState('');
   const [name, setName] = useState('');
   const field = useRef<HTMLTextAreaElement>(null);
