@@ -32,7 +32,7 @@ const COMMANDS = {
   check: { programs: [['bin/check/main.ts', ...args]] },
   format: { programs: [['node_modules/oxfmt/bin/oxfmt', ...args]] },
   script: { builds: true, programs: [args], input: true },
-  licences: { programs: [['bin/check/licenses.ts', ...args]] },
+  licenses: { programs: [['bin/check/licenses.ts', ...args]] },
   sbom: { programs: [['packaging/sbom.ts', ...args]] },
   release: { builds: true, bundlesNode: true, programs: [['packaging/release.ts', ...args]] },
   build: { builds: true, programs: [] },

@@ -1,4 +1,4 @@
-/** `npm run licences [LOCKFILE]`: lists the licenses of all dependencies and fails if one is not allowed. */
+/** `npm run licenses [LOCKFILE]`: lists the licenses of all dependencies and fails if one is not allowed. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
