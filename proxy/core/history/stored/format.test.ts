@@ -6,10 +6,15 @@ import * as z from 'zod/mini';
 /** Returns one line for each field, with what a row may contain there. */
 function fieldsOf(schema: z.core.JSONSchema._JSONSchema, path: string): [string, string][] {
   if (typeof schema === 'boolean') return [[path, 'any']];
-  const { properties, required = [], items, anyOf, oneOf, additionalProperties, type } = schema;
+  const { properties, required = [], items, prefixItems, anyOf, oneOf, additionalProperties, type } = schema;
   const variants = anyOf ?? oneOf;
   const values = schema.enum ?? (schema.const === undefined ? undefined : [schema.const]);
   if (variants) return variants.flatMap((each) => fieldsOf(each, path));
+  if (prefixItems)
+    return [
+      ...prefixItems.flatMap((each, index) => fieldsOf(each, `${path}[${index}]`)),
+      ...(items ? [items].flat().flatMap((each) => fieldsOf(each, `${path}[...]`)) : []),
+    ];
   if (items) return [items].flat().flatMap((each) => fieldsOf(each, `${path}[]`));
   if (type !== 'object') return [[path, values?.join(' ') ?? String(type ?? 'any')]];
   return [
@@ -19,6 +24,15 @@ function fieldsOf(schema: z.core.JSONSchema._JSONSchema, path: string): [string,
     ...(additionalProperties ? fieldsOf(additionalProperties, `${path}.*`) : []),
   ];
 }
+
+test('a longer tuple changes the description of a format', () => {
+  const describe = (schema: z.ZodMiniType) => fieldsOf(z.toJSONSchema(schema), 'Row');
+  expect(describe(z.tuple([z.string(), z.number()]))).toEqual([
+    ['Row[0]', 'string'],
+    ['Row[1]', 'number'],
+  ]);
+  expect(describe(z.tuple([z.string()]))).toEqual([['Row[0]', 'string']]);
+});
 
 // Old rows must stay readable. Update the snapshot only for a new optional field or a new value.
 test('the stored format changes only on purpose', async () => {
