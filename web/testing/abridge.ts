@@ -2,8 +2,7 @@
 
 import { diffArrays } from 'diff';
 
-/** A section that `isKnown` is written down in another transcript. */
-export type Section = { title: string; lines: readonly string[]; isKnown?: boolean };
+export type Section = { title: string; lines: readonly string[] };
 
 const CUE_LENGTH = 48;
 
@@ -39,15 +38,15 @@ const withDistinctTitles = (sections: readonly Section[]): Section[] =>
 
 export function abridge(views: readonly Section[]): string {
   const sections = withDistinctTitles(views);
-  const texts = sections.map(({ title, lines, isKnown }, index) => {
-    if (isKnown) return `## ${title}`;
+  const texts = sections.map(({ title, lines }, index) => {
     const earlier = sections.slice(0, index);
     const twin = earlier.find((each) => each.lines.join('\n') === lines.join('\n'));
     if (twin) return `## ${title}\nThe same as "${twin.title}".`;
-    // The view is written out unless its differences are shorter.
-    const [shortest = lines] = [lines, ...earlier.map((each) => differences(each, lines))].toSorted(
-      (a, b) => a.length - b.length,
-    );
+    // A view that differs more than this is easier to read in full.
+    const [shortest = lines] = earlier
+      .map((each) => differences(each, lines))
+      .filter(({ length }) => length <= lines.length / 2)
+      .toSorted((a, b) => a.length - b.length);
     return [`## ${title}`, ...shortest].join('\n');
   });
   return `${texts.join('\n\n')}\n`;

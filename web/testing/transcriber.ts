@@ -179,16 +179,16 @@ export function createTranscriber(): Transcriber {
       reading.faults.push(...[...new Set(all)].map((fault) => `${place}: ${fault}`));
       links.push(...pages);
     };
-    const write = async (title: string, isKnown = false): Promise<void> => {
+    const write = async (title: string): Promise<void> => {
       await app.expandAll();
       if (!view.isUnwritten)
-        reading.sections.push({ title, isKnown, lines: linesOfPage(view.isFrame ?? false).map(stable) });
+        reading.sections.push({ title, lines: linesOfPage(view.isFrame ?? false).map(stable) });
       await check(title);
     };
 
     try {
       isFirstOfItsKind(destinationOf(path, app.routes));
-      await write(`${moment}: ${decodeURIComponent(path)}`, steps.length > 0);
+      await write(`${moment}: ${decodeURIComponent(path)}`);
       for (const group of steps) {
         const before = location.href;
         for (const step of group)
