@@ -7,6 +7,7 @@ import type { Instance } from '#core/wire/instance.ts';
 import type { MemberMetrics } from '#core/wire/member-metrics.ts';
 import { instanceLabel } from '../instances/instance.ts';
 import { nameList } from '../problems/phrases.ts';
+import { parseByteSize } from '../resources/byte-size.ts';
 import { isTrue, isVirtualMachine } from './instance.ts';
 import type {
   MemoryShortfall,
@@ -19,13 +20,6 @@ import type {
 } from './types.ts';
 
 const VM_DEFAULT_BYTES = 1024 ** 3;
-
-const UNITS: ReadonlyMap<string, number> = new Map([
-  ['', 1],
-  ['B', 1],
-  ...['kB', 'MB', 'GB', 'TB', 'PB', 'EB'].map((unit, index) => [unit, 1000 ** (index + 1)] as const),
-  ...['KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'].map((unit, index) => [unit, 1024 ** (index + 1)] as const),
-]);
 
 export type SizedInstance = Pick<PlacementInstance, 'type' | 'expanded_config' | 'memoryUsageBytes'>;
 
@@ -55,12 +49,12 @@ type MemoryNeed = { bytes: number; basis: 'limit' | 'default' | 'usage' };
  * limit is relative to `hostBytes`. Returns null if the size is unknown.
  */
 export function memoryNeedOf(instance: SizedInstance, hostBytes: number | null): MemoryNeed | null {
-  const [, amount, unit = ''] =
-    /^([\d.]+)\s*(\S*)$/.exec(instance.expanded_config['limits.memory'] ?? '') ?? [];
-  if (unit === '%')
-    return hostBytes === null ? null : { bytes: Number(amount) * (hostBytes / 100), basis: 'limit' };
-  const factor = UNITS.get(unit);
-  if (amount !== undefined && factor !== undefined) return { bytes: Number(amount) * factor, basis: 'limit' };
+  const limit = instance.expanded_config['limits.memory'] ?? '';
+  const [, percent] = /^([\d.]+)\s*%$/.exec(limit) ?? [];
+  if (percent !== undefined)
+    return hostBytes === null ? null : { bytes: Number(percent) * (hostBytes / 100), basis: 'limit' };
+  const bytes = parseByteSize(limit);
+  if (bytes !== undefined) return { bytes, basis: 'limit' };
   if (isVirtualMachine(instance)) return { bytes: VM_DEFAULT_BYTES, basis: 'default' };
   return instance.memoryUsageBytes === undefined
     ? null
