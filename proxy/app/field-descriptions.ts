@@ -4,6 +4,7 @@
  */
 
 import * as z from 'zod/mini';
+import { SERIES_NAMES, USAGE_SERIES } from '#core/wire/usage-series.ts';
 import { Account, AccountProblem, InstanceGroup, NextStep } from '../core/wire/account.ts';
 import { Silence } from '../core/wire/alerts.ts';
 import { Assessment, BriefingItem } from '../core/wire/briefing.ts';
@@ -257,17 +258,19 @@ export function registerFieldDescriptions(): void {
     unknown: 'The instances whose `user.*` keys this process does not know. They may match too.',
   });
   describeFields(InstanceUsage, {
-    cpuCores:
-      'The mean number of busy cores since the previous reading. Null for the first reading after a start ' +
-      "or move, and if the server reports none, as without a VM's agent or on Incus 7 with cgroup v1.",
-    memoryBytes: 'Includes tmpfs and shared memory, but no reclaimable caches. Null if not reported.',
+    ...Object.fromEntries(SERIES_NAMES.map((name) => [name, USAGE_SERIES[name].description])),
+    sizeAtMs: 'When `sizeBytes` was read, if that was before `observedAtMs`. Set only on live readings.',
+    isOnZfs: 'Set for a container whose disk I/O ZFS hides. Set only on live readings.',
     meanOverMs: 'Set if the figures are means over this time from `observedAtMs`, as in older history.',
-    disks: 'The writable file systems, root disk first. Set only on live readings, with `member`.',
+    disks:
+      'The writable file systems, root disk first. Set only on live readings, with `member`. With `pool`, the figures are those of that whole pool.',
   });
   describeFields(InstanceUsageResponse, {
     value:
       'The running instances that have a recent reading. Null if no member has one: `part.status` is then ' +
-      '`refused` (no permission) or `pending` (nothing read or recorded).',
+      '`refused` (no permission) or `pending` (nothing read or recorded). A series other than CPU and memory is omitted if it is unknown.',
+    stopped: 'The stopped instances whose size is known.',
+    unsizedPools: 'The pools that report no sizes of containers. Set only on live responses.',
   });
   describeFields(InstanceSeries, {
     stepMs: '1 min for `hour`, 5 min for `day`, otherwise 1 h. It can be longer for older usage.',
@@ -275,6 +278,7 @@ export function registerFieldDescriptions(): void {
     memoryMaxBytes:
       'The highest reading of each step. Null where a version up to 1.6 has kept only the mean.',
     memoryLimitBytes: 'The lowest `limits.memory` of each step. Null without a limit or a reading.',
+    totals: 'The bytes behind each rate, in the part of the range in which it was measured.',
   });
   describeFields(Series, {
     stepMs:

@@ -70,6 +70,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
         memoryBytes: [],
         memoryMaxBytes: [],
         memoryLimitBytes: [],
+        totals: {},
       }),
     series: () => told(undefined),
     trends: (_members, atMs) =>

@@ -13,6 +13,7 @@ import type { Note } from '../wire/history.ts';
 import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { Role } from '../wire/session.ts';
+import type { FigureValues } from '../wire/usage-series.ts';
 import type { StoredChange } from './stored/change.ts';
 import type { StoredOccurrence } from './stored/occurrence.ts';
 import type { UnreadableRow } from './stored/read.ts';
@@ -62,24 +63,29 @@ export type Sample = {
   max: number;
 };
 
-/** The usage of one instance in the minute from `atMs`. */
-export type UsageSample = InstanceRef & {
-  /** Set for a mean over 5 minutes or an hour instead. */
-  stepMs?: number;
-  member: string;
-  atMs: number;
-  cpuCores: number | null;
-  memoryBytes: number | null;
-  memoryTotalBytes: number | null;
-  /** Omitted if the step has only one reading, or if a version up to 1.6 has summarized it. Use `peakOf` to read it. */
-  memoryPeak?: MemoryPeak;
-};
+/** The usage of one instance in the minute from `atMs`. A stopped instance has only a size. */
+export type UsageSample = InstanceRef &
+  FigureValues & {
+    /** Set for a mean over 5 minutes or an hour instead. */
+    stepMs?: number;
+    member: string;
+    atMs: number;
+    cpuCores: number | null;
+    memoryBytes: number | null;
+    memoryTotalBytes: number | null;
+    /** Omitted if the step has only one reading, or if a version up to 1.6 has summarized it. Use `peakOf` to read it. */
+    memoryPeak?: MemoryPeak;
+  };
 
 /** The highest reading of a step. `atMs` is the start of its minute. */
 export type MemoryPeak = { bytes: number; atMs: number };
 
 /** The mean usage of one instance in the `stepMs` from `atMs`. */
-export type UsagePoint = UsageSample & { stepMs: number };
+export type UsagePoint = UsageSample & {
+  stepMs: number;
+  /** Set if the instance ran for only a part of the step. The means are those of that part. */
+  runningMs?: number;
+};
 
 export type UsageQuery = {
   cluster: string;

@@ -1,4 +1,4 @@
-/** Data that takes one request per instance. It is not stored in history. */
+/** Data that takes one request per instance. History stores only the size, with the usage. */
 
 import * as z from 'zod/mini';
 
@@ -21,6 +21,10 @@ export type SnapshotSummary = z.infer<typeof SnapshotSummary>;
 
 export const Inspection = z.object({
   addresses: z.optional(CurrentAddresses),
+  /** The guest's names for each of the instance's NICs. */
+  nics: z.optional(z.array(z.readonly(z.array(z.string())))),
+  /** What the root disk holds. `bytes` is null if the pool does not measure it. */
+  size: z.optional(z.object({ bytes: z.nullable(z.number()), observedAtMs: z.number() })),
   snapshots: z.optional(z.object({ lastAtMs: z.nullable(z.number()), observedAtMs: z.number() })),
   snapshotsTimedOut: z.optional(z.literal(true)),
 });

@@ -1,27 +1,52 @@
-/** CPU and memory usage of instances, read from each member's `/1.0/metrics`. */
+/** The usage of instances, read from each member's `/1.0/metrics`. `usage-series.ts` declares the series. */
 
 import * as z from 'zod/mini';
 import { InstanceRef } from './instance-problem.ts';
 import { PartState } from './snapshot.ts';
+import { figureSeriesSchema } from './usage-series.ts';
+
+const Figures = figureSeriesSchema(z.number());
 
 export const InstanceUsage = z.extend(InstanceRef, {
   member: z.string(),
   observedAtMs: z.number(),
   cpuCores: z.nullable(z.number()),
   memoryBytes: z.nullable(z.number()),
-  /** The memory available to the instance: its limit, or the host's memory if it has none. */
   memoryTotalBytes: z.nullable(z.number()),
+  ...Figures.shape,
+  sizeAtMs: z.exactOptional(z.number()),
+  isOnZfs: z.exactOptional(z.literal(true)),
   meanOverMs: z.exactOptional(z.number()),
   disks: z.exactOptional(
-    z.array(z.object({ path: z.string(), totalBytes: z.number(), availableBytes: z.number() })),
+    z.array(
+      z.object({
+        path: z.string(),
+        totalBytes: z.number(),
+        availableBytes: z.number(),
+        pool: z.exactOptional(z.string()),
+      }),
+    ),
   ),
   /** What the metrics do not show, as for a VM without an agent. Set only on live readings. */
   unmonitored: z.exactOptional(z.array(z.enum(['memory', 'disk', 'oom']))),
 });
 export type InstanceUsage = z.infer<typeof InstanceUsage>;
 
+/** A pool that does not measure its containers. */
+export const UnsizedPool = z.object({ name: z.string(), driver: z.string() });
+export type UnsizedPool = z.infer<typeof UnsizedPool>;
+
+const SIZES = {
+  stopped: z.exactOptional(z.array(InstanceUsage)),
+  unsizedPools: z.exactOptional(z.array(UnsizedPool)),
+};
+
 /** Response to `GET /api/clusters/:cluster/instance-usage`. If only some members lack a reading, `part.failure` is set. */
-export const InstanceUsageResponse = z.object({ part: PartState, value: z.nullable(z.array(InstanceUsage)) });
+export const InstanceUsageResponse = z.object({
+  part: PartState,
+  value: z.nullable(z.array(InstanceUsage)),
+  ...SIZES,
+});
 export type InstanceUsageResponse = z.infer<typeof InstanceUsageResponse>;
 
 /** The latest readings of one member, as shared between proxies. `everyMs` is the poll interval. */
@@ -29,6 +54,7 @@ export const MemberUsage = z.object({
   part: PartState,
   everyMs: z.number(),
   instances: z.array(InstanceUsage),
+  ...SIZES,
 });
 export type MemberUsage = z.infer<typeof MemberUsage>;
 
@@ -46,5 +72,7 @@ export const InstanceSeries = z.object({
   memoryBytes: Column,
   memoryMaxBytes: Column,
   memoryLimitBytes: Column,
+  ...figureSeriesSchema(Column).shape,
+  totals: Figures,
 });
 export type InstanceSeries = z.infer<typeof InstanceSeries>;

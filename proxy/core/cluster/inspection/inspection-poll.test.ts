@@ -29,6 +29,8 @@ const network = {
   lo: { addresses: withScope('local', '127.0.0.1') },
 };
 
+const disk = { data: { usage: 900 }, main: { usage: 4096 } };
+
 function setUp(...list: MonitoredInstance[]) {
   let nowMs = NOW_MS;
   const server = {
@@ -53,7 +55,7 @@ function setUp(...list: MonitoredInstance[]) {
           server.measured.push(path);
           if (server.measuringMs > deadlineMs) return err({ kind: 'timeout', message: 'no response' });
           const atMs = times[Number(/\/snap(\d+)/.exec(path)?.[1])];
-          metadata = atMs === undefined ? { network } : { created_at: new Date(atMs) };
+          metadata = atMs === undefined ? { network, disk } : { created_at: new Date(atMs) };
         }
         return ok({
           status: 200,
@@ -254,4 +256,13 @@ it('lists global addresses, also on other proxies, until the instance stops', as
     observedAtMs: NOW_MS + MINUTE_MS,
   });
   expect(details.inspections.present(db({}, { status: 'Stopped' }))).not.toHaveProperty('currentAddresses');
+});
+
+it("reads the size of a stopped instance's root disk four times a day", async () => {
+  const placement = { rootPool: 'local', devices: [{ name: 'data', type: 'disk' }] };
+  const stopped = { ...instance('old', 'node-1', { status: 'Stopped' }), placement };
+  const { details, measured, run } = setUp(stopped);
+  await run(23 * 60);
+  expect(measured('state')).toHaveLength(4);
+  expect(details.inspections.get(stopped).size?.bytes).toBe(4096);
 });

@@ -1,4 +1,4 @@
-/** The latest addresses and snapshot times of the instances. */
+/** The latest addresses, sizes and snapshot times of the instances. */
 
 import { instanceId } from '#core/domain/instances/instance.ts';
 import type { Inspection } from '#core/wire/inspection.ts';

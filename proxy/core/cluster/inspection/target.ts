@@ -1,9 +1,10 @@
 /** Tracks what has been read about one instance, and when to read it again. */
 
 import type { CronParser } from '#core/domain/cron.ts';
+import { nicsAmong } from '#core/domain/resources/own-devices.ts';
 import { SCHEDULE_SLACK_MS } from '#core/domain/server-timings.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
-import type { AddressReading } from '#core/lxd/read/inspection.ts';
+import type { AddressReading, StateReading } from '#core/lxd/read/inspection.ts';
 import type { Inspection } from '#core/wire/inspection.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { allowedAgeMs, expiryMsOf, gapMsOf, isScheduleActive, isStarted } from './snapshot-policy.ts';
@@ -14,10 +15,13 @@ export const SETTLE_MS = 5 * SECOND_MS;
 export const MAX_SNAPSHOT_MS = HOUR_MS;
 const BOOT = { lastsMs: 2 * MINUTE_MS, everyMs: 20 * SECOND_MS } as const;
 const ADDRESSES_EVERY_MS = 10 * MINUTE_MS;
+/** The disk of a stopped instance changes only if it is restored, rebuilt or written to from the host. */
+const STOPPED_SIZE = { everyMs: 6 * HOUR_MS, retryMs: HOUR_MS } as const;
 export const RETRY_MS = MINUTE_MS;
 const MAX_BACKOFF_MS = 4 * HOUR_MS;
 
-export type Part = 'addresses' | 'snapshots';
+/** `size` is the state of a stopped instance. That of a started one is read for its `addresses`. */
+export type Part = 'addresses' | 'snapshots' | 'size';
 export type NewestSnapshot = { name: string; createdAtMs: number };
 
 export type Target = Inspection & {
@@ -28,6 +32,7 @@ export type Target = Inspection & {
   isHostSide?: boolean;
   addressesDueMs: number;
   snapshotsDueMs: number;
+  sizeDueMs: number;
   /** Set after a read that strained the server. No event or restart brings the next read forward. */
   backoffs: Partial<Record<Part, { delayMs: number; untilMs: number }>>;
   /** The newest snapshot when it was last read. */
@@ -53,7 +58,10 @@ export const createTarget = (
   gapMs: gapMsOf(instance, parser),
   addresses: undefined,
   snapshots: undefined,
+  nics: undefined,
+  size: undefined,
   addressesDueMs: nowMs + SETTLE_MS,
+  sizeDueMs: nowMs + SETTLE_MS,
   snapshotsDueMs: instance.snapshotPolicy ? nowMs + SETTLE_MS : Infinity,
   backoffs: {},
   newest: null,
@@ -77,6 +85,12 @@ export function applyInstance(
   if (!isStarted(before) || before.lastUsedAtMs !== instance.lastUsedAtMs) {
     target.addresses = undefined;
     target.addressesDueMs = nowMs + SETTLE_MS;
+  }
+  // A job is usually deleted soon after it has stopped, and then needs no request.
+  if (isStarted(before)) target.sizeDueMs = nowMs + RETRY_MS;
+  if (before.placement?.rootPool !== instance.placement?.rootPool && before.placement && instance.placement) {
+    target.size = undefined;
+    target.sizeDueMs = nowMs + SETTLE_MS;
   }
   const [was, is] = [before.snapshotPolicy, instance.snapshotPolicy];
   const isNewPolicy =
@@ -125,6 +139,22 @@ export function applyAddresses(target: Target, reading: AddressReading | null, n
   target.isHostSide = target.instance.type === 'virtual-machine' && reading?.hasProcesses === false;
   const usualMs = reading === null ? RETRY_MS : ADDRESSES_EVERY_MS;
   target.addressesDueMs = nowMs + (isBooting(target, nowMs) ? BOOT.everyMs : usualMs);
+}
+
+/** `reading` is null if the request failed. The last size then stays, until it is older than that of a stopped instance may be. */
+export function applyDevices(target: Target, reading: StateReading | null, nowMs: number): void {
+  const { instance } = target;
+  if (!isStarted(instance))
+    target.sizeDueMs = nowMs + (reading === null ? STOPPED_SIZE.retryMs : STOPPED_SIZE.everyMs);
+  if (reading === null || instance.placement === undefined) {
+    if (nowMs - (target.size?.observedAtMs ?? nowMs) > STOPPED_SIZE.everyMs) target.size = undefined;
+    return;
+  }
+  // The placement lists every device but the root disk.
+  const others = new Set(instance.placement.devices?.map(({ name }) => name));
+  const [, bytes = null] = [...reading.diskBytes].find(([device]) => !others.has(device)) ?? [];
+  target.size = { bytes, observedAtMs: nowMs };
+  target.nics = nicsAmong(reading.interfaces, instance);
 }
 
 /** `isBusy` means that the member is taking a snapshot, which it lists even if it discards it later. */

@@ -1,4 +1,4 @@
-/** Polls each member for the CPU and memory usage of its instances. */
+/** Polls each member for the usage of its instances. */
 
 import { metricsMeasurePools } from '#core/domain/server-behavior.ts';
 import { FIRST_METRICS_MS } from '#core/domain/server-timings.ts';

@@ -8,6 +8,7 @@ import type { StoragePool } from '#core/wire/detail.ts';
 import type { MemberMetrics, PoolSpace } from '#core/wire/member-metrics.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { volumesOn } from './instance-disks.ts';
+import { driverOf, sharesFileSystem } from './instance-sizes.ts';
 import { type MemberCounters, WITH_PROCESSES, usedBytes } from './instance-usage.ts';
 
 /** Returns the counters of a member's running instances, or undefined if some may be missing. */
@@ -52,9 +53,7 @@ export function withInstanceFigures(
   pools: readonly StoragePool[] | null,
 ): MemberMetrics {
   const withReserve = (space: PoolSpace): PoolSpace => {
-    // Only with these drivers do the containers share the pool's file system.
-    const driver = pools?.find(({ name }) => name === space.name)?.driver;
-    if (driver !== 'dir' && driver !== 'btrfs') return space;
+    if (!sharesFileSystem(driverOf(space.name, pools))) return space;
     const volumes = (listed ?? []).flatMap((each) =>
       volumesOn(space.name, each, reading.counters.get(instanceId(each))),
     );

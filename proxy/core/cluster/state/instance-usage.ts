@@ -1,4 +1,4 @@
-/** The latest CPU and memory readings of instances, by member. */
+/** The latest usage readings of instances, by member. */
 
 import { compareInstances, instanceId } from '#core/domain/instances/instance.ts';
 import { type Disk, usableBytesOf } from '#core/domain/resources/file-systems.ts';
@@ -6,13 +6,16 @@ import { DISTINCT_METRICS_MS } from '#core/domain/server-timings.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import type { Result } from '#core/util/result.ts';
 import type { StoragePool } from '#core/wire/detail.ts';
+import type { Inspection } from '#core/wire/inspection.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '#core/wire/instance-usage.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { Failure, PartState } from '#core/wire/snapshot.ts';
 import { disksOf, withWritableDisks } from './instance-disks.ts';
+import { sizeOf, unsizedPoolsOf } from './instance-sizes.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';
+import { figuresOf, hasIoHiddenByZfs } from './usage-figures.ts';
 
 /** A reading is stale after this many poll intervals. */
 const FRESH_INTERVALS = 1.5;
@@ -21,6 +24,9 @@ const MAX_RATE_INTERVALS = 3;
 export const WITH_PROCESSES: ReadonlySet<string> = new Set(['Running', 'Frozen', 'Ready']);
 
 const NONE: readonly never[] = [];
+const NOT_RUNNING = { cpuCores: null, memoryBytes: null, memoryTotalBytes: null };
+
+const isStopped = ({ status }: MonitoredInstance): boolean => status === 'Stopped';
 
 export type SharedUsage = { kind: 'usage'; member: string; value: MemberUsage };
 
@@ -38,6 +44,8 @@ export type InstanceUsageState = {
   freshMembers(nowMs: number): string[];
   /** Returns the fresh readings of these members, without instances that have since stopped or moved. */
   readings(members: readonly string[], nowMs: number): InstanceUsage[];
+  /** Returns the sizes of the instances of these members that are not running. */
+  stopped(members: readonly string[], nowMs: number): InstanceUsage[];
   /**
    * Returns the member's latest readings, without the instances that it lists as not running. The array stays the same
    * until either changes.
@@ -74,6 +82,7 @@ export const OOM_RETENTION_MS = 15 * 60_000;
 export function createInstanceUsage(
   listed: () => readonly MonitoredInstance[] | null,
   pools: () => readonly StoragePool[] | null,
+  inspectionOf: (instance: InstanceRef) => Inspection = () => ({}),
 ): InstanceUsageState {
   const byMember = new Map<string, MemberUsage>();
   /** Stored per member, because counters start again when an instance moves. */
@@ -112,6 +121,28 @@ export function createInstanceUsage(
     return [...running, ...unlisted];
   };
 
+  const stopped: InstanceUsageState['stopped'] = (members, nowMs) =>
+    members.flatMap((member) => {
+      const usage = byMember.get(member);
+      if (usage?.stopped === undefined || !isFresh(usage, nowMs)) return [];
+      const ids = new Set(listedOn(member).filter(isStopped).map(instanceId));
+      return usage.stopped.filter((each) => ids.has(instanceId(each)));
+    });
+
+  const sizesOn = (member: string, nowMs: number): Pick<MemberUsage, 'stopped' | 'unsizedPools'> => {
+    const sized = listedOn(member)
+      .filter(isStopped)
+      .flatMap((instance) => {
+        const { project, name } = instance;
+        const size = sizeOf(instance, undefined, inspectionOf(instance), pools());
+        return size.sizeBytes === undefined
+          ? []
+          : { project, name, member, observedAtMs: nowMs, ...NOT_RUNNING, ...size };
+      });
+    const unsizedPools = unsizedPoolsOf(listedOn(member), inspectionOf, pools());
+    return { ...(sized.length > 0 && { stopped: sized }), ...(unsizedPools.length > 0 && { unsizedPools }) };
+  };
+
   const hasNewKills = (
     now: InstanceCounters,
     before: InstanceCounters | undefined,
@@ -138,8 +169,9 @@ export function createInstanceUsage(
     const counters = new Map<string, InstanceCounters>();
     baselines.set(member, { atMs: nowMs, sinceMs: recent?.sinceMs ?? nowMs, counters, hasAllProjects });
     const instances = new Map(listedOn(member).map((each) => [instanceId(each), each]));
-    return all.map((reported) => {
-      const instance = instances.get(instanceId(reported));
+    return all.map((read) => {
+      const instance = instances.get(instanceId(read));
+      const reported = instance?.lastUsedAtMs ? { ...read, startedAtMs: instance.lastUsedAtMs } : read;
       const current = instance ? withWritableDisks(reported, instance, pools()) : reported;
       const { project, name, cpuSeconds, memoryTotalBytes, memoryAvailableBytes } = current;
       const key = instanceId(current);
@@ -147,7 +179,10 @@ export function createInstanceUsage(
       counters.set(key, current);
       if (recent !== undefined && hasNewKills(current, before, recent.atMs))
         oomKills.set(key, [...(oomKills.get(key) ?? []), nowMs]);
-      const disks = disksOf(current);
+      const disks = disksOf(current, instance, pools());
+      const inspection = inspectionOf(current);
+      const size = instance ? sizeOf(instance, reported.rootDisk, inspection, pools()) : {};
+      const previous = hasRate && before ? { counters: before, elapsedMs } : undefined;
       const unmonitored = unmonitoredOf(current, instance);
       return {
         project,
@@ -157,6 +192,9 @@ export function createInstanceUsage(
         cpuCores: hasRate ? coresBetween(before?.cpuSeconds ?? null, cpuSeconds, elapsedMs) : null,
         memoryBytes: usedBytes(memoryTotalBytes, memoryAvailableBytes),
         memoryTotalBytes,
+        ...figuresOf({ counters: reported, previous, instance, inspection, sizeBytes: size.sizeBytes }),
+        ...size,
+        ...(hasIoHiddenByZfs(reported) && { isOnZfs: true }),
         ...(disks.length > 0 && { disks }),
         ...(unmonitored.length > 0 && { unmonitored }),
       };
@@ -174,7 +212,7 @@ export function createInstanceUsage(
         ? succeededAt(nowMs)
         : failedAt(byMember.get(member)?.part ?? PENDING, response.error, nowMs);
       const instances = response.ok ? toReadings(member, response.value, everyMs, nowMs, hasAllProjects) : [];
-      byMember.set(member, { part, everyMs, instances });
+      byMember.set(member, { part, everyMs, instances, ...(response.ok && sizesOn(member, nowMs)) });
     },
     list(nowMs, member) {
       const all = [...byMember].filter(
@@ -191,14 +229,21 @@ export function createInstanceUsage(
       const observedAtMs = Math.max(...fresh.map(([, { part }]) => part.observedAtMs ?? 0));
       const names = fresh.map(([name]) => name);
       const value = readings(names, nowMs).toSorted(compareInstances);
+      const sizes = stopped(names, nowMs).toSorted(compareInstances);
+      const unsized = new Map(
+        fresh.flatMap(([, usage]) => usage.unsizedPools ?? []).map((each) => [each.name, each]),
+      );
       return {
         part: succeededAt(observedAtMs, others[0]?.failure),
         // The list of a whole cluster can be long, and no page shows its disks.
         value: member === undefined ? value.map(({ disks: _disks, ...each }) => each) : value,
+        ...(sizes.length > 0 && { stopped: sizes }),
+        ...(unsized.size > 0 && { unsizedPools: [...unsized.values()] }),
       };
     },
     freshMembers: (nowMs) => [...byMember].flatMap(([name, usage]) => (isFresh(usage, nowMs) ? [name] : [])),
     readings,
+    stopped,
     ongoing(member) {
       const [usage, instances] = [byMember.get(member), listedOn(member)];
       if (usage === undefined) return NONE;

@@ -108,8 +108,8 @@ export function createMemberDetails(): MemberDetails {
   const latencyTrackers = new Map<string, LatencyTracker>();
   const probedAtMs = new Map<string, number>();
   const instances = createInstances();
-  const usage = createInstanceUsage(instances.list, () => pools);
   const inspections = createInspections();
+  const usage = createInstanceUsage(instances.list, () => pools, inspections.get);
   let pools: StoragePool[] | null = null;
   let placement: PlacementSettings | null = null;
   /** The member list as of the last change to a name, a URL or the membership. */

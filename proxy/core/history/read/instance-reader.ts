@@ -22,7 +22,7 @@ import { type NamedPeriod, namedPeriods, readInstanceNames, readLastNames } from
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
 import { lastSeenAt } from './last-seen.ts';
 import { type LimitedUsagePoint, withMemoryLimits } from './memory-limits.ts';
-import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage.ts';
+import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf, wasRunning } from './past-usage.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
 import { stopIfAborted, unwrap } from './store-reads.ts';
@@ -278,9 +278,9 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         return usageResponseOf(isPending ? await at(atMs - MINUTE_MS) : points);
       }),
     instanceUsage: (instance, fromMs, toMs) =>
-      read((unreadable) => usageOf(instance, { fromMs, toMs }, unreadable)),
+      read(async (unreadable) => (await usageOf(instance, { fromMs, toMs }, unreadable)).filter(wasRunning)),
     usageOnMember: (member, fromMs, toMs) =>
-      read((unreadable) => readUsage({ member, fromMs, toMs }, unreadable)),
+      read(async (unreadable) => (await readUsage({ member, fromMs, toMs }, unreadable)).filter(wasRunning)),
     instanceSeries: (instance, range, atMs) =>
       read(async (unreadable) => {
         const whole = { fromMs: atMs - INSTANCE_RANGES[range].lengthMs, toMs: atMs + 1 };

@@ -3,8 +3,14 @@
 import { instanceKey } from '#core/domain/instances/instance-events.ts';
 import { compareInstances } from '#core/domain/instances/instance.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
-import type { InstanceSeries, InstanceUsageResponse } from '#core/wire/instance-usage.ts';
+import type { InstanceSeries, InstanceUsage, InstanceUsageResponse } from '#core/wire/instance-usage.ts';
 import type { SeriesRange } from '#core/wire/series.ts';
+import {
+  type FigureSeriesName,
+  SERIES_NAMES,
+  USAGE_SERIES,
+  byFigureSeries,
+} from '#core/wire/usage-series.ts';
 import type { MemoryPeak, Steps, UsagePoint } from '../store.ts';
 import type { LimitedUsagePoint } from './memory-limits.ts';
 import { coveringSteps, meansOf, peaksOf } from './steps.ts';
@@ -19,6 +25,10 @@ export const INSTANCE_RANGES = {
 /** Null if the point has no memory reading, or only a mean. */
 export const peakOf = ({ atMs, stepMs, memoryBytes, memoryPeak }: UsagePoint): MemoryPeak | null =>
   memoryPeak ?? (stepMs === MINUTE_MS && memoryBytes !== null ? { bytes: memoryBytes, atMs } : null);
+
+/** A stopped instance has only a size. */
+export const wasRunning = (point: UsagePoint): boolean =>
+  SERIES_NAMES.some((name) => USAGE_SERIES[name].source !== 'volume' && typeof point[name] === 'number');
 
 const lowestLimitOf = ({ memoryLimits = [] }: LimitedUsagePoint): number =>
   Math.min(...memoryLimits.map(({ bytes }) => bytes));
@@ -39,21 +49,41 @@ export function memoryColumnsOf(steps: Steps, points: readonly LimitedUsagePoint
   };
 }
 
+const readingOf = ({
+  atMs,
+  stepMs,
+  memoryPeak: _peak,
+  runningMs: _running,
+  ...usage
+}: UsagePoint): InstanceUsage => ({
+  ...usage,
+  observedAtMs: atMs,
+  ...(stepMs > MINUTE_MS && { meanOverMs: stepMs }),
+});
+
 /** `points` are those of one step. An instance that moved during the step is listed with its later member. */
 export function usageResponseOf(points: readonly UsagePoint[]): InstanceUsageResponse {
-  const byInstance = new Map(points.map((point) => [instanceKey(point), point]));
-  const value = Array.from(byInstance.values(), ({ atMs, stepMs, memoryPeak: _peak, ...usage }) => ({
-    ...usage,
-    observedAtMs: atMs,
-    ...(stepMs > MINUTE_MS && { meanOverMs: stepMs }),
-  })).toSorted(compareInstances);
-  const observedAtMs = value[0]?.observedAtMs ?? null;
+  const runningLast = points.toSorted((a, b) => Number(wasRunning(a)) - Number(wasRunning(b)));
+  const all = [...new Map(runningLast.map((point) => [instanceKey(point), point])).values()].toSorted(
+    compareInstances,
+  );
+  const { running = [], stopped = [] } = Object.groupBy(all, (point) =>
+    wasRunning(point) ? 'running' : 'stopped',
+  );
+  const observedAtMs = all[0]?.atMs ?? null;
   const status = observedAtMs === null ? 'pending' : 'ok';
   return {
     part: { status, failure: null, observedAtMs, failingSinceMs: null },
-    value: observedAtMs === null ? null : value,
+    value: observedAtMs === null ? null : running.map(readingOf),
+    ...(stopped.length > 0 && { stopped: stopped.map(readingOf) }),
   };
 }
+
+/** The amount behind a rate, in the time in which it was measured. */
+const totalOf = (name: FigureSeriesName, points: readonly UsagePoint[]): number =>
+  Math.round(
+    points.reduce((sum, point) => sum + ((point[name] ?? 0) * (point.runningMs ?? point.stepMs)) / 1000, 0),
+  );
 
 /** Uses a coarser step than the range's own if that is all that is still stored. */
 export function instanceSeriesOf(
@@ -67,6 +97,8 @@ export function instanceSeriesOf(
   const fromMs = atMs - lengthMs + (stepMs === finestMs ? stepMs : 0);
   const steps = coveringSteps({ fromMs, toMs: atMs + 1 }, stepMs);
   const { means, peaks, limits } = memoryColumnsOf(steps, points);
+  const shown = points.filter((point) => point.atMs >= steps.fromMs);
+  const isMeasured = (name: FigureSeriesName): boolean => shown.some((point) => point[name] !== undefined);
   return {
     nowMs: atMs,
     stepMs,
@@ -75,5 +107,11 @@ export function instanceSeriesOf(
     memoryBytes: means,
     memoryMaxBytes: peaks.map((peak) => peak?.bytes ?? null),
     memoryLimitBytes: limits,
+    ...byFigureSeries((name) =>
+      isMeasured(name) ? meansOf(steps, points, (point) => point[name] ?? null, 0) : undefined,
+    ),
+    totals: byFigureSeries((name) =>
+      USAGE_SERIES[name].kind === 'rate' && isMeasured(name) ? totalOf(name, shown) : undefined,
+    ),
   };
 }

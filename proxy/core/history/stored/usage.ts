@@ -4,8 +4,8 @@ import * as z from 'zod/mini';
 const Deltas = z.array(z.nullable(z.int()));
 
 /**
- * The usage of one instance on one member during the span of a row: project, name, member, CPU in thousandths
- * of a core, used memory and total memory. Memory is in units of `MEMORY_UNIT_BYTES`.
+ * The usage of one instance on one member during the span of a row: project, name, member, CPU, used
+ * memory and total memory. `wire/usage-series.ts` has the resolution of each series.
  */
 export const StoredUsageTrack = z.tuple([z.string(), z.string(), z.string(), Deltas, Deltas, Deltas]);
 export type StoredUsageTrack = z.infer<typeof StoredUsageTrack>;
@@ -17,5 +17,6 @@ export type StoredUsageTrack = z.infer<typeof StoredUsageTrack>;
 export const StoredUsagePeaks = z.tuple([z.array(z.nullable(z.int())), z.array(z.nullable(z.int()))]);
 export type StoredUsagePeaks = z.infer<typeof StoredUsagePeaks>;
 
-export const CPU_UNIT_CORES = 0.001;
-export const MEMORY_UNIT_BYTES = 65_536;
+/** The further columns of a track, by their stored names. A name that this version does not know must be kept. */
+export const StoredUsageColumns = z.record(z.string(), Deltas);
+export type StoredUsageColumns = z.infer<typeof StoredUsageColumns>;

@@ -491,7 +491,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       const usage = [usageSample(DAY_0, { memoryPeak }), usageSample(DAY_0 + 5 * MINUTE)];
       await write(1, DAY_0, { usage: usage.map((each) => ({ ...each, stepMs: 5 * MINUTE })) });
       await runUpkeep(store, DAY_0 + 31 * DAY);
-      expect(await usageOf()).toEqual([{ ...usageSample(DAY_0), stepMs: HOUR }]);
+      expect(await usageOf()).toEqual([{ ...usageSample(DAY_0), stepMs: HOUR, runningMs: 10 * MINUTE }]);
     });
 
     test('a final reading replaces the sample of its minute, but not its peak', async () => {

@@ -1,4 +1,4 @@
-/** Takes one sample per minute of the usage of every running instance, and keeps its final reading. */
+/** Takes one sample per minute of the usage of every instance, and keeps the final reading of one that stops. */
 
 import { instanceId } from '#core/domain/instances/instance.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
@@ -8,6 +8,7 @@ import type { UsageSample } from '../store.ts';
 export type UsageSource = {
   freshMembers(nowMs: number): string[];
   readings(members: readonly string[], nowMs: number): InstanceUsage[];
+  stopped(members: readonly string[], nowMs: number): InstanceUsage[];
   /** Returns the same array until the member's readings or instances change. */
   ongoing(member: string): readonly InstanceUsage[];
 };
@@ -15,7 +16,7 @@ export type UsageSource = {
 const minuteOf = (atMs: number): number => Math.floor(atMs / MINUTE_MS) * MINUTE_MS;
 
 const sampleOf = (
-  { observedAtMs: _observed, disks: _disks, ...reading }: InstanceUsage,
+  { observedAtMs: _observed, disks: _disks, sizeAtMs: _sizeAt, isOnZfs: _isOnZfs, ...reading }: InstanceUsage,
   atMs: number,
 ): UsageSample => ({
   ...reading,
@@ -46,7 +47,8 @@ export function createUsageSampler(source: UsageSource | undefined): (nowMs: num
     minuteMs = atMs;
     const due = fresh.filter((member) => !sampled.has(member));
     for (const member of due) sampled.add(member);
-    return [...finals, ...source.readings(due, nowMs).map((reading) => sampleOf(reading, atMs))];
+    const current = [...source.readings(due, nowMs), ...source.stopped(due, nowMs)];
+    return [...finals, ...current.map((reading) => sampleOf(reading, atMs))];
   };
 }
 

@@ -1,6 +1,7 @@
-/** Reads the addresses and snapshots of one instance. Listing them for all instances is too expensive. */
+/** Reads the state and the snapshots of one instance. Listing them for all instances is too expensive. */
 
 import { z } from 'zod';
+import type { GuestInterface } from '#core/domain/resources/own-devices.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, instant, listOf, orNull, read, responseListOf, text } from './read.ts';
@@ -11,15 +12,23 @@ const IpAddress = z.union([z.ipv4(), z.ipv6()]);
 
 const Interface = z.object({
   host_name: text(),
+  hwaddr: text(),
   addresses: listOf(z.object({ address: text(), scope: text() })),
 });
 
 /** `hasProcesses` is false for a VM whose agent does not respond. See `renderState` in driver_qemu.go. */
 export type AddressReading = { values: string[]; hasProcesses: boolean };
 
-const State = z.object({ network: orNull(z.record(z.string(), Interface)), processes: orNull(z.number()) });
+/** `diskBytes` is by device. A pool that does not measure a disk omits it, or reports 0 or -1. */
+export type StateReading = AddressReading & { interfaces: GuestInterface[]; diskBytes: Map<string, number> };
 
-const Addresses = State.transform(({ network, processes }): AddressReading => {
+const State = z.object({
+  network: orNull(z.record(z.string(), Interface)),
+  processes: orNull(z.number()),
+  disk: z.record(z.string(), z.object({ usage: z.number() })).catch({}),
+});
+
+const Reading = State.transform(({ network, processes, disk }): StateReading => {
   const addresses = Object.values(network ?? {})
     // Interfaces that exist only in the guest, such as docker0, go last.
     .toSorted((a, b) => Number(a.host_name === '') - Number(b.host_name === ''))
@@ -29,7 +38,15 @@ const Addresses = State.transform(({ network, processes }): AddressReading => {
   const values = [...new Set(addresses)]
     .slice(0, MAX_ADDRESSES)
     .toSorted((a, b) => Number(a.includes(':')) - Number(b.includes(':')));
-  return { values, hasProcesses: processes !== -1 };
+  const interfaces = Object.entries(network ?? {}).map(([name, { hwaddr, host_name }]) => ({
+    name,
+    mac: hwaddr.toLowerCase(),
+    hasHostSide: host_name !== '',
+  }));
+  const measured = Object.entries(disk).flatMap(([name, { usage }]) =>
+    usage > 0 ? [[name, usage] as const] : [],
+  );
+  return { values, hasProcesses: processes !== -1, interfaces, diskBytes: new Map(measured) };
 });
 
 /** Later LXD escapes the name in a snapshot's URL. LXD 5.0 and Incus do not. */
@@ -53,13 +70,13 @@ const CreationTime = z.object({ created_at: instant.pipe(z.number()) }).transfor
 const pathOf = ({ project, name }: InstanceRef, part: string): string =>
   `/1.0/instances/${encodeURIComponent(name)}/${part}?project=${encodeURIComponent(project)}`;
 
-/** The server also measures the instance's disks for this request. */
-export const fetchAddresses = (
+/** The server measures the instance's disks for this request. */
+export const fetchInstanceState = (
   client: Pick<LxdClient, 'get'>,
   origin: string,
   instance: InstanceRef,
   options: GetOptions,
-): ReadResult<AddressReading> => read(client, origin, pathOf(instance, 'state'), Addresses, options);
+): ReadResult<StateReading> => read(client, origin, pathOf(instance, 'state'), Reading, options);
 
 /**
  * Resolves to null if there is no snapshot. A recursive list would make the server measure every snapshot, which

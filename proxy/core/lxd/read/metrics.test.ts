@@ -120,3 +120,20 @@ test('reads the writable file systems', async () => {
     value: [{ rootDisk: { type: 'zfs', size: 9, avail: 4 }, mounts }],
   });
 });
+
+test('reads the declared series by device, without loopback, nested links and virtual disks', async () => {
+  const line = (metric: string, device: string): string =>
+    `lxd_${metric}{${device && `device="${device}",`}name="db",project="default",type="container"} 1.5e+06\n`;
+  const body = [
+    ...['eth0', 'lo', 'veth1a2b3c4'].map((device) => line('network_transmit_bytes_total', device)),
+    ...['sda', 'loop0', 'zram0'].map((device) => line('disk_written_bytes_total', device)),
+    line('network_transmit_packets_total', 'eth0'),
+    line('procs_total', ''),
+  ];
+  const response = await fetchBody(body.join(''));
+  expect(response.ok && response.value[0]?.series).toEqual({
+    sentBytesPerSecond: new Map([['eth0', 1_500_000]]),
+    writtenBytesPerSecond: new Map([['sda', 1_500_000]]),
+    processes: new Map([['', 1_500_000]]),
+  });
+});

@@ -2,8 +2,16 @@
 
 import { z } from 'zod';
 import { type Disk, type Mount, classOf } from '#core/domain/resources/file-systems.ts';
+import { isNestedLink, isVirtualDisk } from '#core/domain/resources/own-devices.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import type { Failure } from '#core/wire/snapshot.ts';
+import {
+  FIGURE_SERIES,
+  FIGURE_SERIES_NAMES,
+  type FigureSeriesName,
+  type MetricSource,
+  type UsageSeries,
+} from '#core/wire/usage-series.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { parseEnvelope } from '../envelope.ts';
 
@@ -13,6 +21,7 @@ const MAX_BODY_BYTES = 64 * 1024 * 1024;
 const MAX_LINE_LENGTH = 16_384;
 const MAX_INSTANCES = 10_000;
 const MAX_MOUNTS = 64;
+const MAX_DEVICES = 256;
 
 /** A value is null if the server does not report it. */
 export type InstanceCounters = {
@@ -23,6 +32,10 @@ export type InstanceCounters = {
   /** Includes what the kernel can reclaim without swapping, and so excludes tmpfs and shared memory. */
   memoryAvailableBytes: number | null;
   oomKills: number | null;
+  /** The values of each declared series by device, or under an empty name if it has no devices. */
+  series?: Partial<Record<FigureSeriesName, Map<string, number>>>;
+  /** When the instance last started, according to the instance list at the time of this reading. */
+  startedAtMs?: number;
   rootDisk?: Disk;
   /** The other writable file systems. */
   mounts?: Mount[];
@@ -51,6 +64,8 @@ type Field =
   | 'avail'
   | 'free';
 
+type DeclaredSeries = { name: FigureSeriesName; per: MetricSource['per'] };
+
 const FIELDS = new Map<string, Field>([
   ['cpu_seconds_total', 'cpuSeconds'],
   ['memory_MemTotal_bytes', 'memoryTotalBytes'],
@@ -61,7 +76,15 @@ const FIELDS = new Map<string, Field>([
   ['filesystem_avail_bytes', 'avail'],
   ['filesystem_free_bytes', 'free'],
 ]);
-const SAMPLE = new RegExp(`^(?:lxd|incus)_(${[...FIELDS.keys()].join('|')})\\{(.*)\\} (\\S+)`);
+const DECLARED = new Map(
+  FIGURE_SERIES_NAMES.flatMap((name): [string, DeclaredSeries][] => {
+    const { source }: UsageSeries = FIGURE_SERIES[name];
+    return typeof source === 'string' ? [] : [[source.metric, { name, per: source.per }]];
+  }),
+);
+const SAMPLE = new RegExp(
+  `^(?:lxd|incus)_(${[...FIELDS.keys(), ...DECLARED.keys()].join('|')})\\{(.*)\\} (\\S+)`,
+);
 const DAEMON_SAMPLE = /^(?:lxd|incus)_(?:uptime_seconds|warnings_total) /;
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)",?/gy;
 const METRICS_LINE = /^(?:#|(?:lxd|incus)_|\s*$)/;
@@ -117,6 +140,19 @@ function diskOf(counters: InstanceCounters, labels: ReadonlyMap<string, string>)
   return mounts.find((each) => each.path === path);
 }
 
+function addDeclared(
+  counters: InstanceCounters,
+  { name, per }: DeclaredSeries,
+  label: string,
+  value: number,
+): void {
+  const isForeign =
+    per === 'nic' ? label === 'lo' || isNestedLink(label) : per === 'disk' && isVirtualDisk(label);
+  if (isForeign) return;
+  const byDevice = ((counters.series ??= {})[name] ??= new Map());
+  if (byDevice.size < MAX_DEVICES) byDevice.set(per === undefined ? '' : labelText(label), value);
+}
+
 type MetricsParser = {
   add(piece: Buffer): void;
   /** Returns the counters, or the reason why the body is invalid. */
@@ -145,7 +181,7 @@ function createMetricsParser(): MetricsParser {
       return;
     }
     const [, metric = '', labelList = '', text = ''] = sample;
-    const field = FIELDS.get(metric);
+    const field = FIELDS.get(metric) ?? DECLARED.get(metric);
     const value = Number(text);
     if (field === undefined || !(value >= 0 && value <= Number.MAX_SAFE_INTEGER)) return;
     const labels = labelsOf(labelList);
@@ -163,7 +199,8 @@ function createMetricsParser(): MetricsParser {
     const mode = labels.get('mode') ?? '';
     const isVm = labels.get('type') === 'virtual-machine';
     if (isVm) counters.isVm = true;
-    if (isMemoryPart(field)) {
+    if (typeof field === 'object') addDeclared(counters, field, labels.get('device') ?? '', value);
+    else if (isMemoryPart(field)) {
       // A VM's agent reports the guest kernel's own figure, which needs no correction.
       const parts = containerMemory.get(counters) ?? {};
       parts[field] = value;

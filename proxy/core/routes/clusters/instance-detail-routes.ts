@@ -158,7 +158,7 @@ export function registerInstanceDetails(
   app.get(
     `${base}/series`,
     routeOptions(
-      'Get the CPU and memory usage of an instance over an hour, a day, a week or 30 days',
+      'Get the usage of an instance over an hour, a day, a week or 30 days',
       InstanceParams,
       RangeQuery,
       InstanceSeries,
@@ -175,7 +175,7 @@ export function registerInstanceDetails(
     '/api/clusters/:cluster/instance-usage',
     {
       ...routeOptions(
-        'List the CPU and memory usage of running instances',
+        'List the usage of running instances, and the sizes of stopped ones',
         ClusterParams,
         UsageQuery,
         InstanceUsageResponse,

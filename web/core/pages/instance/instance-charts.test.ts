@@ -9,6 +9,7 @@ const SERIES: InstanceSeries = {
   cpuCores: [1],
   memoryBytes: [131],
   memoryMaxBytes: [850],
+  totals: {},
   memoryLimitBytes: [1024],
 };
 

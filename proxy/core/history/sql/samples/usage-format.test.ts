@@ -6,7 +6,7 @@ const track = (name: string, member: string, peaks: UsageTrack['peaks']): UsageT
   project: 'default',
   name,
   member,
-  columns: [[1], [10], [99]],
+  columns: new Map(Object.entries({ cpu: [1], memory: [10], total: [99] })),
   peaks,
 });
 const TRACKS = [track('node-2', 'node-1', [[], []]), track('db', 'node-2', [[50], [3]])];
@@ -26,4 +26,19 @@ test('a selected track keeps its own peaks', () => {
 
 test('a row with truncated peaks is unreadable', () => {
   expect(unpackUsage(packUsage(TRACKS).subarray(0, -3))).toBeNull();
+});
+
+const withNamed = (each: UsageTrack): UsageTrack => ({
+  ...each,
+  columns: new Map([...each.columns, ['rx', [7, null, 9]], ['of-a-later-version', [4]]]),
+});
+
+test('version 1.7 finds its own two streams in a row with named columns', () => {
+  const released = packUsage(TRACKS);
+  expect(Buffer.from(packUsage(TRACKS.map(withNamed)).subarray(0, released.length))).toEqual(released);
+});
+
+test.each([0, 1])('a row keeps its named columns, also unknown ones, with or without peaks (%#)', (index) => {
+  const tracks = TRACKS.slice(index, index + 1).map(withNamed);
+  expect(unpackUsage(packUsage(tracks))).toEqual(tracks);
 });

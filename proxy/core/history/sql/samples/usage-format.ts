@@ -5,15 +5,16 @@
  *
  * A second deflate stream can follow, with the `StoredUsagePeaks` of each track on the same line number. Versions up to
  * 1.6 reject a longer track, but stop reading at the end of the first stream. If one of them rewrites the row, only
- * its peaks are lost.
+ * its peaks are lost. A third stream has the `StoredUsageColumns` in the same way, and version 1.7 ignores it.
  */
 
 import { crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as z from 'zod/mini';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { Retention, UsageQuery } from '#core/history/store.ts';
-import { StoredUsagePeaks, StoredUsageTrack } from '#core/history/stored/usage.ts';
+import { StoredUsageColumns, StoredUsagePeaks, StoredUsageTrack } from '#core/history/stored/usage.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import { CORE_SERIES } from '#core/wire/usage-series.ts';
 import type { Tier } from './tiers.ts';
 
 export type UsageTier = Tier & { retentionMs(retention: Retention): number };
@@ -44,10 +45,23 @@ export const shardOf = ({ project, name }: InstanceRef): string =>
 export type UsageColumn = (number | null | undefined)[];
 export type UsageTrack = InstanceRef & {
   member: string;
-  columns: [cpu: UsageColumn, memory: UsageColumn, total: UsageColumn];
+  /** By stored name. */
+  columns: Map<string, UsageColumn>;
   /** The highest memory reading of each step, and its minute within the step. */
   peaks: [memory: UsageColumn, minute: UsageColumn];
 };
+
+export const MEMORY = CORE_SERIES.memoryBytes.stored;
+/** The first stream has these columns by position. */
+const POSITIONAL: readonly string[] = [
+  CORE_SERIES.cpuCores.stored.name,
+  MEMORY.name,
+  CORE_SERIES.memoryTotalBytes.stored.name,
+];
+/** For how many minutes of a step the instance had a reading. It is missing if that was the whole step, or is unknown. */
+export const MINUTES_COLUMN = 'minutes';
+
+export const columnOf = ({ columns }: UsageTrack, name: string): UsageColumn => columns.get(name) ?? [];
 
 function toDeltas(column: UsageColumn): (number | null)[] {
   let previous = 0;
@@ -64,7 +78,8 @@ function fromDeltas(deltas: readonly (number | null)[]): UsageColumn {
   return deltas.map((delta) => (delta === null ? null : (value += delta)));
 }
 
-function packPeaks({ columns: [, memory], peaks: [highest, minutes] }: UsageTrack): string {
+function packPeaks(track: UsageTrack): string {
+  const [memory, [highest, minutes]] = [columnOf(track, MEMORY.name), track.peaks];
   if (highest.length === 0) return '';
   const excesses = Array.from(highest, (peak, step) =>
     typeof peak === 'number' ? peak - (memory[step] ?? 0) : null,
@@ -78,13 +93,28 @@ function unpackPeaks(line: string, memory: UsageColumn): UsageTrack['peaks'] {
   return [excesses.map((excess, step) => (excess === null ? null : excess + (memory[step] ?? 0))), minutes];
 }
 
+function packNamed({ columns }: UsageTrack): string {
+  const named = [...columns].filter(([name, column]) => !POSITIONAL.includes(name) && column.length > 0);
+  return named.length === 0
+    ? ''
+    : JSON.stringify(Object.fromEntries(named.map(([name, column]) => [name, toDeltas(column)])));
+}
+
+const unpackNamed = (line: string): [string, (number | null)[]][] =>
+  line === '' ? [] : Object.entries(z.parse(StoredUsageColumns, JSON.parse(line)));
+
 export function packUsage(tracks: readonly UsageTrack[]): Uint8Array {
-  const lines = tracks.map(({ project, name, member, columns }) =>
-    JSON.stringify([project, name, member, ...columns.map(toDeltas)]),
+  const lines = tracks.map((track) =>
+    JSON.stringify([
+      track.project,
+      track.name,
+      track.member,
+      ...POSITIONAL.map((name) => toDeltas(columnOf(track, name))),
+    ]),
   );
-  const peaks = tracks.map(packPeaks);
-  const streams = peaks.some((line) => line !== '') ? [lines, peaks] : [lines];
-  return Buffer.concat(streams.map((each) => deflateRawSync(each.join('\n'))));
+  const streams = [lines, tracks.map(packPeaks), tracks.map(packNamed)];
+  const last = streams.findLastIndex((each) => each === lines || each.some((line) => line !== ''));
+  return Buffer.concat(streams.slice(0, last + 1).map((each) => deflateRawSync(each.join('\n'))));
 }
 
 /** Returns the lines of the first stream, and the bytes after it. */
@@ -104,12 +134,26 @@ export function unpackUsage(
   const infix = only === undefined ? '' : `,${JSON.stringify(only)},[`;
   try {
     const { lines, rest } = inflateLines(data);
-    const peaks = rest.length === 0 ? [] : inflateLines(rest).lines;
-    return lines.flatMap((line, index): UsageTrack[] => {
-      if (line === '' || !line.startsWith(prefix) || !line.includes(infix)) return [];
-      const [project, name, member, cpu, memory, total] = z.parse(StoredUsageTrack, JSON.parse(line));
-      const columns: UsageTrack['columns'] = [fromDeltas(cpu), fromDeltas(memory), fromDeltas(total)];
-      return [{ project, name, member, columns, peaks: unpackPeaks(peaks[index] ?? '', columns[1]) }];
+    const selected = [...lines.entries()].filter(
+      ([, line]) => line !== '' && line.startsWith(prefix) && line.includes(infix),
+    );
+    if (selected.length === 0) return [];
+    const peaks = rest.length === 0 ? { lines: [], rest } : inflateLines(rest);
+    const named = peaks.rest.length === 0 ? [] : inflateLines(peaks.rest).lines;
+    return selected.map(([index, line]) => {
+      const [project, name, member, ...first] = z.parse(StoredUsageTrack, JSON.parse(line));
+      const all = [
+        ...POSITIONAL.map((each, place) => [each, first[place] ?? []] as const),
+        ...unpackNamed(named[index] ?? ''),
+      ];
+      const columns = new Map(all.map(([each, deltas]) => [each, fromDeltas(deltas)]));
+      return {
+        project,
+        name,
+        member,
+        columns,
+        peaks: unpackPeaks(peaks.lines[index] ?? '', columns.get(MEMORY.name) ?? []),
+      };
     });
   } catch {
     return null;

@@ -4,14 +4,54 @@ import { instanceKey } from '#core/domain/instances/instance-events.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { ParsedRows, UsagePoint, UsageQuery } from '#core/history/store.ts';
 import type { UnreadableRow } from '#core/history/stored/read.ts';
-import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '#core/history/stored/usage.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import { type SeriesName, USAGE_SERIES, byFigureSeries } from '#core/wire/usage-series.ts';
 import type { Sql } from '../tables.ts';
 import { floorTo } from './tiers.ts';
-import { USAGE_METRIC, USAGE_TIERS, shardOf, unpackUsage } from './usage-format.ts';
+import {
+  MEMORY,
+  MINUTES_COLUMN,
+  USAGE_METRIC,
+  USAGE_TIERS,
+  type UsageTrack,
+  columnOf,
+  shardOf,
+  unpackUsage,
+} from './usage-format.ts';
 
-const fromUnits = (value: number | null | undefined, unit: number): number | null =>
-  value === null || value === undefined ? null : value * unit;
+function valueAt(track: UsageTrack, series: SeriesName, step: number): number | undefined {
+  const { name, resolution } = USAGE_SERIES[series].stored;
+  const units = track.columns.get(name)?.[step];
+  // Dividing avoids the rounding error of a fraction such as 0.001.
+  if (typeof units === 'number') return resolution < 1 ? units / (1 / resolution) : units * resolution;
+  return undefined;
+}
+
+/** Returns undefined for a step without a reading. */
+function pointAt(track: UsageTrack, step: number, atMs: number, stepMs: number): UsagePoint | undefined {
+  const { project, name, member, peaks } = track;
+  const cpuCores = valueAt(track, 'cpuCores', step) ?? null;
+  const memoryBytes = valueAt(track, 'memoryBytes', step) ?? null;
+  const figures = byFigureSeries((series) => valueAt(track, series, step));
+  if (cpuCores === null && memoryBytes === null && Object.keys(figures).length === 0) return undefined;
+  const memoryTotalBytes = valueAt(track, 'memoryTotalBytes', step) ?? null;
+  const point: UsagePoint = {
+    project,
+    name,
+    member,
+    atMs,
+    stepMs,
+    cpuCores,
+    memoryBytes,
+    memoryTotalBytes,
+    ...figures,
+  };
+  const [peak, minutes] = [peaks[0][step], columnOf(track, MINUTES_COLUMN)[step]];
+  if (typeof peak === 'number')
+    point.memoryPeak = { bytes: peak * MEMORY.resolution, atMs: atMs + (peaks[1][step] ?? 0) * MINUTE_MS };
+  if (typeof minutes === 'number') point.runningMs = minutes * MINUTE_MS;
+  return point;
+}
 
 const shardsOf = (db: Sql, cluster: string, instance?: InstanceRef) =>
   db
@@ -43,27 +83,10 @@ export async function readUsage(db: Sql, query: UsageQuery): Promise<ParsedRows<
         unreadable.push({ kind: USAGE_METRIC, name: String(row.id), problem: 'invalid data' });
       const startMs = Math.max(row.from_ms, floorTo(fromMs, stepMs));
       const endMs = Math.min(row.from_ms + chunkMs, toMs);
-      for (const { project, name, member, columns, peaks } of tracks ?? []) {
+      for (const track of tracks ?? []) {
         for (let atMs = startMs; atMs < endMs; atMs += stepMs) {
-          const step = (atMs - row.from_ms) / stepMs;
-          const cpu = fromUnits(columns[0][step], CPU_UNIT_CORES);
-          const memoryBytes = fromUnits(columns[1][step], MEMORY_UNIT_BYTES);
-          if (cpu === null && memoryBytes === null) continue;
-          const cpuCores = cpu === null ? null : Number(cpu.toFixed(3));
-          const memoryTotalBytes = fromUnits(columns[2][step], MEMORY_UNIT_BYTES);
-          const point: UsagePoint = {
-            project,
-            name,
-            member,
-            atMs,
-            stepMs,
-            cpuCores,
-            memoryBytes,
-            memoryTotalBytes,
-          };
-          const bytes = fromUnits(peaks[0][step], MEMORY_UNIT_BYTES);
-          if (bytes !== null) point.memoryPeak = { bytes, atMs: atMs + (peaks[1][step] ?? 0) * MINUTE_MS };
-          items.push(point);
+          const point = pointAt(track, (atMs - row.from_ms) / stepMs, atMs, stepMs);
+          if (point !== undefined) items.push(point);
         }
       }
     }
