@@ -32,7 +32,7 @@ export const InstanceUsage = z.extend(InstanceRef, {
 });
 export type InstanceUsage = z.infer<typeof InstanceUsage>;
 
-/** A pool that does not measure its containers. */
+/** A pool that does not measure its instances. */
 export const UnsizedPool = z.object({ name: z.string(), driver: z.string() });
 export type UnsizedPool = z.infer<typeof UnsizedPool>;
 

@@ -32,20 +32,20 @@ export function sizeOf(
   return typeof size?.bytes === 'number' ? { sizeBytes: size.bytes, sizeAtMs: size.observedAtMs } : {};
 }
 
-/**
- * Returns the pools that measure no container. On `dir` and btrfs, a VM's disk is a file, which has a size without a
- * quota.
- */
+/** Returns the pools that need a quota to measure their instances, and have none. */
 export function unsizedPoolsOf(
   instances: readonly MonitoredInstance[],
   inspectionOf: (instance: MonitoredInstance) => Inspection,
   pools: Pools,
 ): UnsizedPool[] {
-  const read = instances.filter((each) => each.type === 'container' && inspectionOf(each).size !== undefined);
+  const read = instances.filter((each) => inspectionOf(each).size !== undefined);
   return [...Map.groupBy(read, ({ placement }) => placement?.rootPool)].flatMap(([name, own]) => {
     const driver = driverOf(name, pools);
+    // Some servers take a VM's size from its disk file, which needs no quota.
+    const containers = own.filter(({ type }) => type === 'container');
     const isUnsized =
-      sharesFileSystem(driver) && own.every((each) => inspectionOf(each).size?.bytes === null);
+      sharesFileSystem(driver) &&
+      (containers.length > 0 ? containers : own).every((each) => inspectionOf(each).size?.bytes === null);
     return name !== undefined && driver !== undefined && isUnsized ? { name, driver } : [];
   });
 }

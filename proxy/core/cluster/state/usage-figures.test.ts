@@ -110,3 +110,13 @@ test.each([
   read(0, 0);
   expect(list(0).unsizedPools).toEqual(unsizedPools);
 });
+
+test('names a pool without sizes that has only VMs', () => {
+  const { read, list } = setUp(
+    'dir',
+    { size: { bytes: null, observedAtMs: NOW_MS } },
+    { type: 'virtual-machine' },
+  );
+  read(0, 0);
+  expect(list(0).unsizedPools).toEqual([{ name: 'local', driver: 'dir' }]);
+});
