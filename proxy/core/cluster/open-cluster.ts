@@ -247,6 +247,7 @@ export async function openCluster(
         if (frame !== null) events.publish(frame);
       },
       onCeph: (state) => void (ceph = state),
+      warn: (message) => log.warn({ cluster: key }, message),
       onMismatch: logMismatch(key, log),
       authority: () => config.authority ?? null,
       onSuccessor: (next) => void adoptCertificate(next),

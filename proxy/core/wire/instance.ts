@@ -50,6 +50,8 @@ export const Instance = z.object({
   autostart: z.exactOptional(z.literal(true)),
   /** `boot.autostart.delay`: how long a booting server waits after it has started this instance. */
   autostartDelayS: z.exactOptional(z.number()),
+  /** The value of `user.rollcall.ignore`, if it is set. */
+  ignore: z.exactOptional(z.string()),
   /** The value of `user.rollcall.watch`, if it is set. */
   watch: z.exactOptional(z.boolean()),
   watched: z.exactOptional(z.boolean()),

@@ -128,6 +128,15 @@ it.each([
   expect(await setUp(subject).run(3)).toBe(state);
 });
 
+it('gives the room of instances that ignore overdue snapshots to the others', async () => {
+  const ignoring = Array.from({ length: 25 }, (_, index) =>
+    db({}, { name: `c${index}`, ignore: 'snapshot-overdue' }),
+  );
+  const { symptoms, run } = setUp(...ignoring, db());
+  await run(15);
+  expect(symptoms()).toMatchObject([{ subject: { name: 'db' }, isConfirmed: true }]);
+});
+
 it('stays overdue through a restart of the instance, until the next snapshot', async () => {
   const { server, details, run } = setUp(db());
   await run(1);

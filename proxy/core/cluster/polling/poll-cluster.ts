@@ -32,7 +32,7 @@ import { createClockSensor } from '../sensors/clock-sensor.ts';
 import { createOperationSensor } from '../sensors/operation-sensor.ts';
 import { createPollSensor } from '../sensors/poll-sensor.ts';
 import { createPoolSensor } from '../sensors/pool-sensor.ts';
-import { type Sensors, readSensors } from '../sensors/sensor.ts';
+import { type Sensors, isTurnedOff, readSensors } from '../sensors/sensor.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
 import { createUsageSensors } from '../sensors/usage.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
@@ -48,6 +48,7 @@ import type { RotatedCertificate } from './certificate-rotation.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
 import { checkDatabaseAccess } from './database-checks.ts';
 import { startEventDispatcher } from './event-dispatcher.ts';
+import { warnOfInvalidIgnores } from './ignore-warnings.ts';
 import { createInstanceMonitor } from './instance-monitor.ts';
 import { createMemberListPoll } from './member-list-poll.ts';
 import { createMemberMonitor } from './member-monitor.ts';
@@ -94,6 +95,7 @@ export type ClusterPollingDeps = {
   /** Receives each message from the event WebSocket before it is validated. */
   onFrame(frame: unknown): void;
   onCeph?: (state: CephState) => void;
+  warn?: (message: string) => void;
   /** Called on every attempt in which a server's certificate does not match the pin. */
   onMismatch(origin: string, message: string): void;
   /** The configured CA that may issue a replacement cluster certificate. */
@@ -175,6 +177,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   };
   const checkAccess = detectAccessChange(onAccessChange);
   const checkProjects = detectSilentProject(onAccessChange);
+  const checkIgnores = warnOfInvalidIgnores((message) => deps.warn?.(message));
 
   const conditions = createMemberConditions(deps.first.members, details);
   const availabilityPoll = createAvailabilityPoll({
@@ -228,7 +231,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
           return {
             ...observed,
             vanishedOperations: operations.vanished(now()),
-            readings: readSensors(sensors, { ...observed, problems }, deps.monitoring?.()),
+            readings: readSensors(sensors, { ...observed, problems }, deps.monitoring?.(), details.instances),
           };
         },
       ],
@@ -242,6 +245,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       clusterPolls.onPublish(published);
       checkAccess(published);
       checkProjects(details.instances.list(), received);
+      checkIgnores(details.instances.list());
     },
   });
 
@@ -298,8 +302,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const memberPolls = withUsagePoll(detailPolls, {
     ...shared,
     metricsClient: deps.metricsClient ?? (() => null),
-    onOomKill(event) {
-      if (!deps.monitoring?.()?.ignore?.includes('oom-kills')) publisher.addEvent(event);
+    onOomKill(event, ref) {
+      const instance = details.instances.lastReading(ref);
+      if (!isTurnedOff('oom-kills', deps.monitoring?.(), instance)) publisher.addEvent(event);
     },
     probeIntervalMs: cluster.probeIntervalMs,
     countMembers: deps.countMembers ?? (() => snapshot().members.length),

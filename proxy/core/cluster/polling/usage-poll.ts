@@ -53,7 +53,7 @@ export type UsagePollDeps = {
   probeIntervalMs: number;
   countMembers(): number;
   extensionsOf(url: string): ReadonlySet<string> | undefined;
-  onOomKill(event: LifecycleEvent): void;
+  onOomKill(event: LifecycleEvent, instance: InstanceRef): void;
   clock: Clock;
   random(): number;
   failures: PollFailures;
@@ -151,7 +151,8 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
       hasAllProjects,
     );
     for (const instance of counters.ok ? counters.value : [])
-      if (details.usage.lastOomKillAtMs(instance) === nowMs) deps.onOomKill(oomEvent(instance, name, nowMs));
+      if (details.usage.lastOomKillAtMs(instance) === nowMs)
+        deps.onOomKill(oomEvent(instance, name, nowMs), instance);
     // The request is expensive for the server, so a failure is not retried early.
     return true;
   };

@@ -1,11 +1,12 @@
 /** Applies a rule to the metrics of every running instance. */
 
 import type { MonitoringConfig } from '#core/config/config.ts';
+import { ignores } from '#core/domain/instances/instance-ignore.ts';
 import { MAX_UNWATCHED_PROBLEMS } from '#core/domain/instances/instance-problems.ts';
 import { isWatched } from '#core/domain/instances/instance-watch.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
 import type { Recovery } from '#core/domain/problems/finding.ts';
-import type { SensorReading, Symptom } from '#core/domain/problems/sensor-reading.ts';
+import type { SensorCode, SensorReading, Symptom } from '#core/domain/problems/sensor-reading.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
@@ -73,6 +74,7 @@ export function scanMetrics(scan: Sensor): Sensor {
 
 /** With `outlastsStop`, the problem of a watched instance waits through a stop as it does for unreadable metrics. */
 export function createMetricSensor(
+  code: SensorCode,
   { instances, usage }: MetricSources,
   rule: (input: MetricInput) => MetricResult,
   { outlastsStop = false }: { outlastsStop?: boolean } = {},
@@ -93,6 +95,8 @@ export function createMetricSensor(
       key: string,
       reading: MemberCounters | undefined,
     ): MetricResult => {
+      // An ignored symptom would take a place within the limit for notices, and date a later problem back.
+      if (ignores(instance, code)) return { outcome: 'unmonitored' };
       if (instance.status === 'Stopped')
         return outlastsStop && isWatched(instance, config.watch) ? 'unobserved' : { outcome: 'unmonitored' };
       const counters = reading?.counters.get(key);

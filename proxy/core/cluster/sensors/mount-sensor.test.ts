@@ -28,6 +28,7 @@ const sharing = (name: string, figures = {}): User =>
 const folder = (name: string, figures = {}): User =>
   user(name, { source: `/srv/${name}` }, { ...HOST_DISK, ...figures });
 const stopped = (each: User): User => ({ ...each, status: 'Stopped', mounts: [] });
+const ignoring = (each: User): User => ({ ...each, ignore: 'instance-disk-full' });
 
 function setUp(problems: ProblemRecord[] = []) {
   const instances = createInstances();
@@ -43,7 +44,10 @@ function setUp(problems: ProblemRecord[] = []) {
         const counters = own.map((each) => ({ ...each, ...IDLE }));
         usage.update(location, ok(counters), MINUTE, next.observedAtMs);
       }
-      snapshot = trackProblems(snapshot, { ...next, readings: readSensors(sensors, next) });
+      snapshot = trackProblems(snapshot, {
+        ...next,
+        readings: readSensors(sensors, next, undefined, instances),
+      });
     }
     return snapshot.problems?.filter(({ code }) => code === 'instance-disk-full') ?? [];
   };
@@ -70,6 +74,15 @@ describe('a full shared volume', () => {
     ['all of its instances stop', [stopped(a), stopped(b)], 'b unobserved'],
     ['it is detached from a stopped instance', [{ ...stopped(b), disks: [] }], 'b unmonitored'],
     ['it is detached', [{ ...b, disks: [], mounts: [] }], 'b unmonitored'],
+    ['its instance ignores it, but another does not', [a, ignoring(b)], 'a present'],
+    ['only the other instance ignores it', [ignoring(a), b], 'b present'],
+    [
+      'its instance ignores it, and the other has no reading',
+      [{ ...a, mounts: [] }, ignoring(b)],
+      'b unobserved',
+    ],
+    ['all of its instances ignore it', [ignoring(a), ignoring(b)], 'b unmonitored'],
+    ['its stopped instance ignores it', [ignoring(stopped(b))], 'b unmonitored'],
     ['space is freed', [sharing('b', { avail: 5e7 })], 'b recovered'],
   ])('is followed when %s, with or without a restart of Rollcall', (_title, users, expected) => {
     const pass = setUp();

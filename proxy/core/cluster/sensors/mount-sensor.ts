@@ -4,6 +4,7 @@
  */
 
 import type { MonitoringConfig } from '#core/config/config.ts';
+import { ignores } from '#core/domain/instances/instance-ignore.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { isWatched } from '#core/domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
@@ -74,8 +75,11 @@ function indexBy<T>(items: readonly T[], keysOf: (item: T) => string[]): (keys: 
       .flatMap((position) => items[position] ?? []);
 }
 
-const isMonitored = (instance: MonitoredInstance, { watch }: MonitoringConfig): boolean =>
-  instance.status !== 'Stopped' && isWatched(instance, watch);
+const isChecked = (instance: MonitoredInstance, { watch }: MonitoringConfig): boolean =>
+  isWatched(instance, watch) && !ignores(instance, 'instance-disk-full');
+
+const isMonitored = (instance: MonitoredInstance, config: MonitoringConfig): boolean =>
+  instance.status !== 'Stopped' && isChecked(instance, config);
 
 function reportsOf(
   { instances, usage }: MetricSources,
@@ -242,7 +246,7 @@ export function createMountSensor(sources: MetricSources): Sensor {
     const named = sources.instances.lastReading(refOf(problem));
     if (named?.status === UNKNOWN) return 'unobserved';
     // A stop frees no space, so the problem waits for the instance to start again.
-    if (named !== undefined && isWatched(named, config.watch)) {
+    if (named !== undefined && isChecked(named, config)) {
       const own = deviceAt(named, problem.params.path ?? '');
       // A VM can mount a file system without a device.
       if (own === undefined ? named.type !== 'container' : !own.readonly) return 'unobserved';

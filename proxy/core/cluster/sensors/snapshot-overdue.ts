@@ -1,5 +1,6 @@
 import type { MonitoringConfig } from '#core/config/config.ts';
 import { areInstancesLive } from '#core/domain/freshness.ts';
+import { ignores } from '#core/domain/instances/instance-ignore.ts';
 import { isWatched } from '#core/domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
 import type { Recovery } from '#core/domain/problems/finding.ts';
@@ -55,9 +56,9 @@ export function createSnapshotSensor({
     const room: Record<keyof typeof MAX_REPORTED, number> = { ...MAX_REPORTED };
     const before = reported;
     reported = new Set();
-    // Instances that are already reported keep their place within the limit.
+    // Instances that are already reported keep their place within the limit, and ignored ones take none.
     const behind = [...targets.values()]
-      .filter(isBehind)
+      .filter((target) => isBehind(target) && !ignores(target.instance, 'snapshot-overdue'))
       .toSorted((a, b) => Number(before.has(b)) - Number(before.has(a)));
     return behind.map((target) => {
       const { instance, progress } = target;

@@ -40,7 +40,10 @@ function setUp(list = [DB], driver = 'dir') {
       const next = { ...snapshot, observedAtMs: snapshot.observedAtMs + MINUTE };
       const counters = list.map(({ project, name }) => ({ project, name, ...HEALTHY, ...values }));
       usage.update('node-1', ok(counters), MINUTE, next.observedAtMs);
-      snapshot = trackProblems(snapshot, { ...next, readings: readSensors(sensors, next, config) });
+      snapshot = trackProblems(snapshot, {
+        ...next,
+        readings: readSensors(sensors, next, config, instances),
+      });
     }
     return snapshot.problems?.filter(({ subject }) => subject.kind === 'instance') ?? [];
   };
@@ -88,12 +91,50 @@ test.each<[string, MonitoredInstance[], MonitoringConfig, string[]]>([
   ['is stopped', [{ ...DB, status: 'Stopped' }], {}, ['unmonitored']],
   ['is deleted', [], {}, ['removed']],
   ['is no longer watched', [{ ...DB, watch: false }], {}, ['unmonitored', 'present']],
+  ['ignores the code', [{ ...DB, ignore: 'instance-memory-full' }], {}, ['unmonitored']],
+  ['ignores another code', [{ ...DB, ignore: 'oom-kills,memory' }], {}, ['present']],
   ['has its code ignored', [DB], { ignore: ['instance-memory-full'] }, ['unmonitored']],
 ])('claims no recovery if the instance %s', (_title, list, config, expected) => {
   const { pass, instances } = setUp();
   pass(6, FULL);
   instances.replace(list);
   expect(outcomes(pass(1, FULL, config))).toEqual(expected);
+});
+
+describe('user.rollcall.ignore', () => {
+  const ignoring = { ...DB, ignore: 'instance-memory-full' };
+
+  test('leaves other instances and other checks alone', () => {
+    const { pass } = setUp([ignoring, { ...DB, project: 'shop' }]);
+    const problems = pass(6, { ...FULL, rootDisk: { type: 'ext4', size: 1000, avail: 10 } });
+    expect(problems.map(({ code, subject }) => `${code} ${subject.project}`).toSorted()).toEqual([
+      'instance-disk-full default',
+      'instance-disk-full shop',
+      'instance-memory-full shop',
+    ]);
+  });
+
+  test('lets the problem return after its removal, with a new start', () => {
+    const { pass, instances } = setUp();
+    pass(6, FULL);
+    instances.replace([ignoring]);
+    pass(4, FULL);
+    instances.replace([DB]);
+    expect(pass(6, FULL).filter(({ end }) => !end)).toMatchObject([
+      { since: { atMs: NOW_MS + 11 * MINUTE } },
+    ]);
+  });
+
+  test('leaves the room for notices to other instances', () => {
+    const many = Array.from({ length: 120 }, (_, index) => ({
+      ...ignoring,
+      name: `c${index}`,
+      watch: false,
+    }));
+    expect(setUp([...many, { ...DB, watch: false }]).pass(8, FULL)).toMatchObject([
+      { subject: { name: 'db' } },
+    ]);
+  });
 });
 
 test('limits notices, but not the problems of watched instances', () => {
@@ -196,10 +237,14 @@ test('applies a rule only on the members whose instances or metrics have changed
   const read = ({ project, name, location }: MonitoredInstance) =>
     usage.update(location, ok([{ project, name, ...HEALTHY }]), MINUTE, NOW_MS);
   const assessed: string[] = [];
-  const sensor = createMetricSensor({ instances, usage }, (input: MetricInput): MetricResult => {
-    assessed.push(input.instance.name);
-    return 'recovering';
-  });
+  const sensor = createMetricSensor(
+    'instance-memory-full',
+    { instances, usage },
+    (input: MetricInput): MetricResult => {
+      assessed.push(input.instance.name);
+      return 'recovering';
+    },
+  );
   const assessedAt = (seconds: number) => {
     sensor({ ...snapshotOf({}), observedAtMs: NOW_MS + seconds * 1000 }, config);
     return assessed.splice(0);

@@ -50,7 +50,7 @@ function withOwnKey(root: Symptom, { problems = [] }: ClusterSnapshot): Symptom 
 
 function createDiskSensor(sources: MetricSources): Sensor {
   // A stop frees an instance's memory, but not its disk.
-  const readRoots = createMetricSensor(sources, rootRule, { outlastsStop: true });
+  const readRoots = createMetricSensor('instance-disk-full', sources, rootRule, { outlastsStop: true });
   const readMounts = createMountSensor(sources);
   return (snapshot, config) => {
     const [roots, mounts] = [readRoots(snapshot, config), readMounts(snapshot, config)];
@@ -69,7 +69,7 @@ function oomRule({ counters, reading }: MetricInput, [first, second]: readonly n
 }
 
 export const createUsageSensors = (sources: MetricSources): Sensors => ({
-  'oom-kills': createMetricSensor(sources, (input) => {
+  'oom-kills': createMetricSensor('oom-kills', sources, (input) => {
     // A restart, for example with a higher limit, makes the earlier kills irrelevant.
     const startedAtMs = input.instance.lastUsedAtMs ?? 0;
     return oomRule(
@@ -77,6 +77,6 @@ export const createUsageSensors = (sources: MetricSources): Sensors => ({
       sources.usage.oomKillTimes(input.instance).filter((atMs) => atMs >= startedAtMs),
     );
   }),
-  'instance-memory-full': createMetricSensor(sources, memoryRule),
+  'instance-memory-full': createMetricSensor('instance-memory-full', sources, memoryRule),
   'instance-disk-full': createDiskSensor(sources),
 });

@@ -1,5 +1,6 @@
+import { IGNORE_KEY } from '../instances/instance-ignore.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
-import type { Finding } from './finding.ts';
+import type { Described, Finding } from './finding.ts';
 import type { ProblemKind } from './kind.ts';
 import { openWithCode } from './record.ts';
 import type { SensorCode, SensorReading, Symptom } from './sensor-reading.ts';
@@ -9,6 +10,19 @@ type Identified = Pick<Finding, 'subject' | 'params'>;
 /** `params.id` separates several problems of one subject. An instance keeps its key when it moves. */
 const defaultId = ({ subject: { name, project = 'default' }, params }: Identified): string =>
   [name && qualifiedName({ name, project }), params?.id].filter(Boolean).join('/');
+
+/**
+ * Adds how to turn the check off for the problem's instance. That comes last, because the wall keeps only the first
+ * sentence of long advice, and a channel cuts the end of a long message.
+ */
+export const orIgnore =
+  (step: (problem: Described) => string) =>
+  (problem: Described): string => {
+    const { code, subject, params } = problem;
+    if (subject.kind !== 'instance') return step(problem);
+    const where = params.path === undefined ? 'the instance' : 'each instance that uses it';
+    return `${step(problem)} If this is expected, set ${IGNORE_KEY}=${code} on ${where}.`;
+  };
 
 export function fromSensor(
   code: SensorCode,

@@ -48,6 +48,7 @@ export const InstanceFact = z.object({
   unresponsive: z.exactOptional(z.literal(true)),
   autostart: z.exactOptional(z.literal(true)),
   autostartDelayS: z.exactOptional(z.number()),
+  ignore: optionalText,
   watch: z.exactOptional(z.boolean()),
   limits: z.exactOptional(
     z.object({

@@ -7,6 +7,7 @@ import { posix } from 'node:path';
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
 import type { Settings } from '#core/domain/edits/differences.ts';
+import { boundIgnore } from '#core/domain/instances/instance-ignore.ts';
 import { frozenInTests } from '#core/util/freeze.ts';
 import type { Instance } from '#core/wire/instance.ts';
 import type {
@@ -88,6 +89,7 @@ const Options = z.object({
   'boot.autostart.delay': option,
   'boot.autostart.priority': option,
   'user.rollcall.watch': option,
+  'user.rollcall.ignore': option,
   'limits.cpu': option,
   'limits.cpu.allowance': option,
   'limits.memory': option,
@@ -266,6 +268,7 @@ const InstanceSchema = z
       const disks = expanded_devices.flatMap(diskDeviceOf);
       const macs = macsOf(config.all, expanded_devices);
       const placement = placementOf(expanded_devices, expanded_config, config.group);
+      const ignore = boundIgnore(expanded_config?.['user.rollcall.ignore'].trim() ?? '');
       // Unchanged instances are recognized by their identity, so nobody may modify one.
       return frozenInTests({
         ...instance,
@@ -275,6 +278,7 @@ const InstanceSchema = z
         ...(config.origin === '' ? {} : { evacuatedFrom: config.origin }),
         ...(instance.status === 'Stopped' && config.power === 'RUNNING' && { stoppedWithMember: true }),
         ...optionsOf(expanded_config, expanded_devices.find(isRootDisk)?.size ?? ''),
+        ...(ignore !== '' && { ignore }),
         ...(pools.length > 0 && { pools: internNames(pools) }),
         ...(networks.length > 0 && { networks: internNames(networks) }),
         ...(volumes.length > 0 && { volumes }),

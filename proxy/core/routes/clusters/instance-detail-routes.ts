@@ -5,6 +5,7 @@ import * as z from 'zod/mini';
 import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import { summarizeSnapshots } from '#core/cluster/inspection/snapshot-policy.ts';
+import { isTurnedOff } from '#core/cluster/sensors/sensor.ts';
 import { decideWatch } from '#core/domain/instances/instance-watch.ts';
 import { cronParserOf } from '#core/domain/schedule.ts';
 import { INSTANCE_RANGES } from '#core/history/read/past-usage.ts';
@@ -114,7 +115,7 @@ async function liveHistory(
   const instance = listed?.find(({ project, name }) => project === ref.project && name === ref.name);
   const { inspections } = cluster.members;
   const value = instance === undefined ? null : inspections.present(instance);
-  const isIgnored = cluster.monitoring()?.ignore?.includes('snapshot-overdue') === true;
+  const isIgnored = isTurnedOff('snapshot-overdue', cluster.monitoring(), instance);
   const parser = cronParserOf(cluster.view().snapshot.cluster);
   const snapshots =
     instance && summarizeSnapshots(instance, inspections.get(ref), { parser, isIgnored }, nowMs);

@@ -8,7 +8,7 @@ import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 const REASONS: Readonly<Record<NonNullable<SnapshotSummary['unmonitored']>, string>> = {
-  ignored: 'turned off in the configuration',
+  ignored: 'the check is turned off',
   unparsable: 'Rollcall cannot interpret the schedule',
   untimed: 'the server finds no run times in the schedule',
   expiry: 'snapshots may expire before Rollcall sees them',

@@ -12,6 +12,7 @@ import { Panel } from '#web/ui/Panel.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { describeCpuLimit } from './cpu-limit.ts';
 import { DisksFact } from './DisksFact.tsx';
+import { IgnoreFact } from './IgnoreFact.tsx';
 import { AddressFact, SnapshotFacts } from './InspectionFacts.tsx';
 
 type InstanceFactsProps = {
@@ -125,6 +126,7 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
                 : 'Its problems are notices only.'}
           </span>
         </Fact>
+        <IgnoreFact instance={instance} />
         {snapshots !== undefined && <SnapshotFacts snapshots={snapshots} nowMs={nowMs} />}
         <Fact label="Last start">{lastUsedAtMs === null && hasConfig ? 'never' : time(lastUsedAtMs)}</Fact>
         <Fact label="Created">{time(createdAtMs)}</Fact>

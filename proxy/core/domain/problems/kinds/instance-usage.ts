@@ -1,6 +1,6 @@
 /** Running instances that lack memory or disk space. */
 
-import { fromSensor } from '../from-sensor.ts';
+import { fromSensor, orIgnore } from '../from-sensor.ts';
 import { type ProblemGroup, type ProblemKind, did, has, instanceNameOf, is, was } from '../kind.ts';
 import { nameList, percentRange } from '../phrases.ts';
 
@@ -16,7 +16,9 @@ export const oomKills: ProblemKind = {
     resolved: has('no more OOM kills'),
   },
   sentence: (group) => `Processes in ${namesIn(group)} were repeatedly killed for lack of memory.`,
-  nextStep: (problem) => `Raise the memory limit of ${instanceNameOf(problem)} or reduce its memory use.`,
+  nextStep: orIgnore(
+    (problem) => `Raise the memory limit of ${instanceNameOf(problem)} or reduce its memory use.`,
+  ),
 };
 
 export const instanceMemoryFull: ProblemKind = {
@@ -52,10 +54,10 @@ export const instanceDiskFull: ProblemKind = {
     const usage = path === undefined ? `Root disk usage of` : `Usage of ${path} in`;
     return `${usage} ${namesIn(group)} has reached ${percentRange(group)}.`;
   },
-  nextStep(problem) {
+  nextStep: orIgnore((problem) => {
     const { path } = problem.params;
     return path === undefined
       ? `Delete files in ${instanceNameOf(problem)}, or enlarge its root disk.`
       : `Delete files under ${path} in ${instanceNameOf(problem)}, or enlarge that file system.`;
-  },
+  }),
 };

@@ -1,6 +1,6 @@
 import { formatDuration } from '#core/domain/text/duration.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
-import { fromSensor } from '../from-sensor.ts';
+import { fromSensor, orIgnore } from '../from-sensor.ts';
 import { type ProblemKind, did, has, instanceNameOf, textParam } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 
@@ -20,5 +20,5 @@ export const operationStuck: ProblemKind = {
     const names = problems.map((each) => (each.subject.name === null ? 'the cluster' : instanceNameOf(each)));
     return `"${textParam(first, 'description')}" on ${nameList([...new Set(names)])} has reported no progress for over ${formatDuration(STALLED_AFTER_MS)}.`;
   },
-  nextStep: (problem) => `Check the server's log for operation ${textParam(problem, 'id')}.`,
+  nextStep: orIgnore((problem) => `Check the server's log for operation ${textParam(problem, 'id')}.`),
 };

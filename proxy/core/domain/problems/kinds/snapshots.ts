@@ -1,4 +1,4 @@
-import { fromSensor } from '../from-sensor.ts';
+import { fromSensor, orIgnore } from '../from-sensor.ts';
 import { type ProblemKind, did, has, instanceNameOf } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 
@@ -15,6 +15,8 @@ export const snapshotOverdue: ProblemKind = {
     const names = problems.map(instanceNameOf);
     return `Scheduled snapshots of ${nameList(names)} are overdue.`;
   },
-  nextStep: ({ subject: { member } }) =>
-    `Look for "Error creating snapshot" in the server log on ${member}. One failing instance can block the snapshots of others.`,
+  nextStep: orIgnore(
+    ({ subject: { member } }) =>
+      `Look for "Error creating snapshot" in the server log on ${member}. One failing instance can block the snapshots of others.`,
+  ),
 };
