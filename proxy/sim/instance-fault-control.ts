@@ -4,6 +4,8 @@ import { ControlError, faultWith, Config, InstanceRef, instanceNamed, Text } fro
 import { noRequestor, startError } from './instances/boot.ts';
 import { isUp } from './instances/instance.ts';
 import type { Instance } from './instances/instance.ts';
+import { seriesNames, withForced } from './instances/series.ts';
+import type { SeriesName } from './instances/series.ts';
 import { cpuSeconds } from './instances/usage.ts';
 import { isTrue } from './permissions.ts';
 import type { Cluster } from './request.ts';
@@ -11,6 +13,13 @@ import type { Cluster } from './request.ts';
 const shop = { name: 'shop-1', project: 'web' };
 
 const MAX_AUTORESTARTS_PER_MINUTE = 10;
+
+const seriesValue = z.number().min(0).max(1e12).optional();
+// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- every name gets a field
+const seriesOptions = Object.fromEntries(seriesNames.map((name) => [name, seriesValue])) as Record<
+  SeriesName,
+  typeof seriesValue
+>;
 
 /** Creates the control methods for changes that happen inside an instance, without a request. */
 export function instanceFaults(cluster: Cluster) {
@@ -104,20 +113,24 @@ export function instanceFaults(cluster: Cluster) {
       },
     ),
     setInstanceUsage: faultWith(
-      'Sets the CPU load in cores, the memory usage in bytes, or both.',
-      { ...shop, cores: 1.5, memoryBytes: 536_870_912 },
+      'Sets the CPU load in cores, the memory usage in bytes, or any other figure under [Instance usage](#instance-usage).',
+      { ...shop, cores: 1.5, memoryBytes: 536_870_912, sentBytesPerSecond: 5_000_000 },
       z.strictObject({
         ...InstanceRef.shape,
         cores: z.number().min(0).max(1024).optional(),
         memoryBytes: z.int().min(0).optional(),
+        sizeBytes: z.int().min(0).optional(),
+        ...seriesOptions,
       }),
-      ({ cores, memoryBytes, ...ref }) => {
-        const instance = instanceNamed(instances, ref);
+      ({ cores, memoryBytes, sizeBytes, ...options }) => {
+        const instance = instanceNamed(instances, options);
         const sinceMs = clock.nowMs();
         const seconds = cpuSeconds(instance, seed, sinceMs);
         instances.update(instance, {
           forcedCpu: cores === undefined ? instance.forcedCpu : { cores, sinceMs, seconds },
           memoryUsage: memoryBytes ?? instance.memoryUsage,
+          diskUsage: sizeBytes ?? instance.diskUsage,
+          forcedSeries: withForced(instance, seed, options, sinceMs),
         });
       },
     ),

@@ -205,7 +205,7 @@ export async function startSim(options: SimOptions = {}) {
       },
       world.members(),
     ),
-    instanceLists: new ListCache(seed, version),
+    instanceLists: new ListCache({ seed, clock, pools, world }),
     services: options.services ?? {},
     serverCertPem: server.certPem,
     serverFingerprint: server.fingerprint,

@@ -3,7 +3,8 @@ import { failure, success, successFromJson } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardTo, whenServingMembers } from '../forwarding.ts';
 import { cutShort, isCutShort } from '../incomplete-lists.ts';
-import { apiInstance, fullParts } from '../instances/api-instance.ts';
+import { apiInstance, backupsOf, fullParts } from '../instances/api-instance.ts';
+import { apiState } from '../instances/api-state.ts';
 import { whenNotHung } from '../instances/hung.ts';
 import { instanceStatusCodes, pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
@@ -63,7 +64,7 @@ export const getInstance = (request: SimRequest): Promise<SimResponse> =>
       const body = apiInstance(instance, { seed, location: member.name });
       const { architecture, config, devices, ephemeral, profiles } = body;
       const isFull = recursionOf(request.query) > 0;
-      return success(isFull ? { ...body, ...fullParts(instance, seed) } : body, {
+      return success(isFull ? { ...body, ...fullParts(instance, request.cluster) } : body, {
         architecture,
         config,
         devices,
@@ -82,13 +83,12 @@ export const getInstance = (request: SimRequest): Promise<SimResponse> =>
   );
 
 export const getInstanceState = (request: SimRequest): Promise<SimResponse> =>
-  forwardToInstance(request, (instance) => success(fullParts(instance, request.cluster.seed).state));
+  forwardToInstance(request, (instance) => success(apiState(instance, request.cluster)));
 
 export const getInstanceBackups = (request: SimRequest): Promise<SimResponse> =>
-  forwardToInstance(request, (instance) => {
-    const { backups } = fullParts(instance, request.cluster.seed);
-    return listOf(request, `/1.0/instances/${instance.name}/backups`, backups ?? [], (backup) => backup);
-  });
+  forwardToInstance(request, (instance) =>
+    listOf(request, `/1.0/instances/${instance.name}/backups`, backupsOf(instance), (backup) => backup),
+  );
 
 export const getInstanceSnapshots = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(

@@ -5,7 +5,11 @@ import { forwardToTarget } from '../forwarding.ts';
 import { hostOf } from '../hardware/host.ts';
 import { isUp } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
+import { nicsOf } from '../instances/interfaces.ts';
 import { limitsOf } from '../instances/limits.ts';
+import { isMeasured, rootDiskBytes } from '../instances/root-disk.ts';
+import { SERIES, seriesNames, seriesValue } from '../instances/series.ts';
+import type { SeriesName } from '../instances/series.ts';
 import { cpuSeconds, memoryBytes } from '../instances/usage.ts';
 import type { Member } from '../member.ts';
 import { mayView } from '../permissions.ts';
@@ -19,14 +23,52 @@ type Sample = {
   cpus: number;
   used: number;
   total: number;
+  /** The labels and the figures of the root file system. */
+  root: { labels: string; size: number; free: number };
+  /** Each device's label and value. */
+  series: ReadonlyMap<SeriesName, [string, number][]>;
 };
 
-const ROOT_DISK_BYTES = 10 * 2 ** 30;
+/** The size of a volume whose device has none. */
+const DEFAULT_VOLUME_BYTES = 10 * 2 ** 30;
+const GAUGES_NAMED_TOTAL = new Set(['cpu_effective_total', 'procs_total']);
 const SHARED_MEMORY_SHARE = 0.25;
 
 const sampleCache = new WeakMap<Member, { untilMs: number; pid: number; samples: Sample[] }>();
 
-function samplesOf(member: Member, { instances, clock, seed, world }: Cluster): Sample[] {
+/** A container without a file system of its own reports the whole pool. */
+function rootOf(instance: Instance, member: Member, { pools, seed, clock }: Cluster): Sample['root'] {
+  const pool = pools.find(instance.pool);
+  const isVm = instance.type === 'virtual-machine';
+  const volume = pool?.isShared ? `/dev/rbd${instance.id}` : '';
+  const labels = `device="${isVm ? '/dev/sda1' : volume}",fstype="ext4",mountpoint="/",`;
+  if (pool && !isVm && !isMeasured(instance, pool.driver)) {
+    const { total, used } = pools.usage(pool, member).space;
+    return { labels, size: total, free: total - used };
+  }
+  const size = limitsOf(instance, seed).disk ?? DEFAULT_VOLUME_BYTES;
+  return { labels, size, free: Math.max(0, size - rootDiskBytes(instance, seed, clock.nowMs())) };
+}
+
+function linesOf(name: SeriesName, instance: Instance, { pools, seed, clock }: Cluster): [string, number][] {
+  const series = SERIES[name];
+  const value = seriesValue(instance, seed, name, clock.nowMs());
+  if (!('per' in series)) return [['', value]];
+  if (series.per === 'nic') {
+    const nics = nicsOf(instance, seed).map((nic, index): [string, number] => [
+      `device="${nic.name}",`,
+      index === 0 ? value : 0,
+    ]);
+    return [...nics, ['device="lo",', 0]];
+  }
+  // A VM's agent lists the guest's disk and its partition. A container lists the host's device.
+  const hostDisk = pools.find(instance.pool)?.isShared ? `rbd${instance.id}` : 'nvme0n1';
+  const disks = instance.type === 'virtual-machine' ? ['sda', 'sda1'] : [hostDisk];
+  return disks.map((disk) => [`device="${disk}",`, value]);
+}
+
+function samplesOf(member: Member, cluster: Cluster): Sample[] {
+  const { instances, clock, seed, world } = cluster;
   const nowMs = clock.nowMs();
   const cached = sampleCache.get(member);
   if (cached && cached.pid === member.pid && nowMs < cached.untilMs) return cached.samples;
@@ -44,6 +86,8 @@ function samplesOf(member: Member, { instances, clock, seed, world }: Cluster): 
         cpus: cpus ?? host.cpus,
         used: memoryBytes(instance, seed),
         total: memory ?? host.ramBytes,
+        root: rootOf(instance, member, cluster),
+        series: new Map(seriesNames.map((each) => [each, linesOf(each, instance, cluster)])),
       };
     });
   sampleCache.set(member, { untilMs: nowMs + world.timings.metricsCacheMs, pid: member.pid, samples });
@@ -73,7 +117,7 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
   const family = (name: string, help: string, series: [string, number][]): string => {
     if (series.length === 0) return '';
     const metric = `${product}_${name}`;
-    const type = name.endsWith('_total') && name !== 'cpu_effective_total' ? 'counter' : 'gauge';
+    const type = name.endsWith('_total') && !GAUGES_NAMED_TOTAL.has(name) ? 'counter' : 'gauge';
     const lines = series.map(([labels, value]) => `${metric}{${labels}} ${goFloat(value)}\n`);
     return `# HELP ${metric} ${help}\n# TYPE ${metric} ${type}\n${lines.join('')}`;
   };
@@ -83,9 +127,16 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
   // Like the servers, count a container's shared memory as available.
   const shared = ({ instance, used, total }: Sample): number =>
     instance.type === 'container' ? Math.floor(Math.min(used, total) * SHARED_MEMORY_SHARE) : 0;
-  const rootDisk = (value: (instance: Instance) => number): [string, number][] =>
-    samples.map(({ labels, instance }) => [`fstype="ext4",mountpoint="/",${labels}`, value(instance)]);
   const isOld = version === 'lxd-5.0';
+  const rootDisk = (figure: 'size' | 'free'): [string, number][] =>
+    samples.map(({ labels, root }) => [
+      root.labels + (isOld ? labels.replace(/,type="[^"]*"$/, '') : labels),
+      root[figure],
+    ]);
+  const declared = (name: SeriesName): [string, number][] =>
+    samples.flatMap(({ labels, series }) =>
+      (series.get(name) ?? []).map(([device, value]): [string, number] => [device + labels, value]),
+    );
   return [
     family(
       'cpu_seconds_total',
@@ -97,16 +148,9 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
       'The total number of effective CPUs.',
       isOld ? [] : each(({ cpus }) => cpus),
     ),
-    family(
-      'filesystem_avail_bytes',
-      'The number of available space in bytes.',
-      rootDisk(({ diskUsage }) => Math.max(0, ROOT_DISK_BYTES - (diskUsage ?? ROOT_DISK_BYTES / 5))),
-    ),
-    family(
-      'filesystem_size_bytes',
-      'The size of the filesystem in bytes.',
-      rootDisk(() => ROOT_DISK_BYTES),
-    ),
+    family('filesystem_avail_bytes', 'The number of available space in bytes.', rootDisk('free')),
+    family('filesystem_free_bytes', 'The number of free space in bytes.', rootDisk('free')),
+    family('filesystem_size_bytes', 'The size of the filesystem in bytes.', rootDisk('size')),
     family(
       'memory_Active_anon_bytes',
       'The amount of anonymous memory on active LRU list.',
@@ -139,6 +183,7 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
       'The number of out of memory kills.',
       isOld ? [] : each(({ instance }) => (instance.type === 'container' ? instance.oomKills : 0)),
     ),
+    ...seriesNames.map((name) => family(SERIES[name].family, SERIES[name].help, declared(name))),
     world.version.alwaysSendsDaemonSeries ? 'lxd_warnings_total 0\n' : '',
     '# EOF\n',
   ].join('');

@@ -1,10 +1,9 @@
 import { goTimestamp } from '../go-format.ts';
-import { hashOf, seededRandom } from '../random.ts';
 import type { SimulatedVersion } from '../versions.ts';
-import { instanceStatusCodes, isUp } from './instance.ts';
+import { type StateContext, apiState } from './api-state.ts';
+import { instanceStatusCodes } from './instance.ts';
 import type { Instance } from './instance.ts';
 import { settingsOf } from './settings.ts';
-import { memoryBytes } from './usage.ts';
 
 /** Go's zero time, which means never or unknown. */
 const never = '0001-01-01T00:00:00Z';
@@ -63,25 +62,12 @@ export function unreachableInstance(
   };
 }
 
+export const backupsOf = ({ backups = [] }: Instance): { name: string }[] =>
+  backups.map((name) => ({ name }));
+
 /** A minimal version of the fields that `recursion=2` adds. */
-export function fullParts(instance: Instance, seed: number) {
-  const { status, project, name } = instance;
-  const random = seededRandom(hashOf(`${seed}/${project}/${name}/state`));
-  const runs = isUp({ status });
-  const address =
-    settingsOf(instance, seed).expanded_devices['eth0']?.['ipv4.address'] ??
-    `10.10.${Math.floor(instance.id / 250)}.${2 + (instance.id % 250)}`;
-  const eth0 = { addresses: [{ family: 'inet', address, netmask: '24', scope: 'global' }], state: 'up' };
-  const pid = runs ? 2000 + Math.floor(random() * 60_000) : 0;
-  const usage = runs ? memoryBytes(instance, seed) : 0;
-  const memory = { usage, usage_peak: usage, swap_usage: 0, swap_usage_peak: 0 };
-  const state = {
-    status,
-    status_code: instanceStatusCodes[status],
-    pid,
-    memory,
-    network: runs ? { eth0 } : null,
-  };
-  const backups = instance.backups?.length ? instance.backups.map((backup) => ({ name: backup })) : null;
-  return { backups, state, snapshots: null };
-}
+export const fullParts = (instance: Instance, context: StateContext) => ({
+  backups: instance.backups?.length ? backupsOf(instance) : null,
+  state: apiState(instance, context),
+  snapshots: null,
+});

@@ -71,7 +71,7 @@ describe('GET /1.0/instances', () => {
     expect(await get('/1.0/instances?recursion=2&all-projects=true')).toMatchObject(
       success([
         { state: { status: 'Stopped', pid: 0 } },
-        { state: { status: 'Running', network: { eth0: {} } } },
+        { state: { status: 'Running', network: { enp5s0: {}, lo: {} } } },
       ]),
     );
     expect(await get('/1.0/instances/v1?project=web')).toMatchObject(success(objects[1]));

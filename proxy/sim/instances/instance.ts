@@ -1,3 +1,5 @@
+import type { ForcedSeries } from './series.ts';
+
 export const instanceStatusCodes = {
   Running: 103,
   Stopped: 102,
@@ -54,10 +56,11 @@ export type Instance = {
   lastPower: 'RUNNING' | 'STOPPED';
   /** Memory usage in bytes while the instance is running. If null, a value is generated from the seed. */
   memoryUsage: number | null;
-  /** The bytes in use on the root disk, as the metrics report them. If null, a fifth is in use. */
+  /** The bytes in use on the root disk. If null, a value is generated from the seed. */
   diskUsage: number | null;
   /** An injected CPU load, and the CPU time used before it. If null, the load is generated from the seed. */
   forcedCpu: { cores: number; sinceMs: number; seconds: number } | null;
+  forcedSeries: ForcedSeries;
   /** Processes killed for lack of memory since the last start. */
   oomKills: number;
   /** If not empty, every start fails with this error. */
@@ -68,7 +71,13 @@ export type Instance = {
   backups?: readonly string[];
 };
 
-export const withoutFaults = { forcedCpu: null, diskUsage: null, oomKills: 0, startError: '' } as const;
+export const withoutFaults = {
+  forcedCpu: null,
+  forcedSeries: {},
+  diskUsage: null,
+  oomKills: 0,
+  startError: '',
+} as const;
 
 export type Device = Record<string, string>;
 

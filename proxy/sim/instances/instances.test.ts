@@ -152,8 +152,9 @@ describe('an instance', () => {
 
 describe('ListCache', () => {
   it('rebuilds the JSON only after a change', () => {
-    const { instances, world } = createTestWorld(2, 1, 50);
-    const cache = new ListCache(1, world.version);
+    const context = createTestWorld(2, 1, 50);
+    const { instances, world } = context;
+    const cache = new ListCache(context);
     const json = (): Buffer =>
       cache.json('all', {
         recursion: 1,

@@ -1,5 +1,5 @@
-import type { SimulatedVersion } from '../versions.ts';
 import { unreachableInstance, apiInstance, fullParts } from './api-instance.ts';
+import type { StateContext } from './api-state.ts';
 import type { Instance } from './instance.ts';
 
 type Recursion = 1 | 2;
@@ -14,17 +14,15 @@ type CacheEntry = { location: string; isAbsent: boolean; text: string };
 
 /** Caches the JSON of each instance until it changes, because a list of thousands is several megabytes. */
 export class ListCache {
-  readonly #seed: number;
-  readonly #version: SimulatedVersion;
+  readonly #context: StateContext;
   readonly #entries: Record<Recursion, WeakMap<Instance, CacheEntry>> = {
     1: new WeakMap(),
     2: new WeakMap(),
   };
   readonly #joined = new Map<string, { texts: readonly string[]; json: Buffer }>();
 
-  constructor(seed: number, version: SimulatedVersion) {
-    this.#seed = seed;
-    this.#version = version;
+  constructor(context: StateContext) {
+    this.#context = context;
   }
 
   /** Returns a JSON array. `key` identifies the list across requests. */
@@ -40,11 +38,13 @@ export class ListCache {
   #text(recursion: Recursion, instance: Instance, { location, isAbsent }: Omit<CacheEntry, 'text'>): string {
     const cached = this.#entries[recursion].get(instance);
     if (cached?.location === location && cached.isAbsent === isAbsent) return cached.text;
+    const { seed, world } = this.#context;
     const body = isAbsent
-      ? unreachableInstance(instance, location, this.#version)
-      : apiInstance(instance, { seed: this.#seed, location });
-    const more = isAbsent ? { backups: null, state: null, snapshots: null } : fullParts(instance, this.#seed);
-    const text = JSON.stringify(recursion === 2 ? { ...body, ...more } : body);
+      ? unreachableInstance(instance, location, world.version)
+      : apiInstance(instance, { seed, location });
+    const more = () =>
+      isAbsent ? { backups: null, state: null, snapshots: null } : fullParts(instance, this.#context);
+    const text = JSON.stringify(recursion === 2 ? { ...body, ...more() } : body);
     this.#entries[recursion].set(instance, { location, isAbsent, text });
     return text;
   }
