@@ -1,5 +1,3 @@
-import type { ForcedSeries } from './series.ts';
-
 export const instanceStatusCodes = {
   Running: 103,
   Stopped: 102,
@@ -60,7 +58,8 @@ export type Instance = {
   diskUsage: number | null;
   /** An injected CPU load, and the CPU time used before it. If null, the load is generated from the seed. */
   forcedCpu: { cores: number; sinceMs: number; seconds: number } | null;
-  forcedSeries: ForcedSeries;
+  /** Injected rates and values, by their names in `SERIES`. `total` is what a counter had reached at `sinceMs`. */
+  forcedSeries: Readonly<Record<string, { value: number; sinceMs: number; total: number }>>;
   /** Processes killed for lack of memory since the last start. */
   oomKills: number;
   /** If not empty, every start fails with this error. */

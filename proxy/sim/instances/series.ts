@@ -80,9 +80,6 @@ export const SERIES = {
 export type SeriesName = keyof typeof SERIES;
 export const seriesNames = Object.keys(SERIES).filter((name): name is SeriesName => name in SERIES);
 
-/** An injected rate or value. `total` is what a counter had reached at `sinceMs`. */
-export type ForcedSeries = Partial<Record<SeriesName, { value: number; sinceMs: number; total: number }>>;
-
 type Subject = Pick<Instance, 'project' | 'name'>;
 
 /** A smooth curve between 0 and 1 that takes a random value each minute. */
@@ -99,9 +96,9 @@ export function seededSeries(
   seed: number,
   series: SeriesName,
 ): (fromMs: number, toMs: number) => number {
-  const { kind, per = series, mean: meanOf }: Series = SERIES[series];
+  const { kind, per, mean: meanOf }: Series = SERIES[series];
   // Both directions of a device are busy together.
-  const activity = seededRandom(hashOf(`${seed}/${project}/${name}/${per}/activity`))() ** 8;
+  const activity = seededRandom(hashOf(`${seed}/${project}/${name}/${per ?? series}/activity`))() ** 8;
   const hash = hashOf(`${seed}/${project}/${name}/${series}`);
   const random = seededRandom(hash);
   const mean = meanOf(activity, random);
@@ -139,7 +136,7 @@ export function withForced(
   seed: number,
   values: Partial<Record<SeriesName, number | undefined>>,
   nowMs: number,
-): ForcedSeries {
+): Instance['forcedSeries'] {
   const forced = { ...instance.forcedSeries };
   for (const series of seriesNames) {
     const value = values[series];
