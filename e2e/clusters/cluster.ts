@@ -71,9 +71,16 @@ export type TestCluster = {
   setGroups(name: string, groups: readonly string[]): Promise<void>;
   /**
    * Creates a stopped container with a `user.password` key. A missing project is created and never deleted.
-   * `stopsAfterS` is the shutdown time; simulated instances stop immediately.
+   * `stopsAfterS` is the shutdown time; simulated instances stop immediately. Without `devices`, only a simulated
+   * instance has a NIC.
    */
-  createInstance(instance: InstanceName & { member: string; stopsAfterS?: number }): Promise<void>;
+  createInstance(
+    instance: InstanceName & {
+      member: string;
+      stopsAfterS?: number;
+      devices?: Record<string, Record<string, string>>;
+    },
+  ): Promise<void>;
   deleteInstance(instance: InstanceName): Promise<void>;
   /** Sends SIGKILL to the init process of a running container. */
   killInit(instance: InstanceName): Promise<void>;

@@ -23,7 +23,7 @@ export function realInstances(
 ): Pick<TestCluster, 'createInstance' | 'deleteInstance' | 'killInit' | 'breakStart'> {
   let image: Promise<void> | undefined;
   return {
-    async createInstance({ name, member, project = 'default', stopsAfterS = 0 }) {
+    async createInstance({ name, member, project = 'default', stopsAfterS = 0, devices = {} }) {
       const agent = roster.agent();
       image ??= importIdleImage(agent, dir);
       await image;
@@ -32,6 +32,20 @@ export function realInstances(
         ...['init', IDLE_IMAGE, name, '--target', member, '--project', project],
         ...['--config', PASSWORD, '--config', `environment.STOPS_AFTER_S=${stopsAfterS}`],
       ]);
+      for (const [device, { type = '', ...options }] of Object.entries(devices)) {
+        const settings = Object.entries(options).map(([key, value]) => `${key}=${value}`);
+        await agent.client([
+          'config',
+          'device',
+          'add',
+          name,
+          device,
+          type,
+          ...settings,
+          '--project',
+          project,
+        ]);
+      }
     },
     async killInit({ name, project = 'default' }) {
       // Ask the instance's own member. The others cannot forward the request from a restart of that member

@@ -29,6 +29,16 @@ export type Difference =
   | 'metrics-filtered'
   /** The simulator has only scheduled snapshots. */
   | 'no-manual-snapshots'
+  /** The simulator has disk series for every instance. A real container lacks them until the kernel counts its I/O. */
+  | 'always-disk-series'
+  /** The series of file systems have no `type` label. */
+  | 'file-systems-untyped'
+  /** The state of an instance omits a disk that its pool does not measure, instead of reporting 0. */
+  | 'unmeasured-disks-omitted'
+  /** Such a disk has the usage -1. */
+  | 'unmeasured-disks-negative'
+  /** A container on `dir` has no series for its root file system. */
+  | 'no-file-system-on-dir'
   /** Members have no state to read. */
   | 'no-member-state'
   /** A trust token is sent as `password`, and works only on the member that issued it. */
@@ -68,7 +78,11 @@ export type Difference =
   /** Trusted clients are looked up in the database, so even their `/1.0` needs a leader. */
   | 'clients-looked-up';
 
-export const SIMULATED: readonly Difference[] = ['warnings-kept', 'no-manual-snapshots'];
+export const SIMULATED: readonly Difference[] = [
+  'warnings-kept',
+  'no-manual-snapshots',
+  'always-disk-series',
+];
 
 export const LXD_5_0: readonly Difference[] = [
   'weak-restrictions',
@@ -78,6 +92,8 @@ export const LXD_5_0: readonly Difference[] = [
   'requestor-omitted',
   'paths-encoded-twice',
   'type-omitted',
+  'file-systems-untyped',
+  'unmeasured-disks-omitted',
 ];
 
 const SINCE_LXD_5_21: readonly Difference[] = [
@@ -105,7 +121,12 @@ export const LXD_6: readonly Difference[] = [
 ];
 
 /** `secrets-hidden` comes from a Debian security update that the simulated version lacks. */
-export const INCUS_6: readonly Difference[] = ['secrets-hidden', 'no-target-fails'];
+export const INCUS_6: readonly Difference[] = [
+  'secrets-hidden',
+  'no-target-fails',
+  'unmeasured-disks-omitted',
+  'no-file-system-on-dir',
+];
 
 export const INCUS_7: readonly Difference[] = [
   'members-filtered',
@@ -116,6 +137,8 @@ export const INCUS_7: readonly Difference[] = [
   'secrets-hidden',
   'evacuated-again',
   'later-fields',
+  'unmeasured-disks-negative',
+  'no-file-system-on-dir',
 ];
 
 /** Rollcall does not use these fields. */

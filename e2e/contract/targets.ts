@@ -50,7 +50,7 @@ const SIMULATED_RELEASES: Record<ContractVersion, readonly Difference[]> = {
   'lxd-5.0': LXD_5_0,
   'lxd-5.21': LXD_5_21,
   'lxd-6': LXD_6,
-  'incus-6': [],
+  'incus-6': ['unmeasured-disks-omitted'],
 };
 
 export const simulated = (version: ContractVersion): Target => ({

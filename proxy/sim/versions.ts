@@ -93,6 +93,10 @@ const defaults = {
   alwaysSendsDaemonSeries: false,
   /** Every request for `/1.0/metrics` measures all storage pools. */
   metricsMeasurePools: false,
+  /** The state of an instance omits a disk that its pool does not measure. */
+  omitsUnmeasuredDisks: false,
+  /** Otherwise, this is the usage of such a disk. */
+  unmeasuredDiskUsage: 0,
   /** The `server_lts` field of the versions that have it. */
   isLts: false,
   assignableRoles: ['event-hub', 'ovn-chassis'],
@@ -125,6 +129,7 @@ const lxd50: SimulatedVersion = {
   extensions: [...sharedExtensions, ...lxdOnlyExtensions],
   tokenFields: ['password'],
   hiddenConfig: null,
+  omitsUnmeasuredDisks: true,
 };
 
 const lxd521: SimulatedVersion = {
@@ -155,6 +160,7 @@ const lxd521: SimulatedVersion = {
   forwardErrorStatus: 503,
   patchesOnlyGroupsOfOne: true,
   groupsUsedBy: true,
+  omitsUnmeasuredDisks: false,
 };
 
 const lxd6: SimulatedVersion = {
@@ -214,6 +220,7 @@ const incus6: SimulatedVersion = {
   noticesKilledQemu: true,
   anonymousInstanceEvents: false,
   patchesOnlyGroupsOfOne: true,
+  omitsUnmeasuredDisks: true,
 };
 
 const incus7: SimulatedVersion = {
@@ -229,6 +236,8 @@ const incus7: SimulatedVersion = {
   roundedMessage: true,
   refusesAllProjects: 500,
   groupsUsedBy: true,
+  omitsUnmeasuredDisks: false,
+  unmeasuredDiskUsage: -1,
 };
 
 export const versions: Record<VersionName, SimulatedVersion> = {

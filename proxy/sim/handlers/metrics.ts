@@ -5,10 +5,10 @@ import { forwardToTarget } from '../forwarding.ts';
 import { hostOf } from '../hardware/host.ts';
 import { isUp } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
-import { nicsOf } from '../instances/interfaces.ts';
 import { limitsOf } from '../instances/limits.ts';
 import { isMeasured, rootDiskBytes } from '../instances/root-disk.ts';
-import { SERIES, seriesNames, seriesValue } from '../instances/series.ts';
+import { seriesByDevice } from '../instances/series-devices.ts';
+import { SERIES, seriesNames } from '../instances/series.ts';
 import type { SeriesName } from '../instances/series.ts';
 import { cpuSeconds, memoryBytes } from '../instances/usage.ts';
 import type { Member } from '../member.ts';
@@ -25,8 +25,7 @@ type Sample = {
   total: number;
   /** The labels and the figures of the root file system. */
   root: { labels: string; size: number; free: number };
-  /** Each device's label and value. */
-  series: ReadonlyMap<SeriesName, [string, number][]>;
+  series: ReadonlyMap<SeriesName, [device: string, value: number][]>;
 };
 
 /** The size of a volume whose device has none. */
@@ -50,23 +49,6 @@ function rootOf(instance: Instance, member: Member, { pools, seed, clock }: Clus
   return { labels, size, free: Math.max(0, size - rootDiskBytes(instance, seed, clock.nowMs())) };
 }
 
-function linesOf(name: SeriesName, instance: Instance, { pools, seed, clock }: Cluster): [string, number][] {
-  const series = SERIES[name];
-  const value = seriesValue(instance, seed, name, clock.nowMs());
-  if (!('per' in series)) return [['', value]];
-  if (series.per === 'nic') {
-    const nics = nicsOf(instance, seed).map((nic, index): [string, number] => [
-      `device="${nic.name}",`,
-      index === 0 ? value : 0,
-    ]);
-    return [...nics, ['device="lo",', 0]];
-  }
-  // A VM's agent lists the guest's disk and its partition. A container lists the host's device.
-  const hostDisk = pools.find(instance.pool)?.isShared ? `rbd${instance.id}` : 'nvme0n1';
-  const disks = instance.type === 'virtual-machine' ? ['sda', 'sda1'] : [hostDisk];
-  return disks.map((disk) => [`device="${disk}",`, value]);
-}
-
 function samplesOf(member: Member, cluster: Cluster): Sample[] {
   const { instances, clock, seed, world } = cluster;
   const nowMs = clock.nowMs();
@@ -87,7 +69,7 @@ function samplesOf(member: Member, cluster: Cluster): Sample[] {
         used: memoryBytes(instance, seed),
         total: memory ?? host.ramBytes,
         root: rootOf(instance, member, cluster),
-        series: new Map(seriesNames.map((each) => [each, linesOf(each, instance, cluster)])),
+        series: new Map(seriesNames.map((each) => [each, seriesByDevice(instance, each, cluster, nowMs)])),
       };
     });
   sampleCache.set(member, { untilMs: nowMs + world.timings.metricsCacheMs, pid: member.pid, samples });
@@ -135,7 +117,10 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
     ]);
   const declared = (name: SeriesName): [string, number][] =>
     samples.flatMap(({ labels, series }) =>
-      (series.get(name) ?? []).map(([device, value]): [string, number] => [device + labels, value]),
+      (series.get(name) ?? []).map(([device, value]): [string, number] => [
+        device === '' ? labels : `device="${device}",${labels}`,
+        value,
+      ]),
     );
   return [
     family(

@@ -52,13 +52,12 @@ function networkOf(instance: Instance, seed: number, received: number, sent: num
   return { ...Object.fromEntries(nics), lo: loopback };
 }
 
-/** LXD 5.0 omits a disk that its pool does not measure, and has no `total`. */
-function disksOf(instance: Instance, { seed, clock, pools, world }: StateContext) {
+function disksOf(instance: Instance, { seed, clock, pools, world: { version } }: StateContext) {
   const hasUsage = isMeasured(instance, pools.find(instance.pool)?.driver);
+  if (!hasUsage && version.omitsUnmeasuredDisks) return {};
   const total = limitsOf(instance, seed).disk ?? 0;
-  const usage = hasUsage ? Math.min(rootDiskBytes(instance, seed, clock.nowMs()), total || Infinity) : 0;
-  if (world.version.name === 'lxd-5.0') return hasUsage ? { root: { usage } } : {};
-  return { root: { usage, total } };
+  const bytes = Math.min(rootDiskBytes(instance, seed, clock.nowMs()), total || Infinity);
+  return { root: { usage: hasUsage ? bytes : version.unmeasuredDiskUsage, total } };
 }
 
 /** `GET /1.0/instances/{name}/state`, without the CPU time. */

@@ -18,12 +18,11 @@ export function nicsOf(instance: Instance, seed: number): Nic[] {
     .filter(([, { type }]) => type === 'nic')
     .map(([key, device], index): Nic => {
       const digits = hashOf(`${seed}/${instance.id}/${key}`).toString(16).padStart(8, '0');
-      const generatedMac = `00:16:3e${digits.slice(0, 6).replaceAll(/../g, ':$&')}`;
       const generatedAddress = `10.10.${Math.floor(instance.id / 250)}.${2 + (instance.id % 250)}`;
       return {
         // The kernel of a VM names an interface after its PCI slot.
         name: isVm ? `enp${5 + index}s0` : (device['name'] ?? key),
-        hwaddr: device['hwaddr'] ?? config[`volatile.${key}.hwaddr`] ?? generatedMac,
+        hwaddr: device['hwaddr'] ?? config[`volatile.${key}.hwaddr`] ?? '',
         hostName: `${isVm ? 'tap' : 'veth'}${digits}`,
         address: device['ipv4.address'] ?? (index === 0 ? generatedAddress : undefined),
       };

@@ -67,7 +67,7 @@ export const SERIES = {
     help: 'The amount of used swap memory.',
     kind: 'gauge',
     step: 4096,
-    mean: (_, random) => (random() < 0.85 ? 0 : 2 ** (20 + 7 * random())),
+    mean: (_, random) => (random() < 0.75 ? 0 : 2 ** (20 + 7 * random())),
   },
   processes: {
     family: 'procs_total',

@@ -42,6 +42,16 @@ const volatileConfig = ({ lastPower }: Instance, random: Random): Record<string,
   'volatile.uuid.generation': seededUuid(random),
 });
 
+const addedMacs = ({ id, devices }: Instance): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(devices)
+      .filter(([key, { type, hwaddr }]) => type === 'nic' && key !== 'eth0' && hwaddr === undefined)
+      .map(([key]) => {
+        const digits = serial(seededRandom(hashOf(`${id}/${key}`)), 6, hexDigits);
+        return [`volatile.${key}.hwaddr`, `00:16:3e${digits.replaceAll(/../g, ':$&')}`];
+      }),
+  );
+
 const staticNic = ({ project, name }: Instance): Device => {
   const hash = hashOf(`${project}/${name}`);
   const address = `10.42.${(hash >>> 8) % 256}.${2 + (hash % 250)}`;
@@ -66,6 +76,7 @@ export function settingsOf(instance: Instance, seed: number): Settings {
     ...(isContainer ? { 'security.nesting': 'true' } : { 'security.secureboot': 'false' }),
     'user.password': `${secretPrefix}${serial(random, 10, hexDigits)}`,
     ...volatileConfig(instance, random),
+    ...addedMacs(instance),
   };
   const config = sorted(mergeConfig(generated, instance.config));
   const devices: Record<string, Device> = {
