@@ -13,6 +13,7 @@ import { valueOf } from '#core/history/testing/store-suite.ts';
 import type { ChangeKind } from '#core/wire/change.ts';
 import type { IncidentResponse, IncidentSummary } from '#core/wire/incident.ts';
 import type { ReviewResponse } from '#core/wire/review.ts';
+import { FIGURE_SERIES_NAMES } from '#core/wire/usage-series.ts';
 import { collectExportData } from '../review/collect.ts';
 import { toReviewResponse } from '../review/formats.ts';
 import { readIncidentScope } from '../review/moments.ts';
@@ -253,6 +254,22 @@ describe('the demo history', () => {
       .poll(() => store.usage({ cluster: 'demo', fromMs, toMs: fromMs + 1, instance }), { timeout: 60_000 })
       .toMatchObject({ value: { items: [{ member: 'ash', cpuCores: expect.any(Number) }] } });
   });
+
+  test.each([0.01, 0.5, 29])(
+    'has every series, and the sizes of stopped instances, %d days ago',
+    async (days) => {
+      const fromMs = Math.round(endMs - days * DAY_MS);
+      const read = async () =>
+        valueOf(await store.usage({ cluster: 'demo', fromMs, toMs: fromMs + 1 })).items;
+      await expect.poll(read, { timeout: 60_000 }).not.toEqual([]);
+      const points = await read();
+      expect(FIGURE_SERIES_NAMES.filter((name) => !points.some((point) => point[name]))).toEqual([]);
+      expect(points).toContainEqual(
+        expect.objectContaining({ cpuCores: null, sizeBytes: expect.any(Number) }),
+      );
+      expect(points.filter((each) => each.cpuCores === null && each.processes !== undefined)).toEqual([]);
+    },
+  );
 
   test('has the last heartbeat time in the message of an Offline member', async () => {
     const changes = await pastOf().changes({ fromMs: endMs - 30 * DAY_MS, toMs: endMs, limit: 1000 });

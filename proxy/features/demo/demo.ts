@@ -10,6 +10,7 @@ import { createInstanceStory } from './instance-story.ts';
 import { seedReadings } from './instance-usage.ts';
 import { readOnce } from './read-once.ts';
 import { ABSENCES, BOOT_MS, FIRST_BOOT_AGO_MS, LARGE_INSTANCES, WATCH_ALL, periodOf } from './story.ts';
+import { createPastFigures } from './usage-figures.ts';
 import { writeDemoHistory } from './write-history.ts';
 
 export type Demo = {
@@ -66,7 +67,7 @@ export async function startDemo(now: () => number): Promise<Demo> {
     cluster,
     feature(app, deps) {
       const usage = deps.clusters.get(cluster.key)?.members.usage;
-      if (usage) seedReadings(usage, instances, now());
+      if (usage) seedReadings(usage, instances, createPastFigures(sim.control.state()), now());
       return createActionSupport(sim, cluster.key)(app, deps);
     },
     async writeHistory(store, { rollCallIntervalMs, probeIntervalMs }) {
@@ -83,7 +84,7 @@ export async function startDemo(now: () => number): Promise<Demo> {
           name: each.name,
           atMs: each.lastUsedAtMs ?? 0,
         });
-      return writeDemoHistory(store, state, endMs);
+      return writeDemoHistory(store, state, createPastFigures(sim.control.state()), endMs);
     },
     close: () => sim.close(),
   };

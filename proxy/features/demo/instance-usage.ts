@@ -1,4 +1,4 @@
-/** Generates the CPU and memory history of the demo's instances, so that it continues in the live values. */
+/** Generates the usage history of the demo's instances, so that it continues in the live values. */
 
 import { type InstanceUsageState, WITH_PROCESSES } from '#core/cluster/state/instance-usage.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
@@ -19,6 +19,7 @@ import {
   progressIn,
 } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
+import type { PastFigures } from './usage-figures.ts';
 
 /** The additional CPU use just before the unexpected stop. */
 const LEAK_CORES = 2;
@@ -26,23 +27,31 @@ const LEAK_CORES = 2;
 /** The usual peak of a step, relative to its mean. */
 const USUAL_PEAK = 1.02;
 
+const NOT_RUNNING = { cpuCores: null, memoryBytes: null, memoryTotalBytes: null };
+
 const floorTo = (atMs: number, stepMs: number): number => atMs - (atMs % stepMs);
 
 /** Yields one batch per period, newest first, at the steps that the store keeps for data of that age. */
 export function* usageBatches(
   now: DemoClusterState,
   past: DemoTimeline,
+  figures: PastFigures,
   endMs: number,
 ): Generator<UsageSample[], undefined> {
-  const story = { endMs, overloadBytes: overloadBytesOf(now.snapshot) };
+  const story = { endMs, overloadBytes: overloadBytesOf(now.snapshot), figures };
+  const samplesOf = (instance: Instance, atMs: number, stepMs: number): UsageSample[] => {
+    const { project, name, location: member, status } = instance;
+    if (status === 'Running') return [{ ...sampleOf(instance, atMs, stepMs, story), stepMs }];
+    const sizes = status === 'Stopped' ? figures.stopped(instance, atMs) : {};
+    return Object.keys(sizes).length === 0
+      ? []
+      : [{ project, name, member, atMs, stepMs, ...NOT_RUNNING, ...sizes }];
+  };
   const batch = (fromMs: number, toMs: number, stepMs: number): UsageSample[] =>
     Array.from({ length: Math.ceil((toMs - fromMs) / stepMs) }, (_, index) => fromMs + index * stepMs)
       .filter((atMs) => atMs >= past.firstMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs))
       .flatMap((atMs) =>
-        now.instances
-          .map((instance) => past.instanceAt(instance, atMs))
-          .filter(({ status }) => status === 'Running')
-          .map((instance) => ({ ...sampleOf(instance, atMs, stepMs, story), stepMs })),
+        now.instances.flatMap((instance) => samplesOf(past.instanceAt(instance, atMs), atMs, stepMs)),
       );
   const minutesFromMs = floorTo(endMs - HOUR_MS, HOUR_MS);
   const hoursToMs = floorTo(endMs - DAY_MS, HOUR_MS);
@@ -52,15 +61,20 @@ export function* usageBatches(
     yield batch(dayMs, Math.min(dayMs + DAY_MS, hoursToMs), HOUR_MS);
 }
 
-/** A CPU rate needs two readings, so the live ones continue from two earlier ones. */
-export function seedReadings(usage: InstanceUsageState, instances: readonly Instance[], nowMs: number): void {
+/** A rate needs two readings, so the live ones continue from two earlier ones. */
+export function seedReadings(
+  usage: InstanceUsageState,
+  instances: readonly Instance[],
+  figures: PastFigures,
+  nowMs: number,
+): void {
   const running = instances.filter(({ status }) => WITH_PROCESSES.has(status));
   for (const [member, own] of Map.groupBy(running, ({ location }) => location))
     for (const atMs of [nowMs - MINUTE_MS, nowMs - MINUTE_MS / 4])
-      usage.update(member, ok(own.map((instance) => countersAt(instance, atMs))), MINUTE_MS, atMs);
+      usage.update(member, ok(own.map((instance) => countersAt(instance, figures, atMs))), MINUTE_MS, atMs);
 }
 
-function countersAt(instance: Instance, atMs: number): InstanceCounters {
+function countersAt(instance: Instance, figures: PastFigures, atMs: number): InstanceCounters {
   const startedAtMs = instance.lastUsedAtMs ?? 0;
   const { cpuCores, memoryBytes } = seededUsage(instance, demoSeed, startedAtMs, atMs);
   return {
@@ -70,6 +84,8 @@ function countersAt(instance: Instance, atMs: number): InstanceCounters {
     memoryTotalBytes: memoryLimitOf(instance),
     memoryAvailableBytes: memoryLimitOf(instance) - (largeMemoryOf(instance) ?? memoryBytes),
     oomKills: 0,
+    startedAtMs,
+    ...figures.counters(instance, atMs),
   };
 }
 
@@ -83,13 +99,14 @@ function sampleOf(
   instance: Instance,
   atMs: number,
   stepMs: number,
-  { endMs, overloadBytes }: { endMs: number; overloadBytes: number },
+  { endMs, overloadBytes, figures }: { endMs: number; overloadBytes: number; figures: PastFigures },
 ): UsageSample {
   const { project, name, location } = instance;
   const usage = seededUsage(instance, demoSeed, atMs, atMs + stepMs);
   const memoryTotalBytes = memoryLimitOf(instance);
   // The daily cycle is zero at the end, where the live values take over. A member's memory has none.
   const cycle = Math.sin((2 * Math.PI * (atMs - endMs)) / DAY_MS);
+  const activity = 1 + 0.4 * cycle;
   const usual = largeMemoryOf(instance) ?? usage.memoryBytes * (1 + 0.1 * cycle);
   const rise = [
     { story: UNEXPECTED_STOP, cores: LEAK_CORES, bytes: memoryTotalBytes - usual },
@@ -108,9 +125,10 @@ function sampleOf(
     name,
     member: location,
     atMs,
-    cpuCores: usage.cpuCores * (1 + 0.4 * cycle) + progress * cores,
+    cpuCores: usage.cpuCores * activity + progress * cores,
     memoryBytes: usual + progress * bytes,
     memoryTotalBytes,
+    ...figures.running(instance, atMs, atMs + stepMs, activity),
     ...(stepMs > MINUTE_MS && { memoryPeak }),
   };
 }

@@ -15,6 +15,7 @@ import { createReplay } from './replay.ts';
 import { DEMO_RETENTION, samplesByDay } from './samples.ts';
 import { NOTES } from './story.ts';
 import { type DemoClusterState, type DemoTimeline, createDemoTimeline } from './timeline.ts';
+import type { PastFigures } from './usage-figures.ts';
 
 /** A snapshot precedes each change by this time, unless the previous change was recent. */
 const BASELINE_MS = 2 * SECOND_MS;
@@ -33,6 +34,7 @@ const RUN_ID = 'made up';
 export async function writeDemoHistory(
   store: HistoryStore,
   now: DemoClusterState,
+  figures: PastFigures,
   endMs: number,
 ): Promise<string | null> {
   const { key } = now.snapshot.cluster;
@@ -62,7 +64,7 @@ export async function writeDemoHistory(
     if (!noted.ok) return noted.error.message;
   }
   const writeSamples = async (): Promise<void> => {
-    const usageByAge = usageBatches(now, past, endMs);
+    const usageByAge = usageBatches(now, past, figures, endMs);
     for (const samples of samplesByDay(now, past, endMs)) {
       if (!(await write({ samples, usage: usageByAge.next().value ?? [] })).ok) return;
     }
