@@ -10,6 +10,7 @@ const BENCHMARKS = [
   'year',
   'incident-page',
   'site',
+  'usage-store',
   'busy-review',
   'cluster-load',
   'wall',

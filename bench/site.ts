@@ -1,4 +1,4 @@
-/** Measures the traffic of pages that stay open on a site with 1,000 instances and CI jobs. */
+/** Measures Rollcall's memory and CPU, and the traffic of pages that stay open, on a site with 1,000 instances and CI jobs. */
 
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright';
 import { LAPTOP } from '../e2e/fixtures/long-names.ts';
-import { MINUTE_MS } from '../proxy/core/domain/time.ts';
+import { MINUTE_MS, SECOND_MS } from '../proxy/core/domain/time.ts';
 import { startBrowser } from './actors/browser.ts';
-import { CLUSTER_KEY, startConfigured } from './actors/rollcall.ts';
+import { CLUSTER_KEY, type RollcallActor, startConfigured } from './actors/rollcall.ts';
 import { SITE_MEMBER, runJobs, startSite } from './actors/simulated-site.ts';
 import { VERSIONS, type Version, prepareCheckouts } from './harness/baseline.ts';
 import { runBenchmark } from './harness/command.ts';
@@ -24,6 +24,13 @@ const PAGES = [
   { label: 'instance list', path: 'instances', unit: 'MB', budget: 0.7 },
   { label: "member's page", path: `members/${SITE_MEMBER}`, unit: 'requests', budget: 15 },
 ] as const;
+
+const COSTS = [
+  { cost: 'memory', unit: 'MiB' },
+  { cost: 'CPU', unit: '% of a core' },
+] as const;
+type Costs = Record<(typeof COSTS)[number]['cost'], number>;
+const MAX_COST_RATIO = 1.1;
 
 /** Lets the pages load their code, and Rollcall read the addresses of the instances. */
 const SETTLE_MS = 30_000;
@@ -74,10 +81,34 @@ async function openMetered(
   };
 }
 
+async function measureMinute(rollcall: RollcallActor): Promise<Costs> {
+  const [startMs, startCpuS] = [performance.now(), rollcall.cpuSeconds()];
+  const sizes: number[] = [];
+  for (let second = 1; second <= MINUTE_MS / SECOND_MS; second += 1) {
+    await sleep(Math.max(0, startMs + second * SECOND_MS - performance.now()));
+    sizes.push(rollcall.residentBytes());
+  }
+  const seconds = (performance.now() - startMs) / SECOND_MS;
+  return { memory: meanOf(sizes) / 2 ** 20, CPU: (100 * (rollcall.cpuSeconds() - startCpuS)) / seconds };
+}
+
+function costBudgets(costs: Record<Version, Costs[]>): BudgetCheck[] {
+  return COSTS.map(({ cost, unit }) => {
+    const meanFor = (version: Version): number => meanOf(costs[version].map((each) => each[cost]));
+    const ratio = meanFor('current') / meanFor('baseline');
+    return {
+      metric: cost,
+      budget: `at most ${MAX_COST_RATIO} x ${figure(meanFor('baseline'))} ${unit}`,
+      measured: `${ratio.toFixed(2)} x, ${figure(meanFor('current'))} ${unit}`,
+      met: ratio <= MAX_COST_RATIO,
+    };
+  });
+}
+
 await runBenchmark({
   name: 'site',
   summary:
-    "Traffic of an open instance list and a member's page, with 1,000 instances and a CI job every 10 s.",
+    "Memory, CPU and traffic with an open instance list and a member's page, 1,000 instances and a CI job every 10 s.",
   option: ['minutes', 4],
   async measure(minutes, scope, progress): Promise<BenchmarkResults> {
     const checkouts = prepareCheckouts();
@@ -97,9 +128,10 @@ await runBenchmark({
         meters.push({ label, version, read: await openMetered(scope, browser, url, path), samples: [] });
     await sleep(SETTLE_MS);
     for (const meter of meters) meter.read();
+    const costs: Record<Version, Costs[]> = { baseline: [], current: [] };
     for (let minute = 1; minute <= minutes; minute += 1) {
       progress(`minute ${minute} of ${minutes}`);
-      await sleep(MINUTE_MS);
+      await Promise.all(rollcalls.map(async (each) => costs[each.version].push(await measureMinute(each))));
       for (const meter of meters) meter.samples.push(meter.read());
     }
     const samplesOf = (label: string, version: Version, unit: keyof Traffic): number[] =>
@@ -119,6 +151,10 @@ await runBenchmark({
       ({ label, version, samples }) =>
         `${label}, ${version}, by minute: ${samples.map(({ MB, requests }) => `${figure(MB)} MB in ${requests} requests`).join(', ')}`,
     );
-    return { budgets, notes };
+    const costNotes = VERSIONS.map(
+      (version) =>
+        `${version}, by minute: ${costs[version].map(({ memory, CPU }) => `${figure(memory)} MiB at ${figure(CPU)}%`).join(', ')}`,
+    );
+    return { budgets: [...costBudgets(costs), ...budgets], notes: [...costNotes, ...notes] };
   },
 });

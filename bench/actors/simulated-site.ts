@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
+import { seededSize } from '#sim/instances/root-disk.ts';
 import { type Sim, type SimOptions, startSim } from '#sim/sim.ts';
 import type { Scope } from '../harness/scope.ts';
 import { CLUSTER_KEY } from './rollcall.ts';
@@ -53,16 +54,24 @@ async function startCluster(
 ): Promise<Sim> {
   const memberNames = Array.from({ length: servers }, (_, index) => serverName(name, index));
   const sim = scope.own(await startSim({ ...options, name, memberNames, instances: 0 }));
-  for (let index = 0; index < servers * instancesEach; index += 1)
-    await sim.control.createInstance({
-      member: serverName(name, index % servers),
+  for (let index = 0; index < servers * instancesEach; index += 1) {
+    const instance = {
       project: PROJECTS[index % PROJECTS.length] ?? 'default',
       name: `${SERVICES[index % SERVICES.length]}-${index}`,
+    };
+    await sim.control.createInstance({
+      ...instance,
+      member: serverName(name, index % servers),
       config: { 'limits.memory': '1GiB' },
       status: 'Running',
     });
+    // A pool without sizes would make the site cheaper to watch.
+    await sim.control.setInstanceUsage({ ...instance, sizeBytes: seededSize(instance, 0)(0) });
+  }
   return sim;
 }
+
+export const startLargest = (scope: Scope): Promise<Sim> => startCluster(scope, LARGEST);
 
 const jobRef = (number: number): { project: string; name: string } => ({
   project: CI_PROJECT,
@@ -109,7 +118,7 @@ export async function runJobs(scope: Scope, { control }: Sim): Promise<void> {
 
 /** Returns the text of a `rollcall.yaml` for all clusters, and the simulator of the largest one. */
 export async function startSite(scope: Scope): Promise<{ config: string; largest: Sim }> {
-  const largest = await startCluster(scope, LARGEST);
+  const largest = await startLargest(scope);
   const dir = await scope.directory();
   const clusters = [];
   for (const plan of [...OTHERS, LARGEST]) {

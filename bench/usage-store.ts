@@ -1,0 +1,106 @@
+/** Measures the rows that the usage of a large cluster takes in history, in every tier. */
+
+import { join } from 'node:path';
+import Database from 'better-sqlite3';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { historyFile } from '#core/history/location/location.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import { USAGE_TIERS } from '#core/history/sql/samples/usage-format.ts';
+import type { openSqlite } from '#core/history/sqlite.ts';
+import type { UsageSample } from '#core/history/store.ts';
+import { DAY_0, batch } from '#core/history/testing/batches.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
+import { seededUsage } from '#sim/instances/usage.ts';
+import { createPastFigures } from '../proxy/features/demo/usage-figures.ts';
+import { startLargest } from './actors/simulated-site.ts';
+import { VERSIONS, type Version, prepareCheckouts } from './harness/baseline.ts';
+import { runBenchmark } from './harness/command.ts';
+import { figure } from './harness/format.ts';
+import type { BenchmarkResults } from './harness/report.ts';
+
+const MAX_RATIO = 2.5;
+
+type SamplesOf = (fromMs: number) => UsageSample[];
+
+/** Returns the bytes of the rows of each tier, for the same `days` of readings. */
+async function measureTiers(
+  checkout: string,
+  directory: string,
+  days: number,
+  hourOf: SamplesOf,
+): Promise<number[]> {
+  // Each version writes and summarizes with its own code.
+  const own: { openSqlite: typeof openSqlite } = await import(join(checkout, 'proxy/core/history/sqlite.ts'));
+  const store = await unwrap(own.openSqlite(historyFile(directory)));
+  const endMs = DAY_0 + days * DAY_MS;
+  for (let hour = 0; hour < days * 24; hour += 1)
+    await unwrap(store.write(batch(hour + 1, endMs, { usage: hourOf(DAY_0 + hour * HOUR_MS) })));
+  const database = new Database(historyFile(directory), { readonly: true });
+  const rowBytes = database.prepare('select sum(length(data)) from samples where step_ms = ?').pluck();
+  const bytes: number[] = [];
+  for (const [index, { chunkMs }] of USAGE_TIERS.entries()) {
+    const finer = USAGE_TIERS[index - 1];
+    if (finer !== undefined) {
+      const expiredAtMs = endMs + finer.retentionMs(DEFAULT_RETENTION);
+      while (await unwrap(store.upkeep(DEFAULT_RETENTION, expiredAtMs)));
+    }
+    bytes.push(Number(rowBytes.get(chunkMs)));
+  }
+  database.close();
+  await store.close();
+  return bytes;
+}
+
+/** Each time is stored in only one tier. */
+const keptDaysOf = (index: number): number =>
+  ((USAGE_TIERS[index]?.retentionMs(DEFAULT_RETENTION) ?? 0) -
+    (USAGE_TIERS[index - 1]?.retentionMs(DEFAULT_RETENTION) ?? 0)) /
+  DAY_MS;
+
+await runBenchmark({
+  name: 'usage-store',
+  summary: "Stored usage of the site's largest cluster, through both rollups.",
+  option: ['days', 1],
+  async measure(days, scope, progress): Promise<BenchmarkResults> {
+    const checkouts = prepareCheckouts();
+    const cluster = (await startLargest(scope)).control.state();
+    const { seed, world } = cluster;
+    const instances = cluster.instances.list();
+    const figures = createPastFigures(cluster);
+    const hourOf: SamplesOf = (fromMs) =>
+      Array.from({ length: 60 }, (_, minute) => fromMs + minute * MINUTE_MS).flatMap((atMs) =>
+        instances.map((instance) => ({
+          project: instance.project,
+          name: instance.name,
+          member: world.get(instance.memberId)?.name ?? '',
+          atMs,
+          ...seededUsage(instance, seed, atMs, atMs + MINUTE_MS),
+          memoryTotalBytes: 2 ** 30,
+          ...figures.running(instance, atMs, atMs + MINUTE_MS, 1),
+        })),
+      );
+    const dailyBytes: Record<Version, number[]> = { baseline: [], current: [] };
+    for (const version of VERSIONS) {
+      progress(version);
+      const bytes = await measureTiers(checkouts[version], await scope.directory(), days, hourOf);
+      dailyBytes[version] = bytes.map((each) => each / days / instances.length);
+    }
+    const keptKbOf = (version: Version): number =>
+      dailyBytes[version].reduce((sum, bytes, index) => sum + bytes * keptDaysOf(index), 0) / 1000;
+    const ratio = keptKbOf('current') / keptKbOf('baseline');
+    return {
+      budgets: [
+        {
+          metric: 'usage of one instance, for the default retention',
+          budget: `at most ${MAX_RATIO} x ${figure(keptKbOf('baseline'))} kB`,
+          measured: `${ratio.toFixed(2)} x, ${figure(keptKbOf('current'))} kB`,
+          met: ratio <= MAX_RATIO,
+        },
+      ],
+      notes: USAGE_TIERS.map(({ stepMs }, index) => {
+        const sizes = VERSIONS.map((version) => `${version} ${figure(dailyBytes[version][index] ?? 0)} B`);
+        return `Steps of ${stepMs / MINUTE_MS} min, per instance and day: ${sizes.join(', ')}`;
+      }),
+    };
+  },
+});
