@@ -5,6 +5,7 @@
 
 import { queryOptions } from '@tanstack/react-query';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '~wire/detail.ts';
 import type { Series, SeriesRange, StatusHistory } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
@@ -33,6 +34,17 @@ export const serverQuery = (cluster: string, member: string, at: At) =>
     queryFn: async ({ signal }) =>
       (await get<MemberDetail>(memberApiPaths.member(cluster, member, at), signal)).server.value,
     ...CACHE_OPTIONS,
+  });
+
+/** The host's memory figures, for a page that must not reload all details with each reading. */
+export const sysinfoQuery = (cluster: string, member: string, at: At) =>
+  queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'sysinfo', member),
+    queryFn: async ({ signal }) =>
+      (await get<MemberDetail>(memberApiPaths.member(cluster, member, at), signal)).state.value?.sysinfo ??
+      null,
+    ...CACHE_OPTIONS,
+    ...(at === 'live' && { staleTime: MINUTE_MS, refetchInterval: MINUTE_MS }),
   });
 
 export const hardwareQuery = (cluster: string, member: string, at: At = 'live') =>

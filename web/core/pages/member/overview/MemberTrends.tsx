@@ -5,7 +5,7 @@ import { probeStatusOf } from '~domain/members/member-status.ts';
 import { type Freshness, readingsOf } from '~domain/members/readings.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
-import { seriesQuery } from '#web/core/api/member-queries.ts';
+import { seriesQuery, sysinfoQuery } from '#web/core/api/member-queries.ts';
 import { ChartFigure } from '#web/core/components/charts/ChartFigure.tsx';
 import { Sparkline } from '#web/core/components/charts/Sparkline.tsx';
 import { TrendCard } from '#web/core/components/charts/TrendCard.tsx';
@@ -16,8 +16,10 @@ import { enumParam, useParam, withParam } from '#web/core/url/param.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '#web/lib/text/units.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useStableValue } from '#web/ui/useStableValue.ts';
+import { useFreshness } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { describeFullSwap } from './full-swap.ts';
 import { CHART_KEYS, type ChartKey, chartsOf, trendOf } from './member-charts.ts';
 
 const CHART = enumParam<ChartKey | ''>('chart', ['', 'load', 'memory', 'storage', 'latency']);
@@ -31,18 +33,26 @@ const formatUsage = ({ usedBytes, totalBytes }: { usedBytes: number; totalBytes:
   formatShare(share(usedBytes, totalBytes));
 
 function useFigures(): Record<ChartKey, Figure | null> {
-  const { member, view, nowMs } = useMember();
+  const { cluster, member, at, view, nowMs } = useMember();
   const { snapshot } = view;
   const { cpuThreads } = member.vitals;
   const { load, memory, pool } = readingsOf(member, snapshot, nowMs);
   const probe = probeStatusOf(member.probe, snapshot, nowMs);
+  const sysinfo = useQuery(sysinfoQuery(cluster, member.server_name, at)).data;
+  const { isCurrent } = useFreshness('state', member.vitals.stateAtMs);
+  // The card shows only the age of the memory, so an old swap must not stand beside a current memory.
+  const swap = sysinfo && (isCurrent || !memory?.isCurrent) ? describeFullSwap(sysinfo) : null;
   return {
     load:
       load &&
       (cpuThreads
         ? [formatShare(load.value[0] / cpuThreads), `of ${formatCount(cpuThreads)} threads`, load]
         : [formatLoad(load.value[0]), '', load]),
-    memory: memory && [formatUsage(memory.value), `of ${formatBytes(memory.value.totalBytes)}`, memory],
+    memory: memory && [
+      formatUsage(memory.value),
+      `of ${formatBytes(memory.value.totalBytes)}${swap === null ? '' : `, ${swap}`}`,
+      memory,
+    ],
     storage: pool && [
       formatUsage(pool.value),
       `${pool.value.name}${countsReplicas(snapshot, pool.value.name) ? ', counting replicas' : ''}`,
