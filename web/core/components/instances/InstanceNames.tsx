@@ -2,7 +2,6 @@ import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
 import { usePaths } from '#web/core/url/paths.ts';
-import { compareNatural } from '#web/lib/text/natural.ts';
 import { shortenNames, textWidthRem } from '#web/lib/text/short-names.ts';
 import { formatRelative } from '#web/lib/time/relative.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
@@ -47,7 +46,7 @@ function countFitting(names: readonly string[], widthRem: number): number {
 }
 
 /**
- * Names a member's instances: those with a problem first, then the running ones. If only some fit, those with the
+ * Names a member's instances: those with a problem first, then the running ones. Among them, those with the
  * highest memory limits lead, because the overview does not load their usage. It renders flex items.
  */
 export function InstanceNames({
@@ -68,9 +67,7 @@ export function InstanceNames({
         ? 2
         : 1;
   const rows = toRows(instances, [], findingsOf(snapshot, briefing, part, nowMs));
-  const byName = rows.toSorted((a, b) => compareNatural(qualifiedName(a), qualifiedName(b)));
-  const doAllFit = rows.length <= Math.min(max, countFitting(byName.map(qualifiedName), widthRem));
-  const sorted = (doAllFit ? byName : sortByImportance(rows)).toSorted((a, b) => rankOf(a) - rankOf(b));
+  const sorted = sortByImportance(rows).toSorted((a, b) => rankOf(a) - rankOf(b));
   const names = sorted.map(qualifiedName);
   const shown = Math.min(max, countFitting(names, widthRem));
   const more = sorted.length - shown;
