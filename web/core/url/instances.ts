@@ -3,6 +3,7 @@
  * severity, then by name.
  */
 
+import { FIGURE_NAMES, USAGE_FIGURES } from '~wire/usage-series.ts';
 import { formatList, parseList } from './lists.ts';
 import { type Param, sortParam } from './param.ts';
 
@@ -16,6 +17,7 @@ export const INSTANCE_COLUMNS = [
   'address',
   'cpu',
   'memory',
+  ...FIGURE_NAMES,
   'history',
   'started',
   'created',
@@ -28,9 +30,20 @@ export type InstanceColumn = (typeof INSTANCE_COLUMNS)[number];
 export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: null, descending: false }, [
   'cpu',
   'memory',
+  ...FIGURE_NAMES,
 ]);
 
-const OPTIONAL_COLUMNS: readonly InstanceColumn[] = ['project', 'type', 'created', 'profiles'];
+/** The other columns must fit in a window of 1366 px. */
+const OPTIONAL_COLUMNS: readonly InstanceColumn[] = [
+  'project',
+  'type',
+  ...FIGURE_NAMES.filter((figure) => !USAGE_FIGURES[figure].isDefaultColumn),
+  'started',
+  'created',
+  'architecture',
+  'profiles',
+  'description',
+];
 export const DEFAULT_INSTANCE_COLUMNS = INSTANCE_COLUMNS.filter(
   (column) => !OPTIONAL_COLUMNS.includes(column),
 );

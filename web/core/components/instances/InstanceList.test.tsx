@@ -6,7 +6,7 @@ import { identify } from '~domain/problems/detect.ts';
 import { GIB, MINUTE, NOW_MS, instance, offline, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { InstanceMatches } from '~wire/instance-matches.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
-import type { InstanceUsage } from '~wire/instance-usage.ts';
+import type { InstanceUsage, InstanceUsageResponse } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { PartState } from '~wire/snapshot.ts';
@@ -38,6 +38,7 @@ const reading = (
 type Scene = {
   instances: Instance[] | null;
   usage: InstanceUsage[] | null;
+  sizes?: Pick<InstanceUsageResponse, 'stopped' | 'unsizedPools'>;
   problems?: InstanceProblem[];
   records?: ProblemRecord[];
   search?: string;
@@ -52,6 +53,7 @@ type Scene = {
 function render({
   instances,
   usage,
+  sizes,
   problems,
   records,
   search = '',
@@ -66,7 +68,7 @@ function render({
   const list = (
     <InstanceList
       query={{ error, data: { part: instances === null ? REFUSED : OK, value: instances } }}
-      usage={{ error: null, data: { part: usage === null ? REFUSED : OK, value: usage } }}
+      usage={{ error: null, data: { part: usage === null ? REFUSED : OK, value: usage, ...sizes } }}
       snapshot={snapshotOf({
         instanceProblems: problems ?? [],
         problems: records ?? [],
@@ -101,6 +103,87 @@ function render({
 
 const three = ['a', 'b', 'c'].map((name) => instance(name, 'node-1'));
 const usage = [reading('a', null, 2 * GIB), reading('b', 0.25, 3 * GIB), reading('c', 1.5, GIB)];
+
+const MIB = 1024 ** 2;
+const withFigures = (name: string, figures: Partial<InstanceUsage>): InstanceUsage => ({
+  ...reading(name, 0.1, MIB),
+  ...figures,
+});
+const measured = [
+  withFigures('a', { isOnZfs: true }),
+  withFigures('b', {
+    receivedBytesPerSecond: 0,
+    sentBytesPerSecond: 0,
+    writtenBytesPerSecond: 40 * MIB,
+    sizeBytes: GIB,
+  }),
+  withFigures('c', {
+    receivedBytesPerSecond: MIB,
+    sentBytesPerSecond: 10 * MIB,
+    readBytesPerSecond: 0,
+    sizeBytes: 2 * GIB,
+    swapBytes: 3 * GIB,
+    processes: 99,
+  }),
+];
+
+it.each([
+  ['-network', ['c', 'b', 'a']],
+  ['network', ['b', 'c', 'a']],
+  ['-disk', ['b', 'c', 'a']],
+  ['disk', ['c', 'b', 'a']],
+  ['-size', ['c', 'b', 'a']],
+  ['processes', ['c', 'a', 'b']],
+])('sorts by the figure %s, with unknown values last', (sort, names) => {
+  expect(render({ instances: three, usage: measured, search: `?sort=${sort}` }).names).toEqual(names);
+});
+
+it('adds up the series of a figure, and shows zero only if it was measured', () => {
+  const { rows, html } = render({ instances: three, usage: measured });
+  expect(rows[0]).not.toContain('B/s');
+  expect(rows[1]).toMatch(/Network 0\sB\/s/);
+  expect(rows[2]).toMatch(/Network 11.0\sMiB\/s/);
+  expect(html).toMatch(/title="1.00\sMiB\/s received, 10.0\sMiB\/s sent"/);
+});
+
+it.each([
+  ['', measured, 'NameStatusMemberCPUMemoryNetworkDisk I/OSizeLast 30 days'],
+  ['', usage, 'NameStatusMemberCPUMemoryLast 30 days'],
+  ['?columns=name,swap,processes', measured, 'NameSwapProcesses'],
+  ['?columns=name,cpu,started,description', measured, 'NameCPULast startDescription'],
+])('shows the columns of "%s" that have values', (search, readings, head) => {
+  const instances = three.with(0, instance('a', 'node-1', { description: 'Mail' }));
+  expect(render({ instances, usage: readings, search }).head).toBe(head);
+});
+
+it('says "not measured on ZFS" in the row, or once if that leaves the column empty', () => {
+  const mixed = render({ instances: three, usage: measured });
+  expect(mixed.rows[0]).toContain('not measured on ZFS');
+  expect(mixed.rows.join().match(/ZFS/g)).toHaveLength(1);
+  const all = render({
+    instances: three,
+    usage: three.map(({ name }) => withFigures(name, { isOnZfs: true })),
+  });
+  expect(all.head).not.toContain('Disk I/O');
+  expect(all.html.match(/not measured on ZFS/g)).toHaveLength(1);
+});
+
+it('shows only the size of a stopped instance, unless it has moved', () => {
+  const instances = ['a', 'b', 'c'].map((name) =>
+    instance(name, name === 'b' ? 'node-2' : 'node-1', { status: 'Stopped' }),
+  );
+  const stopped = [withFigures('a', { sizeBytes: 610 * GIB })];
+  const { rows, head } = render({ instances, usage: measured.slice(1), sizes: { stopped } });
+  expect(head).toBe('NameStatusMemberSizeLast 30 days');
+  expect(rows.map((row) => /[\d.]+(?=\sGiB)/.exec(row)?.[0])).toEqual(['610', undefined, '2.00']);
+});
+
+it('names each pool without sizes once, with what would enable them', () => {
+  const unsizedPools = ['local', 'spare'].map((name) => ({ name, driver: 'dir' }));
+  const { html } = render({ instances: three, usage, sizes: { unsizedPools } });
+  expect(html.match(/local and spare|project quotas|btrfs/g)).toEqual(['local and spare', 'project quotas']);
+  expect(render({ instances: three, usage }).html).not.toContain('no sizes');
+});
 
 it.each([
   ['-cpu', ['c', 'b', 'a']],
@@ -222,7 +305,12 @@ it.each([
   { status: 'Unknown', lastKnown: { status: 'Running', atMs: NOW_MS - 39_000 } },
   { lastUsedAtMs: NOW_MS - 39_000 },
 ])('shows the exact age of %j', (differs) => {
-  const { rows } = render({ instances: [instance('a', 'node-1', differs)], usage, nowMs: NOW_MS + 1000 });
+  const { rows } = render({
+    instances: [instance('a', 'node-1', differs)],
+    usage,
+    search: '?columns=name,status,started',
+    nowMs: NOW_MS + 1000,
+  });
   expect(rows[0]).toMatch(/40\ss ago/);
 });
 
@@ -274,8 +362,8 @@ it('fits long names and the details of a status in the table', () => {
   const lastKnown = { status: 'Running', atMs: NOW_MS - MINUTE };
   const differs = { project: 'logistics-warehouse', addresses: ['10.0.0.1'], status: 'Unknown', lastKnown };
   const instances = [instance('label-printer-gateway-01', 'fra1-prod-r1-compute-01', differs), ...three];
-  const tracks = /--tracks:([^"]+)/.exec(render({ instances, usage }).html)?.[1]?.split(' ') ?? [];
-  expect(tracks).toHaveLength(8);
+  const tracks = /--tracks:([^"]+)/.exec(render({ instances, usage: measured }).html)?.[1]?.split(' ') ?? [];
+  expect(tracks).toHaveLength(10);
   expect(minWidthRem(tracks.map((track) => ({ track })))).toBeLessThan(USUAL_WIDTH_REM + 0.1);
 });
 

@@ -1,11 +1,12 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
 import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
-import { addressesOf, instanceId } from '~domain/instances/instance.ts';
+import { instanceId } from '~domain/instances/instance.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { FIGURE_NAMES } from '~wire/usage-series.ts';
 import { useCanAct } from '#web/core/api/useCanAct.ts';
 import { AFFECTED } from '#web/core/url/affected.ts';
 import { useAt } from '#web/core/url/at.tsx';
@@ -46,8 +47,11 @@ import { InstanceColumnsMenu } from './InstanceColumnsMenu.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
 import { InstanceTable } from './InstanceTable.tsx';
 import { InstancesDenied, NoInstances } from './NoInstances.tsx';
+import { withSizeReadings } from './row-figures.ts';
+import { UnmeasuredNotes } from './UnmeasuredNotes.tsx';
 import { UsageNote } from './UsageNote.tsx';
 import { useAffectedRows } from './useAffectedRows.ts';
+import { useFilledColumns } from './useFilledColumns.ts';
 import { useInstanceFilter } from './useInstanceFilter.ts';
 import { WatchMenu } from './WatchMenu.tsx';
 
@@ -71,7 +75,14 @@ const NOTE = 'border-b border-line px-5 py-2.5 text-sm text-soft';
 const NONE: readonly never[] = [];
 
 /** The columns that the metrics provide. */
-const METRICS_COLUMNS: ReadonlySet<InstanceColumn> = new Set(['name', 'member', 'project', 'cpu', 'memory']);
+const METRICS_COLUMNS: ReadonlySet<InstanceColumn> = new Set([
+  'name',
+  'member',
+  'project',
+  'cpu',
+  'memory',
+  ...FIGURE_NAMES,
+]);
 
 /** A filterable, sortable list of instances. */
 export function InstanceList({
@@ -100,8 +111,10 @@ export function InstanceList({
   );
   const all = useMemo(
     () =>
-      metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, findings, isUsageLastKnown),
-    [metricsOnly, instances, readings, findings, isUsageLastKnown],
+      metricsOnly
+        ? readings.map(rowFromUsage)
+        : withSizeReadings(toRows(instances, readings, findings, isUsageLastKnown), usage.data),
+    [metricsOnly, instances, readings, findings, isUsageLastKnown, usage.data],
   );
   const at = useAt();
   const [scope, setScope] = useParam(AFFECTED);
@@ -112,14 +125,8 @@ export function InstanceList({
     shown.length === all.length || !isSettled
       ? formatCount(all.length)
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
-  // A column stays when an outage takes its values away, so that the others do not move.
-  const [filled, setFilled] = useState<readonly InstanceColumn[]>(NONE);
-  const useful = useMemo(
-    () => columns.filter((column) => filled.includes(column) || isColumnUseful(column, all)),
-    [columns, filled, all],
-  );
-  if (useful.length > filled.length) setFilled(useful);
-  const available = metricsOnly ? columns.filter((column) => METRICS_COLUMNS.has(column)) : useful;
+  const filled = useFilledColumns(columns, all);
+  const available = metricsOnly ? filled.filter((column) => METRICS_COLUMNS.has(column)) : filled;
   const [chosen, setChosen] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
   const visibleColumns = useStableValue(
     available.filter((column) => chosen.includes(column) || column === sort.column),
@@ -256,6 +263,9 @@ export function InstanceList({
           onSelect={onSelect}
         />
       )}
+      {shown.length > 0 && (
+        <UnmeasuredNotes rows={all} columns={available} unsizedPools={usage.data?.unsizedPools} />
+      )}
     </Panel>
   );
   if (!isPage) return panel;
@@ -268,14 +278,6 @@ export function InstanceList({
       {panel}
     </main>
   );
-}
-
-/** Hides uninformative columns: most clusters have one architecture, and history has only static addresses. */
-function isColumnUseful(column: InstanceColumn, all: readonly InstanceRow[]): boolean {
-  if (column === 'address') return all.some((instance) => addressesOf(instance).length > 0);
-  if (column === 'cpu' || column === 'memory') return all.some(({ usage }) => usage !== undefined);
-  if (column === 'architecture') return new Set(all.map(({ architecture }) => architecture)).size > 1;
-  return true;
 }
 
 const TRAITS = new Map([

@@ -8,10 +8,12 @@ import { INSTANCE_SORT, type InstanceColumn } from '#web/core/url/instances.ts';
 import type { Sort } from '#web/lib/rows.ts';
 import { Checkbox } from '#web/ui/Field.tsx';
 import { LongTable } from '#web/ui/LongTable.tsx';
+import { useStableValue } from '#web/ui/useStableValue.ts';
 import { TrackTextures } from '../lanes/Track.tsx';
-import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
+import { INSTANCE_COLUMN_DEFS, SQUEEZES, figureColumn } from './instance-columns.tsx';
 import type { InstanceRow } from './instance-rows.ts';
 import { StripsContext, useStrips } from './InstanceStrip.tsx';
+import { byFigure, isHiddenByZfs } from './row-figures.ts';
 
 const AGE_REFRESH_MS = 10_000;
 const CHECKBOX_REM = 1.625;
@@ -32,13 +34,9 @@ type InstanceTableProps = {
 
 export function InstanceTable(props: InstanceTableProps) {
   const { instances, columns, sort, onSort, nowMs, selected, onSelect, range = 'month' } = props;
-  const hasDetails = useMemo(() => instances.some(hasStatusDetail), [instances]);
+  const hasOutage = useMemo(() => instances.some(isInOutage), [instances]);
   const hasUnwatched = useMemo(() => instances.some(({ watched }) => watched === false), [instances]);
-  const isDescribed = useMemo(() => instances.some(hasDescription), [instances]);
-  const filled = useMemo(
-    () => columns.filter((column) => column !== 'description' || isDescribed),
-    [columns, isDescribed],
-  );
+  const zfsNotes = useStableValue(byFigure((figure) => instances.some((row) => isHiddenByZfs(row, figure))));
   const strips = useStrips(nowMs, RANGE_MS[range]);
   const coveredMs = (strips.spans?.toMs ?? Infinity) - (strips.fromMs ?? 0);
   const period =
@@ -48,13 +46,16 @@ export function InstanceTable(props: InstanceTableProps) {
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
-      // A crowded table scrolls sideways before it wraps the details of a status.
-      status: { ...INSTANCE_COLUMN_DEFS.status, ...(hasDetails && { spareRem: 2 }) },
+      // A phone has room for only the figure that orders the rows.
+      ...byFigure((figure) =>
+        figureColumn(figure, { isOnPhone: figure === sort.column, hasZfsNote: zfsNotes[figure] }),
+      ),
       history: { ...INSTANCE_COLUMN_DEFS.history, label: period },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
         // Beside a long name, "not watched" is cut off before the last column is.
         ...(hasUnwatched && { track: 'minmax(15rem,1.7fr)' }),
+        ...(hasOutage && { squeezes: [SQUEEZES.nameInOutage, SQUEEZES.name] }),
         besideNameRem: VM_REM + (selected === undefined ? 0 : CHECKBOX_REM),
         cell: (instance: InstanceRow) =>
           selected === undefined ? (
@@ -71,7 +72,7 @@ export function InstanceTable(props: InstanceTableProps) {
           ),
       },
     }),
-    [selected, onSelect, hasDetails, hasUnwatched, period],
+    [selected, onSelect, hasOutage, hasUnwatched, period, sort.column, zfsNotes],
   );
   // Round the time, so that a quiet list does not re-render on every clock tick.
   const roundedMs = nowMs - (nowMs % AGE_REFRESH_MS);
@@ -82,7 +83,7 @@ export function InstanceTable(props: InstanceTableProps) {
         label="Instances"
         rows={instances}
         keyOf={instanceId}
-        columns={filled}
+        columns={columns}
         columnDefs={looks}
         head="name"
         rowClassName={compactRow}
@@ -98,11 +99,7 @@ export function InstanceTable(props: InstanceTableProps) {
 
 const compactRow = (): string => 'compact-row';
 
-const hasDescription = ({ description, ephemeral, stateful }: InstanceRow): boolean =>
-  description !== '' || ephemeral || stateful;
-
-const hasStatusDetail = ({ down, problem, quiet, lastKnown, reason }: InstanceRow): boolean =>
-  (down ?? problem ?? quiet ?? lastKnown ?? reason) !== undefined;
+const isInOutage = ({ down, lastKnown }: InstanceRow): boolean => (down ?? lastKnown) !== undefined;
 
 /** Other views show the age of a fault too, and any age under a minute is shown in seconds. */
 const needsExactTime = (

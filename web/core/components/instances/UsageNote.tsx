@@ -9,22 +9,19 @@ type UsageQuery = Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
 
 /** Explains why instance usage is missing. Returns null if it is available or still loading. */
 export function whyNoUsage({ data, error }: UsageQuery, live: boolean): string | null {
-  if (data === undefined)
-    return error === null ? null : `CPU and memory usage failed to load: ${error.message}`;
+  if (data === undefined) return error === null ? null : `Usage failed to load: ${error.message}`;
   const { status, failure } = data.part;
   switch (status) {
     case 'ok':
-      return failure === null ? null : 'CPU and memory usage is missing for some members.';
+      return failure === null ? null : 'Usage is missing for some members.';
     case 'pending':
-      return live
-        ? 'CPU and memory usage has not been read yet.'
-        : 'No CPU and memory usage was recorded at that time.';
+      return live ? 'Usage has not been read yet.' : 'No usage was recorded at that time.';
     case 'refused':
-      return "CPU and memory usage is not available: Rollcall's certificate cannot read metrics.";
+      return "Usage is not available: Rollcall's certificate cannot read metrics.";
     case 'unsupported':
-      return 'CPU and memory usage is not available: this server does not report instance metrics.';
+      return 'Usage is not available: this server does not report instance metrics.';
     case 'failed':
-      return `CPU and memory usage could not be read: ${failure === null ? 'no response' : failureLabel(failure.kind)}.`;
+      return `Usage could not be read: ${failure === null ? 'no response' : failureLabel(failure.kind)}.`;
   }
 }
 
@@ -51,10 +48,10 @@ export function UsageBasisNote({ query, isLastKnown, nowMs, className }: UsageNo
   if (reading === undefined) return null;
   const { observedAtMs, meanOverMs } = reading;
   const means = meanOverMs === undefined ? null : `means over ${formatDuration(meanOverMs)}`;
-  if (!isLastKnown) return means !== null && <p className={className}>CPU and memory are {means}.</p>;
+  if (!isLastKnown) return means !== null && <p className={className}>Usage figures are {means}.</p>;
   return (
     <p className={className}>
-      CPU and memory are the last known {means ?? 'values'}, from about{' '}
+      Usage figures are the last known {means ?? 'values'}, from about{' '}
       <Timestamp atMs={observedAtMs} nowMs={nowMs} /> ({formatDuration(Math.max(0, nowMs - observedAtMs))}{' '}
       ago).
     </p>

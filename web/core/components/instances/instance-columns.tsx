@@ -6,7 +6,15 @@ import { KINDS } from '~domain/problems/registry.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceProblemKind } from '~wire/instance-problem.ts';
 import type { Instance } from '~wire/instance.ts';
+import {
+  FIGURE_SERIES,
+  type FigureName,
+  USAGE_FIGURES,
+  type UsageUnit,
+  seriesOfFigure,
+} from '~wire/usage-series.ts';
 import type { InstanceColumn } from '#web/core/url/instances.ts';
+import { textWidthRem } from '#web/lib/text/short-names.ts';
 import type { TableColumn } from '#web/ui/TableRow.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { Unknown } from '../FactList.tsx';
@@ -14,10 +22,12 @@ import { MemberLink } from '../MemberLink.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { RelativeTime } from '../time/RelativeTime.tsx';
 import { ElapsedTime } from '../time/Timestamp.tsx';
+import { FigureValue } from './FigureValue.tsx';
 import { type InstanceRow, describeLastStatus, isUp, kindOf, shownStatus } from './instance-rows.ts';
 import { InstanceLink } from './InstanceLink.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
 import { InstanceStrip } from './InstanceStrip.tsx';
+import { byFigure, figureOf, isHiddenByZfs } from './row-figures.ts';
 import { UsageValue, usageOf } from './UsageValue.tsx';
 
 const PROBLEM_LABELS: Readonly<Record<InstanceProblemKind, string>> = {
@@ -38,13 +48,48 @@ const EMPTY = (
   </span>
 );
 
+/** The width of a usual value. A rare longer one, such as `0.977 MiB/s`, reaches into the gap after its column. */
+const VALUE_REM: Readonly<Record<UsageUnit, number>> = {
+  cores: 3.25,
+  bytes: 3.75,
+  bytesPerSecond: 4.5,
+  count: 3,
+};
+const SORT_ICON_REM = 1;
+const ZFS_NOTE_REM = 7.5;
+
+type FigureLayout = { isOnPhone?: boolean; hasZfsNote?: boolean };
+
+export function figureColumn(
+  figure: FigureName,
+  { isOnPhone, hasZfsNote }: FigureLayout = {},
+): TableColumn<InstanceRow> {
+  const { label } = USAGE_FIGURES[figure];
+  const valueRems = seriesOfFigure(figure).map((name) => VALUE_REM[FIGURE_SERIES[name].unit]);
+  const rem = Math.max(...valueRems, textWidthRem(label) + SORT_ICON_REM).toFixed(2);
+  return {
+    label,
+    track: hasZfsNote ? `minmax(${rem}rem,${ZFS_NOTE_REM}rem)` : `${rem}rem`,
+    narrow: `md:-mr-3 ${isOnPhone ? SECOND_LINE : 'max-md:hidden'}`,
+    cell: (row, nowMs) => figureCell(row, figure, nowMs),
+  };
+}
+
+/** What a crowded table gives up. The details of a status wrap, unless a very long name makes room in an outage. */
+export const SQUEEZES = {
+  member: { turn: 1, toRem: 7 },
+  nameInOutage: { turn: 2, toRem: 12 },
+  status: { turn: 3, toRem: 8 },
+  name: { turn: 4, toRem: 9.25 },
+} as const;
+
 export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<InstanceRow>>> = {
   name: {
     label: 'Name',
     track: 'minmax(9rem,1.2fr)',
     narrow: 'max-md:flex-1 max-md:leading-6',
     nameOf: qualifiedName,
-    nameSpareRem: 6,
+    squeezes: [SQUEEZES.name],
     cell: (instance) => (
       <>
         <InstanceLink instance={instance} label={qualifiedName(instance)} />
@@ -66,7 +111,7 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     track: 'minmax(5rem,.8fr)',
     narrow: SECOND_LINE,
     nameOf: ({ location }) => location,
-    nameSpareRem: 1,
+    squeezes: [SQUEEZES.member],
     cell: ({ location }) => (location === '' ? EMPTY : <MemberLink name={location} />),
   },
   project: {
@@ -81,7 +126,8 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     label: 'Status',
     // It reserves room for a last known status, so that a fault moves no column.
     track: 'minmax(17rem,1.7fr)',
-    spareRem: 9,
+    spareRem: 2,
+    squeezes: [SQUEEZES.status],
     // The status goes on the first line and its details on the second.
     narrow: 'max-md:contents',
     cell: (instance, nowMs) => <Status instance={instance} nowMs={nowMs} />,
@@ -102,6 +148,7 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     narrow: SECOND_LINE,
     cell: ({ usage }, nowMs) => memoryCell(usage, nowMs),
   },
+  ...byFigure((figure) => figureColumn(figure)),
   history: {
     label: 'Last 30 days',
     track: 'minmax(7.5rem,11.5rem)',
@@ -131,15 +178,38 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
   },
 };
 
-/** The stacked layout has no column headers, so the value gets a label there. */
+/** The stacked layout has no column headers, so a value gets a label there. */
+const stackedLabel = (label: string): ReactNode => (
+  <span aria-hidden="true" className="text-faint md:hidden">
+    {`${label} `}
+  </span>
+);
+
+function figureCell(row: InstanceRow, figure: FigureName, nowMs: number): ReactNode {
+  if (isHiddenByZfs(row, figure))
+    return (
+      // In a crowded table, it takes two lines within the height of one.
+      <span data-empty="" className="flex h-5 items-center text-xs/2.5 whitespace-normal text-faint">
+        <span>
+          not measured <span className="whitespace-nowrap">on ZFS</span>
+        </span>
+      </span>
+    );
+  if (figureOf(row, figure) === null) return EMPTY;
+  return (
+    <>
+      {stackedLabel(USAGE_FIGURES[figure].label)}
+      <FigureValue row={row} figure={figure} nowMs={nowMs} />
+    </>
+  );
+}
+
 const memoryCell = (usage: InstanceRow['usage'], nowMs: number): ReactNode =>
   usage === undefined || usageOf(usage, 'memory') === null ? (
     EMPTY
   ) : (
     <>
-      <span aria-hidden="true" className="text-faint md:hidden">
-        {'Memory '}
-      </span>
+      {stackedLabel('Memory')}
       <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
     </>
   );

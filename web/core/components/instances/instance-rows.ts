@@ -16,22 +16,23 @@ import { compareNatural } from '#web/lib/text/natural.ts';
 import { formatCount } from '#web/lib/text/units.ts';
 import type { Findings } from './findings.ts';
 import { quietFailuresOf } from './quiet-failures.ts';
+import { type RowReadings, byFigure, figureOf } from './row-figures.ts';
 
-export type InstanceRow = Instance & {
-  usage?: InstanceUsage | undefined;
-  problem?: InstanceProblem | undefined;
-  quiet?: ProblemRecord[] | undefined;
-  /** Set if the instance should run and does not. `since` is null if the start is not known. */
-  down?: { since: Since | null; cause: string; queuedBehind?: string | undefined } | undefined;
-  /** True if it was stopped, without a fault, before its member became unreachable. */
-  staysStopped?: boolean;
-  /** True if its member is unreachable. */
-  isAway?: boolean;
-  /** True if the time of `lastKnown` was not recorded, and must not be shown. */
-  isUndated?: boolean;
-  /** Set for an Unknown row of a list that is not current: the status filters that it last matched. */
-  lastStatuses?: string[];
-};
+export type InstanceRow = Instance &
+  RowReadings & {
+    problem?: InstanceProblem | undefined;
+    quiet?: ProblemRecord[] | undefined;
+    /** Set if the instance should run and does not. `since` is null if the start is not known. */
+    down?: { since: Since | null; cause: string; queuedBehind?: string | undefined } | undefined;
+    /** True if it was stopped, without a fault, before its member became unreachable. */
+    staysStopped?: boolean;
+    /** True if its member is unreachable. */
+    isAway?: boolean;
+    /** True if the time of `lastKnown` was not recorded, and must not be shown. */
+    isUndated?: boolean;
+    /** Set for an Unknown row of a list that is not current: the status filters that it last matched. */
+    lastStatuses?: string[];
+  };
 
 /** The value of the status filter that matches instances with an open problem. */
 export const HAS_PROBLEM = 'problem';
@@ -196,6 +197,7 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
   address: (instance) => addressesOf(instance)[0] ?? null,
   cpu: ({ usage }) => usage?.cpuCores ?? null,
   memory: ({ usage }) => usage?.memoryBytes ?? null,
+  ...byFigure((figure) => (row: InstanceRow) => figureOf(row, figure)),
   history: () => null,
   started: ({ lastUsedAtMs }) => lastUsedAtMs,
   created: ({ createdAtMs }) => createdAtMs,
@@ -238,7 +240,7 @@ function sizeOf(row: InstanceRow): number {
   return usage?.memoryBytes ?? memoryNeedOf({ type, expanded_config: memoryConfigOf(row) }, null)?.bytes ?? 0;
 }
 
-/** For a list that shows only its first rows: those in trouble, of which the watched ones lead, and then the largest. */
+/** For a short list: those in trouble, of which the watched ones lead, and then the largest. */
 export function sortByImportance(instances: readonly InstanceRow[]): InstanceRow[] {
   const watchRank = (row: InstanceRow): number =>
     Number(severityRank(row) === HEALTHY_RANK || row.watched === false);

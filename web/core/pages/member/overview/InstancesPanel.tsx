@@ -4,11 +4,14 @@ import { useLocation } from 'react-router';
 import { isDown } from '~domain/conditions.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
+import { FIGURE_NAMES, USAGE_FIGURES } from '~wire/usage-series.ts';
 import { instancesQuery } from '#web/core/api/member-queries.ts';
 import { findingsOf } from '#web/core/components/instances/findings.ts';
 import { sortByImportance, sortInstances, toRows } from '#web/core/components/instances/instance-rows.ts';
 import { InstanceTable } from '#web/core/components/instances/InstanceTable.tsx';
+import { isSize } from '#web/core/components/instances/row-figures.ts';
 import { UsageBasisNote } from '#web/core/components/instances/UsageNote.tsx';
+import { useFilledColumns } from '#web/core/components/instances/useFilledColumns.ts';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useHeldOrder, usePanelInUse } from '#web/core/pages/overview/held-order.ts';
 import type { At } from '#web/core/url/at.tsx';
@@ -26,7 +29,8 @@ import { MemberQueryNote } from '../MemberQueryNote.tsx';
 
 /** More rows would push the outages off a laptop's screen. */
 const MAX_ROWS = 6;
-const COLUMNS = ['name', 'status', 'cpu', 'memory', 'history'] as const;
+/** The figures that show what keeps the member busy. */
+const FIGURES = FIGURE_NAMES.filter((figure) => USAGE_FIGURES[figure].isDefaultColumn && !isSize(figure));
 
 /** Lists the member's first instances: those in trouble and then the largest, unless a column is sorted. */
 export function InstancesPanel() {
@@ -43,11 +47,14 @@ export function InstancesPanel() {
   const instances = query.data?.value;
   const findings = findingsOf(snapshot, briefing, query.data?.part, nowMs);
   const rows = toRows(instances ?? [], readings, findings, usage.isLastKnown);
-  const isShortened = sort.column === null && rows.length > MAX_ROWS;
-  const first = (isShortened ? sortByImportance(rows) : sortInstances(rows, sort)).slice(0, MAX_ROWS);
+  const figures = useFilledColumns(FIGURES, rows);
+  const first = (sort.column === null ? sortByImportance(rows) : sortInstances(rows, sort)).slice(
+    0,
+    MAX_ROWS,
+  );
   const table = useRef<HTMLDivElement>(null);
   // Each reading can change which instances are the largest.
-  const order = useHeldOrder(first.map(instanceId), usePanelInUse(table) && isShortened);
+  const order = useHeldOrder(first.map(instanceId), usePanelInUse(table), sort);
   const rowById = new Map(rows.map((row) => [instanceId(row), row]));
   const shown = order.flatMap((id) => rowById.get(id) ?? []).slice(0, MAX_ROWS);
   const linkAt = (atMs: At, text: ReactNode): ReactNode => (
@@ -76,7 +83,7 @@ export function InstancesPanel() {
         {rows.length > 0 && (
           <InstanceTable
             instances={shown}
-            columns={COLUMNS}
+            columns={['name', 'status', 'cpu', 'memory', ...figures, 'history']}
             range={range}
             sort={sort}
             onSort={setSort}
