@@ -207,7 +207,10 @@ export function registerFieldDescriptions(): void {
       '- `unwatched`: it failed while it was not watched, and the notice has expired.\n' +
       '- `never-seen-running`: it was already in this state when Rollcall first saw it.\n' +
       '- `unrecorded`: a version before 1.2.0 saw it stop, and kept no reason.',
-    cpuAllowance: '`limits.cpu.allowance`, such as `50%` or `25ms/100ms`. History does not keep it.',
+    cpuAllowance: '`limits.cpu.allowance`, such as `50%` or `25ms/100ms`.',
+    hasAllLimits:
+      'Set if a missing `cpuAllowance` or `limits.processes` means that there is none. Omitted if the ' +
+      'configuration is unknown, and in history from versions up to 1.7.',
     unresponsive: 'Requests for the instance hang, although its member responds. Its status is then Error.',
     downWithHost:
       "Set with the status Unknown if the instance's host has shut down, or if the cluster has given up " +
@@ -275,6 +278,9 @@ export function registerFieldDescriptions(): void {
   });
   describeFields(InstanceSeries, {
     stepMs: '1 min for `hour`, 5 min for `day`, otherwise 1 h. It can be longer for older usage.',
+    cpuLimitCores:
+      "The lowest limit of each step, from `limits.cpu` and a container's hard `limits.cpu.allowance`. Null " +
+      'without a limit or a reading, and for a container in history from versions up to 1.7.',
     memoryBytes: 'The mean of each step.',
     memoryMaxBytes:
       'The highest reading of each step. Null where a version up to 1.6 has kept only the mean.',

@@ -17,9 +17,9 @@ import type { ProblemRecord } from '../wire/problem.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
-import type { LimitedUsagePoint } from './read/memory-limits.ts';
 import type { ShownProblem, ShownProblemsQuery } from './read/shown-problems.ts';
 import type { Transitions } from './read/transitions.ts';
+import type { LimitedUsagePoint } from './read/usage-limits.ts';
 import type {
   StoreFailure,
   SamplesQuery,

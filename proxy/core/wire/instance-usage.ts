@@ -69,6 +69,7 @@ export const InstanceSeries = z.object({
   stepMs: z.number(),
   fromMs: z.number(),
   cpuCores: Column,
+  cpuLimitCores: Column,
   memoryBytes: Column,
   memoryMaxBytes: Column,
   memoryLimitBytes: Column,

@@ -55,7 +55,7 @@ export const Instance = z.object({
   /** The value of `user.rollcall.watch`, if it is set. */
   watch: z.exactOptional(z.boolean()),
   watched: z.exactOptional(z.boolean()),
-  /** `limits.cpu` and `limits.memory` as configured, such as `2` and `4GiB`. */
+  /** `limits.cpu`, `limits.memory` and `limits.processes` as configured, such as `2`, `4GiB` and `500`. */
   limits: z.exactOptional(
     z.object({
       cpu: z.exactOptional(z.string()),
@@ -65,9 +65,11 @@ export const Instance = z.object({
       softMemory: z.exactOptional(z.literal(true)),
       /** The `size` of the root disk. */
       disk: z.exactOptional(z.string()),
+      processes: z.exactOptional(z.string()),
     }),
   ),
   cpuAllowance: z.exactOptional(z.string()),
+  hasAllLimits: z.exactOptional(z.literal(true)),
   /** The storage pools and managed networks that the instance's devices use. */
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),

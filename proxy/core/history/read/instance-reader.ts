@@ -21,13 +21,13 @@ import { downInstancesOf } from './down-instances.ts';
 import { type NamedPeriod, namedPeriods, readInstanceNames, readLastNames } from './instance-names.ts';
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
 import { lastSeenAt } from './last-seen.ts';
-import { type LimitedUsagePoint, withMemoryLimits } from './memory-limits.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf, wasRunning } from './past-usage.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
 import { stopIfAborted, unwrap } from './store-reads.ts';
 import { readStoredEdits } from './stored-edits.ts';
 import { type Interruption, interruptionsOf, transitionsOf } from './transitions.ts';
+import { type LimitedUsagePoint, withLimits } from './usage-limits.ts';
 import { weeklyFacts } from './weekly-facts.ts';
 
 /** Instances of other projects can have the same name, so one page may not be enough. */
@@ -154,7 +154,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       names
         .toReversed()
         .map(async ({ ref, fromMs, toMs, facts }) =>
-          withMemoryLimits(await readUsage({ instance: ref, fromMs, toMs }, unreadable), facts),
+          withLimits(await readUsage({ instance: ref, fromMs, toMs }, unreadable), facts),
         ),
     );
     return points.flat();

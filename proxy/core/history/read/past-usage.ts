@@ -12,8 +12,8 @@ import {
   byFigureSeries,
 } from '#core/wire/usage-series.ts';
 import type { MemoryPeak, Steps, UsagePoint } from '../store.ts';
-import type { LimitedUsagePoint } from './memory-limits.ts';
 import { coveringSteps, meansOf, peaksOf } from './steps.ts';
+import type { LimitedUsagePoint } from './usage-limits.ts';
 
 export const INSTANCE_RANGES = {
   hour: { lengthMs: HOUR_MS, stepMs: MINUTE_MS },
@@ -47,6 +47,14 @@ export function memoryColumnsOf(steps: Steps, points: readonly LimitedUsagePoint
       (point) => point && lowestLimitOf(point),
     ),
   };
+}
+
+/** Returns the lowest limit of each step that has a reading. */
+function cpuLimitsOf(steps: Steps, points: readonly LimitedUsagePoint[]): (number | null)[] {
+  const read = points.filter(({ cpuCores }) => cpuCores !== null);
+  return peaksOf(steps, read, ({ cpuLimitCores }) =>
+    cpuLimitCores === undefined ? null : -cpuLimitCores,
+  ).map((point) => point?.cpuLimitCores ?? null);
 }
 
 const readingOf = ({
@@ -104,6 +112,7 @@ export function instanceSeriesOf(
     stepMs,
     fromMs: steps.fromMs,
     cpuCores: meansOf(steps, points, ({ cpuCores }) => cpuCores, 3),
+    cpuLimitCores: cpuLimitsOf(steps, points),
     memoryBytes: means,
     memoryMaxBytes: peaks.map((peak) => peak?.bytes ?? null),
     memoryLimitBytes: limits,

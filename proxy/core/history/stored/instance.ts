@@ -57,8 +57,12 @@ export const InstanceFact = z.object({
       hugePages: z.exactOptional(z.literal(true)),
       softMemory: z.exactOptional(z.literal(true)),
       disk: optionalText,
+      processes: optionalText,
     }),
   ),
+  cpuAllowance: optionalText,
+  /** Versions up to 1.7 omit it, together with `cpuAllowance` and `limits.processes`. */
+  hasAllLimits: z.exactOptional(z.literal(true)),
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),
   volumes: z.exactOptional(z.array(z.string())),

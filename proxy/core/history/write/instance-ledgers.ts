@@ -22,10 +22,9 @@ export type InstanceLedgers = {
 
 /**
  * The `user.*` keys can hold secrets, and history would keep a value after its key is no longer visible. The disks
- * serve only to interpret live metrics, and the store format has no CPU allowance.
+ * serve only to interpret live metrics.
  */
 const toStored = ({
-  cpuAllowance: _cpuAllowance,
   disks: _disks,
   userDigests: _userDigests,
   userConfig: _userConfig,

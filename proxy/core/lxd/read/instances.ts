@@ -95,6 +95,7 @@ const Options = z.object({
   'limits.memory': option,
   'limits.memory.enforce': option,
   'limits.memory.hugepages': option,
+  'limits.processes': option,
   'cluster.evacuate': option,
   'placement.group': option,
   'security.protection.start': option,
@@ -165,6 +166,7 @@ function optionsOf(
   if (config === null) return {};
   const { 'user.rollcall.watch': watch, 'limits.cpu': cpu, 'limits.memory': memory } = config;
   const hugePages = isTrue(config['limits.memory.hugepages']);
+  const processes = config['limits.processes'];
   const delayS = Number(config['boot.autostart.delay']);
   return {
     ...(isTrue(config['boot.autostart']) && { autostart: true }),
@@ -178,13 +180,14 @@ function optionsOf(
     }),
     ...((isTrue(watch) || isFalse(watch)) && { watch: isTrue(watch) }),
     ...(config['limits.cpu.allowance'] !== '' && { cpuAllowance: config['limits.cpu.allowance'] }),
-    ...((cpu + memory + disk !== '' || hugePages) && {
+    ...((cpu + memory + disk + processes !== '' || hugePages) && {
       limits: internLimits({
         ...(cpu && { cpu }),
         ...(memory && { memory }),
         ...(hugePages && { hugePages }),
         ...(config['limits.memory.enforce'] === 'soft' && { softMemory: true }),
         ...(disk && { disk }),
+        ...(processes && { processes }),
       }),
     }),
   };
@@ -285,6 +288,7 @@ const InstanceSchema = z
         ...(disks.length > 0 && { disks }),
         ...(macs.length > 0 && { macs }),
         ...(placement && { placement }),
+        ...(placement && expanded_config && { hasAllLimits: true }),
         ...(config.uuid === '' ? {} : { uuid: config.uuid }),
         // An instance without a creation time is listed without its configuration.
         ...(created_at !== null && userKeys),

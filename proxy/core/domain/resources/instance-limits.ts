@@ -1,0 +1,54 @@
+/** Derives the limits of an instance's usage from its configuration. */
+
+import type { Instance } from '#core/wire/instance.ts';
+import { memoryConfigOf, memoryNeedOf } from '../placement/memory.ts';
+
+type Configured = Pick<Instance, 'type' | 'limits' | 'cpuAllowance' | 'hasAllLimits'>;
+
+/** A plain number in `limits.cpu` is a count. Anything else is a set of CPUs, such as `0-3,8`. */
+function cpuCountOf(cpus: string): number | null {
+  if (/^\d+$/.test(cpus)) return Number(cpus) || null;
+  if (!/^\d+(?:-\d+)?(?:,\d+(?:-\d+)?)*$/.test(cpus)) return null;
+  const ranges = cpus.split(',').map((range) => range.split('-').map(Number));
+  let [count, next] = [0, 0];
+  // Ranges can overlap.
+  for (const [first = 0, last = first] of ranges.toSorted(([a = 0], [b = 0]) => a - b)) {
+    count += Math.max(0, last + 1 - Math.max(first, next));
+    next = Math.max(next, last + 1);
+  }
+  return count || null;
+}
+
+/** Returns the cores of a hard allowance, such as `25ms/100ms`. A percentage is only a share under contention. */
+export function allowedCoresOf(allowance: string): number | null {
+  const [, quotaMs, periodMs] = /^([1-9]\d*)(?:ms)?\/([1-9]\d*)(?:ms)?$/.exec(allowance) ?? [];
+  return quotaMs === undefined ? null : Number(quotaMs) / Number(periodMs);
+}
+
+/** Versions up to 1.7 did not record the allowance. */
+export const isAllowanceUnknown = ({ type, cpuAllowance, hasAllLimits }: Configured): boolean =>
+  type === 'container' && cpuAllowance === undefined && hasAllLimits !== true;
+
+/** Returns the most cores that the instance can keep busy. Null if it has no limit, or an unknown one. */
+export function cpuLimitOf(instance: Configured): number | null {
+  if (isAllowanceUnknown(instance)) return null;
+  const { type, limits, cpuAllowance = '' } = instance;
+  // A VM can inherit an allowance from a profile, and ignores it.
+  const allowed = type === 'container' ? allowedCoresOf(cpuAllowance) : null;
+  const known = [cpuCountOf(limits?.cpu ?? ''), allowed].filter((cores) => cores !== null);
+  return known.length === 0 ? null : Math.min(...known);
+}
+
+/** The total in the metrics cannot serve as the limit, because it is the host's memory if there is none. */
+export function memoryLimitOf({ type, limits }: Configured, memoryTotalBytes: number | null): number | null {
+  if (limits === undefined) return null;
+  if (limits.memory?.endsWith('%')) return limits.softMemory ? null : memoryTotalBytes;
+  const need = memoryNeedOf({ type, expanded_config: memoryConfigOf({ limits }) }, null);
+  return need?.basis === 'limit' ? need.bytes : null;
+}
+
+/** A VM ignores `limits.processes`. */
+export function processLimitOf({ type, limits }: Configured): number | null {
+  const limit = Number(limits?.processes);
+  return type === 'container' && Number.isSafeInteger(limit) && limit > 0 ? limit : null;
+}
