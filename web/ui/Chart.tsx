@@ -16,10 +16,14 @@ export type ChartLine = {
   filled?: boolean;
 };
 
+/** Something that happened, drawn on the time axis. A `cross` also shades the time until `toMs`. */
+export type ChartMark = { shape: 'diamond' | 'cross'; color: string; fromMs: number; toMs: number };
+
 type ChartProps = {
   /** Ascending Unix milliseconds, one for each value of a line. */
   timesMs: readonly number[];
   lines: readonly ChartLine[];
+  marks: readonly ChartMark[];
   zone: Zone;
   /** The y-axis extends at least to this value. */
   atLeast: number;
@@ -32,7 +36,8 @@ type ChartProps = {
 };
 
 const HEIGHT_PX = 168;
-const AXIS_PX = 62;
+const AXIS_PX = 74;
+const MARK_RADIUS_PX = 4;
 /** The minimum distance between time labels. */
 const TICK_PX = 84;
 const FILL = '14%';
@@ -41,10 +46,12 @@ const FONT = '12px "IBM Plex Sans Variable", sans-serif';
 /**
  * A time series chart on a canvas. It is hidden from screen readers, so it needs a text summary and a table.
  */
-export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, onMove }: ChartProps) {
+export function Chart({ timesMs, lines, marks, zone, atLeast, increments, format, at, onMove }: ChartProps) {
   const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(null);
   const shape = lines.map(({ label }) => label).join('\n');
+
+  const drawCurrentMarks = useEffectEvent((instance: uPlot) => drawMarks(instance, marks));
 
   const createPlot = useEffectEvent((root: HTMLElement): uPlot => {
     const color =
@@ -110,7 +117,7 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
             points: { show: true, size: 4, filter: loneIndices },
           })),
         ],
-        hooks: { setCursor: [followMouse] },
+        hooks: { setCursor: [followMouse], draw: [(instance) => drawCurrentMarks(instance)] },
       },
       dataOf(timesMs, lines),
       root,
@@ -143,7 +150,7 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
 
   useEffect(() => {
     plot.current?.setData(dataOf(timesMs, lines));
-  }, [timesMs, lines]);
+  }, [timesMs, lines, marks]);
 
   useEffect(() => {
     const instance = plot.current;
@@ -160,6 +167,43 @@ const dataOf = (timesMs: readonly number[], lines: readonly ChartLine[]): uPlot.
   [...timesMs],
   ...lines.map(({ values }) => [...values]),
 ];
+
+function drawMarks(plot: uPlot, marks: readonly ChartMark[]): void {
+  const { ctx, bbox, root } = plot;
+  const [y, radius] = [bbox.top + bbox.height, MARK_RADIUS_PX * uPlot.pxRatio];
+  // The axis ends at the start of the last step.
+  const xOf = (atMs: number): number =>
+    Math.min(Math.max(plot.valToPos(atMs, 'x', true), bbox.left), bbox.left + bbox.width);
+  const colors = new Map(
+    [...new Set(marks.map(({ color }) => color))].map((token) => [token, resolveColor(root, token)]),
+  );
+  ctx.save();
+  ctx.setLineDash([]);
+  ctx.lineWidth = 2 * uPlot.pxRatio;
+  for (const { shape, color, fromMs, toMs } of marks) {
+    const x = xOf(fromMs);
+    ctx.fillStyle = ctx.strokeStyle = colors.get(color) ?? '';
+    ctx.globalAlpha = shape === 'cross' ? 0.18 : 0.35;
+    ctx.fillRect(x, bbox.top, Math.max(xOf(toMs) - x, uPlot.pxRatio), bbox.height);
+    ctx.globalAlpha = 1;
+    ctx.beginPath();
+    if (shape === 'cross') {
+      for (const side of [radius, -radius]) {
+        ctx.moveTo(x - side, y - radius);
+        ctx.lineTo(x + side, y + radius);
+      }
+    } else {
+      ctx.moveTo(x, y - radius);
+      ctx.lineTo(x + radius, y);
+      ctx.lineTo(x, y + radius);
+      ctx.lineTo(x - radius, y);
+      ctx.closePath();
+      ctx.fill();
+    }
+    ctx.stroke();
+  }
+  ctx.restore();
+}
 
 /** Shows the date at midnight and the time otherwise. The first label includes the time zone. */
 function timeLabels(splits: readonly number[], zone: Zone): string[] {

@@ -5,7 +5,7 @@ import { Button } from '#web/ui/Button.tsx';
 import { Input } from '#web/ui/Field.tsx';
 import { Suspense } from '#web/ui/Suspense.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
-import { type ChartData, hasValues, readingOf } from './chart-data.ts';
+import { type ChartData, type LabeledMark, describeMarks, hasValues, readingOf } from './chart-data.ts';
 import { ChartTable } from './ChartTable.tsx';
 
 /** Load the chart library only when there is data to draw. */
@@ -14,21 +14,34 @@ const Chart = lazy(async () => ({ default: (await import('#web/ui/Chart.tsx')).C
 type ChartFigureProps = {
   chart: ChartData;
   timesMs: readonly number[];
+  marks?: readonly LabeledMark[];
   at: number | null;
   onMove(at: number | null): void;
   nowMs: number;
   /** Shown instead of a chart that has no data. */
-  empty: ReactNode;
+  empty?: ReactNode;
 };
 
+const NO_MARKS: readonly LabeledMark[] = [];
+
 /** Shows a chart with the values at the crosshair, or the same data as a table. */
-export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartFigureProps) {
+export function ChartFigure({
+  chart,
+  timesMs,
+  marks = NO_MARKS,
+  at,
+  onMove,
+  nowMs,
+  empty,
+}: ChartFigureProps) {
   const zone = useZone();
   const [asTable, setAsTable] = useState(false);
   const last = Math.max(timesMs.length - 1, 0);
   const timeMs = at === null ? undefined : timesMs[at];
   const when = timeMs === undefined ? 'latest' : formatInstant(timeMs, zone, nowMs);
   const readings = readingOf(chart, at);
+  const marked = at === null ? '' : describeMarks(marks, timesMs, at);
+  const spoken = [when, ...readings.map(({ label, text }) => `${label} ${text}`), marked].filter(Boolean);
   const hasData = hasValues(chart);
   return (
     <figure aria-label={chart.title} className="flex min-w-0 flex-col gap-1">
@@ -48,7 +61,7 @@ export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartF
         )}
       </figcaption>
       {!hasData && empty}
-      {hasData && asTable && <ChartTable chart={chart} timesMs={timesMs} nowMs={nowMs} />}
+      {hasData && asTable && <ChartTable chart={chart} timesMs={timesMs} marks={marks} nowMs={nowMs} />}
       {hasData && !asTable && (
         <>
           <p aria-hidden="true" className="flex min-h-[1.125rem] flex-wrap gap-x-4 text-sm text-soft">
@@ -71,7 +84,7 @@ export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartF
               aria-label={`${chart.title} over time`}
               max={last}
               value={at ?? last}
-              aria-valuetext={[when, ...readings.map(({ label, text }) => `${label} ${text}`)].join(', ')}
+              aria-valuetext={spoken.join(', ')}
               onChange={({ target }) => onMove(Number(target.value))}
               onBlur={() => onMove(null)}
               className="sr-only size-px! p-0!"
@@ -80,6 +93,7 @@ export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartF
               <Chart
                 timesMs={timesMs}
                 lines={chart.lines}
+                marks={marks}
                 zone={zone}
                 atLeast={chart.atLeast}
                 format={chart.format}

@@ -1,12 +1,24 @@
 import { useMemo } from 'react';
 import { DataTable } from '#web/ui/DataTable.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
-import { type ChartData, valueAt } from './chart-data.ts';
+import { type ChartData, type LabeledMark, describeMarks, valueAt } from './chart-data.ts';
 
-type ChartTableProps = { chart: ChartData; timesMs: readonly number[]; nowMs: number };
+type ChartTableProps = {
+  chart: ChartData;
+  timesMs: readonly number[];
+  marks: readonly LabeledMark[];
+  nowMs: number;
+};
 
-export function ChartTable({ chart, timesMs, nowMs }: ChartTableProps) {
+export function ChartTable({ chart, timesMs, marks, nowMs }: ChartTableProps) {
   const steps = useMemo(() => timesMs.map((atMs, index) => ({ atMs, index })).toReversed(), [timesMs]);
+  const events = {
+    head: 'Events',
+    cell: ({ index }: (typeof steps)[number]) => (
+      <UntrustedText text={describeMarks(marks, timesMs, index)} />
+    ),
+  };
   return (
     <DataTable
       label={`${chart.title}, newest first`}
@@ -24,6 +36,7 @@ export function ChartTable({ chart, timesMs, nowMs }: ChartTableProps) {
             return value === null ? '–' : chart.format(value);
           },
         })),
+        ...(marks.length > 0 ? [events] : []),
       ]}
     />
   );

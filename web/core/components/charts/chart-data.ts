@@ -1,7 +1,7 @@
 /** The definition of a time series chart, and functions that prepare and read its values. */
 
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
-import type { ChartLine, ChartValue } from '#web/ui/Chart.tsx';
+import type { ChartLine, ChartMark, ChartValue } from '#web/ui/Chart.tsx';
 
 export type ChartData = {
   title: string;
@@ -14,7 +14,9 @@ export type ChartData = {
   note: string | null;
 };
 
-export const BINARY_STEPS = Array.from({ length: 30 }, (_, power) => 2 ** (20 + power));
+export type LabeledMark = ChartMark & { label: string };
+
+export const BINARY_STEPS = Array.from({ length: 40 }, (_, power) => 2 ** (10 + power));
 /** The lines of one chart differ in their dashes too, so that color is never the only cue. */
 export const LINE_STYLES: readonly Pick<ChartLine, 'color' | 'dash'>[] = [
   { color: '--color-chart-1' },
@@ -65,6 +67,19 @@ export function timeAxisOf(
       return line;
     },
   };
+}
+
+/** Names the marks from the point at `index` until the next one. It is empty if there are none. */
+export function describeMarks(
+  marks: readonly LabeledMark[],
+  timesMs: readonly number[],
+  index: number,
+): string {
+  const [startMs = Infinity, endMs = Infinity] = timesMs.slice(index, index + 2);
+  return marks
+    .filter(({ fromMs, toMs }) => fromMs < endMs && (fromMs >= startMs || toMs > startMs))
+    .map(({ label }) => label)
+    .join('; ');
 }
 
 /** Whether the chart has any data other than reference lines. */

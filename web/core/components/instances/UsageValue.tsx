@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { useAt } from '#web/core/url/at.tsx';
@@ -18,12 +19,22 @@ type UsageValueProps = { usage: InstanceUsage | undefined; metric: UsageMetric; 
 
 /** An instance's CPU or memory usage, dimmed once it is stale. */
 export function UsageValue({ usage, metric, nowMs }: UsageValueProps) {
-  const live = useAt() === 'live';
   const value = usage === undefined ? null : usageOf(usage, metric);
   if (usage === undefined || value === null) return <Unknown />;
   return (
-    <DatedValue atMs={usage.observedAtMs} poll={live ? LIVE : STORED} nowMs={nowMs}>
+    <DatedUsage usage={usage} nowMs={nowMs}>
       {metric === 'cpu' ? formatCpu(value) : formatBytes(value)}
+    </DatedUsage>
+  );
+}
+
+type DatedUsageProps = { usage: InstanceUsage; nowMs: number; children: ReactNode };
+
+/** Dims a value of this reading once it is stale. */
+export function DatedUsage({ usage, nowMs, children }: DatedUsageProps) {
+  return (
+    <DatedValue atMs={usage.observedAtMs} poll={useAt() === 'live' ? LIVE : STORED} nowMs={nowMs}>
+      {children}
     </DatedValue>
   );
 }

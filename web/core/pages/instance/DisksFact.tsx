@@ -6,6 +6,12 @@ import { DatedValue } from '#web/core/components/time/DatedValue.tsx';
 import { formatBytes } from '#web/lib/text/units.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
+/** With `pool`, the figures are those of the whole pool, and say nothing about this instance. */
+function labelOf(path: string, pool: string | undefined): string {
+  if (pool !== undefined) return `Pool ${pool} (shared), at ${path}`;
+  return path === '/' ? 'Root disk' : path;
+}
+
 export function DisksFact({
   usage: { disks, observedAtMs },
   nowMs,
@@ -17,9 +23,9 @@ export function DisksFact({
   return (
     <Fact label="Disks">
       <ul className="flex flex-col gap-1">
-        {disks.map(({ path, totalBytes, availableBytes }) => (
+        {disks.map(({ path, totalBytes, availableBytes, pool }) => (
           <li key={path} className="wrap-anywhere">
-            {path === '/' ? 'Root disk' : <UntrustedText text={path} />}
+            <UntrustedText text={labelOf(path, pool)} />
             <span className="block text-sm text-soft">
               <DatedValue atMs={observedAtMs} poll={{ everyMs: MINUTE_MS }} nowMs={nowMs}>
                 {percentOf(1 - availableBytes / totalBytes)}% of {formatBytes(totalBytes)},{' '}

@@ -17,11 +17,11 @@ const REASONS: Readonly<Record<NonNullable<SnapshotSummary['unmonitored']>, stri
   timeout: 'reading the snapshots timed out, so Rollcall tries less often',
 };
 
-const Note = ({ children }: { children: ReactNode }) => (
+export const Note = ({ children }: { children: ReactNode }) => (
   <span className="block text-sm text-faint">{children}</span>
 );
 
-const ReadAt = ({ atMs, nowMs }: { atMs: number; nowMs: number }) => (
+export const ReadAt = ({ atMs, nowMs }: { atMs: number; nowMs: number }) => (
   <Note>
     Read <RelativeTime atMs={atMs} nowMs={Math.max(nowMs, atMs)} />
   </Note>

@@ -1,23 +1,23 @@
-import { formatDuration } from '~domain/text/duration.ts';
+import { processLimitOf } from '~domain/resources/instance-limits.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
 import { Fact, FactList, TextFact } from '#web/core/components/FactList.tsx';
 import { kindOf } from '#web/core/components/instances/instance-rows.ts';
-import { UsageValue } from '#web/core/components/instances/UsageValue.tsx';
 import { MemberLink } from '#web/core/components/MemberLink.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useAt } from '#web/core/url/at.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { describeCpuLimit } from './cpu-limit.ts';
-import { DisksFact } from './DisksFact.tsx';
 import { IgnoreFact } from './IgnoreFact.tsx';
 import { AddressFact, SnapshotFacts } from './InspectionFacts.tsx';
+import { UsageFacts } from './UsageFacts.tsx';
 
 type InstanceFactsProps = {
   instance: Instance;
   usage: InstanceUsage | undefined;
+  stopped: InstanceUsage | undefined;
   isUsageLoading: boolean;
   history: InstanceHistory;
   nowMs: number;
@@ -34,7 +34,14 @@ const DECIDERS = {
   default: 'No setting includes it',
 } as const;
 
-export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs }: InstanceFactsProps) {
+export function InstanceFacts({
+  instance,
+  usage,
+  stopped,
+  isUsageLoading,
+  history,
+  nowMs,
+}: InstanceFactsProps) {
   const { snapshots, watched, decidedBy = 'default', choice, userConfig = {} } = history;
   const { location, evacuatedFrom, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
   const live = useAt() === 'live';
@@ -47,7 +54,7 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
     ) : hasConfig ? (
       <span className="text-soft">none</span>
     ) : null;
-  const cpu = describeCpuLimit(instance, !live || history.value?.status === 'Unknown');
+  const cpu = describeCpuLimit(instance);
   const unmonitored = [
     ...(usage ? (usage.unmonitored ?? []).map((metric) => METRICS[metric]) : Object.values(METRICS)),
     // The server keeps listing such a VM as Running.
@@ -59,9 +66,6 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
     instance.ephemeral ? 'ephemeral' : '',
     instance.stateful ? 'with saved state' : '',
   ];
-  const meanNote = usage?.meanOverMs !== undefined && (
-    <span className="block text-sm text-faint">Mean over {formatDuration(usage.meanOverMs)}</span>
-  );
   return (
     <Panel title="Details" {...(instance.status === 'Unknown' && { count: 'last known' })}>
       <FactList>
@@ -75,19 +79,7 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
         <TextFact label="Type" text={traits.filter((trait) => trait !== '').join(', ')} />
         {instance.description !== '' && <TextFact label="Description" text={instance.description} />}
         <AddressFact instance={instance} nowMs={nowMs} />
-        {usage !== undefined && (
-          <>
-            <Fact label="CPU used">
-              <UsageValue usage={usage} metric="cpu" nowMs={nowMs} />
-              {meanNote}
-            </Fact>
-            <Fact label="Memory used">
-              <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
-              {meanNote}
-            </Fact>
-            <DisksFact usage={usage} nowMs={nowMs} />
-          </>
-        )}
+        <UsageFacts instance={instance} usage={usage} stopped={stopped} nowMs={nowMs} />
         {live && !isUsageLoading && instance.status === 'Running' && unmonitored.length > 0 && (
           <Fact label="Not monitored">
             {unmonitored.join(', ')}
@@ -103,6 +95,9 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
           ) : null}
         </Fact>
         <Fact label="Memory limit">{limit(limits?.memory)}</Fact>
+        {processLimitOf(instance) !== null && usage?.processes === undefined && (
+          <Fact label="Process limit">{limit(limits?.processes)}</Fact>
+        )}
         {pools !== undefined && <TextFact label="Storage pools" text={pools.join(', ')} />}
         {networks !== undefined && <TextFact label="Networks" text={networks.join(', ')} />}
         <TextFact label="Profiles" text={instance.profiles.join(', ')} />

@@ -69,6 +69,14 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
   const own = readings.data?.value?.filter((each) => instanceId(each) === instanceId(instance)) ?? [];
   const [row] = toRows(value === null ? [] : [value], own, findings);
   const usage = row === undefined ? own[0] : row.usage;
+  // At a past time, the reading can be from a step in which the instance also ran.
+  const stopped =
+    row?.status === 'Stopped'
+      ? [...(readings.data?.stopped ?? []), ...own].find((each) => instanceId(each) === instanceId(instance))
+      : undefined;
+  const unsizedPools = (readings.data?.unsizedPools ?? []).filter(
+    (pool) => value?.type === 'container' && value.pools?.includes(pool.name),
+  );
   useLevelTitle(look, instanceLabel(instance), snapshot.cluster.name);
   if (view.moment?.state === 'before')
     return <NoHistory firstMs={view.moment.firstMs} cluster={snapshot.cluster.name} />;
@@ -119,7 +127,8 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
             cluster={cluster}
             instance={instance}
             range={range}
-            spans={history.spans}
+            history={history}
+            unmeasured={{ isOnZfs: usage?.isOnZfs === true, unsizedPools }}
             unavailable={whyNoUsage(readings, at === 'live')}
             isDenied={readings.data?.part.status === 'refused'}
             nowMs={nowMs}
@@ -132,6 +141,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
           <InstanceFacts
             instance={row}
             usage={usage}
+            stopped={stopped}
             isUsageLoading={readings.isPending}
             history={history}
             nowMs={nowMs}

@@ -1,67 +1,107 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import type { InstanceSpan } from '~wire/instance-history.ts';
+import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
+import type { InstanceSeries } from '~wire/instance-usage.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import { instanceSeriesQuery } from '#web/core/api/instance-queries.ts';
-import { hasValues } from '#web/core/components/charts/chart-data.ts';
+import { describeMarks, hasValues } from '#web/core/components/charts/chart-data.ts';
 import { ChartFigure } from '#web/core/components/charts/ChartFigure.tsx';
 import { MissingUsage } from '#web/core/components/charts/MissingUsage.tsx';
+import { UnsizedPoolsNote } from '#web/core/components/instances/UnsizedPoolsNote.tsx';
 import { useAt } from '#web/core/url/at.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { MARK_STYLES, marksOf } from './chart-marks.ts';
 import { instanceCharts } from './instance-charts.ts';
+import { MissingCharts, type Unmeasured } from './MissingCharts.tsx';
 
 type UsagePanelProps = {
   cluster: string;
   instance: InstanceRef;
   range: SeriesRange;
-  spans: readonly InstanceSpan[];
+  history: InstanceHistory;
+  unmeasured: Unmeasured;
   /** Explains why usage cannot be read. Null if it can. */
   unavailable: string | null;
   isDenied: boolean;
   nowMs: number;
 };
 
-const NO_DATA = 'No data for this time range.';
+const GLYPHS = { diamond: '◆', cross: '✕' } as const;
 
-/** Shows the CPU and memory charts, which share one crosshair. */
-export function UsagePanel({
-  cluster,
-  instance,
-  range,
-  spans,
-  unavailable,
-  isDenied,
-  nowMs,
-}: UsagePanelProps) {
+/** Shows the usage charts, which share one crosshair. */
+export function UsagePanel({ cluster, instance, range, ...rest }: UsagePanelProps) {
   const { data, error } = useQuery(instanceSeriesQuery(cluster, instance, range, useAt()));
-  const [crosshair, setCrosshair] = useState<number | null>(null);
-  const content = useMemo(() => data && instanceCharts(data, spans), [data, spans]);
   return (
-    <Panel title="CPU and memory">
-      {content === undefined ? (
+    <Panel title="Usage">
+      {data === undefined ? (
         <p data-awaited={error === null || undefined} className="px-5 py-3 text-soft">
           {error === null ? 'Loading…' : `Failed to load: ${error.message}`}
         </p>
-      ) : content.charts.some(hasValues) ? (
-        <div className="grid gap-x-8 gap-y-5 px-5 py-4 md:grid-cols-2">
-          {content.charts.map((chart) => (
-            <ChartFigure
-              key={chart.title}
-              chart={chart}
-              timesMs={content.timesMs}
-              at={crosshair}
-              onMove={setCrosshair}
-              nowMs={nowMs}
-              empty={<p className="py-2 text-soft">{NO_DATA}</p>}
-            />
-          ))}
-        </div>
       ) : (
-        <p className="px-5 py-3 text-soft">
-          <MissingUsage reason={unavailable ?? NO_DATA} isDenied={isDenied} />
-        </p>
+        <UsageCharts series={data} {...rest} />
       )}
     </Panel>
+  );
+}
+
+type UsageChartsProps = Omit<UsagePanelProps, 'cluster' | 'instance' | 'range'> & { series: InstanceSeries };
+
+function UsageCharts({ series, history, unmeasured, unavailable, isDenied, nowMs }: UsageChartsProps) {
+  const [crosshair, setCrosshair] = useState<number | null>(null);
+  const { timesMs, charts } = useMemo(() => instanceCharts(series, history.spans), [series, history.spans]);
+  const marks = useMemo(() => marksOf(history, timesMs[0] ?? Infinity), [history, timesMs]);
+  const { drawn, missing = [] } = Object.groupBy(charts, (chart) => (hasValues(chart) ? 'drawn' : 'missing'));
+  if (drawn === undefined)
+    return (
+      <div className="px-5 py-3 text-soft">
+        <p>
+          <MissingUsage reason={unavailable ?? 'No data for this time range.'} isDenied={isDenied} />
+        </p>
+        <UnsizedPoolsNote pools={unmeasured.unsizedPools} />
+      </div>
+    );
+  const legend = Object.entries(MARK_STYLES).filter(([, { shape }]) =>
+    marks.some((mark) => mark.shape === shape),
+  );
+  return (
+    <div className="flex flex-col gap-3 px-5 py-4">
+      {/* The sliders and tables of the charts name the marks for screen readers. */}
+      {marks.length > 0 && (
+        <p aria-hidden="true" className="flex gap-x-4 text-sm text-soft">
+          {legend.map(([name, { shape, color }]) => (
+            <span key={name} className="shrink-0">
+              <span style={{ color: `var(${color})` }}>{GLYPHS[shape]}</span> {name}
+            </span>
+          ))}
+          {crosshair !== null && (
+            <UntrustedText
+              text={describeMarks(marks, timesMs, crosshair)}
+              className="one-line min-w-0 text-ink"
+            />
+          )}
+        </p>
+      )}
+      <div className="grid gap-x-8 gap-y-5 md:grid-cols-2">
+        {drawn.map((chart) => (
+          <ChartFigure
+            key={chart.title}
+            chart={chart}
+            timesMs={timesMs}
+            marks={marks}
+            at={crosshair}
+            onMove={setCrosshair}
+            nowMs={nowMs}
+          />
+        ))}
+      </div>
+      <div className="flex flex-col gap-1 text-sm text-soft empty:hidden">
+        <MissingCharts charts={missing} unmeasured={unmeasured} />
+        {history.hasMoreEvents && (
+          <p>Older edits may not be marked, because the range has too many events.</p>
+        )}
+      </div>
+    </div>
   );
 }

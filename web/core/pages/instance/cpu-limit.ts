@@ -1,20 +1,18 @@
+import { allowedCoresOf, cpuLimitOf, isAllowanceUnknown } from '~domain/resources/instance-limits.ts';
 import type { Instance } from '~wire/instance.ts';
 import { formatCpu } from '#web/lib/text/units.ts';
 
-/** `isRecorded` means that the instance may come from history, which does not keep the allowance. */
-export function describeCpuLimit(
-  { type, limits, cpuAllowance }: Instance,
-  isRecorded: boolean,
-): { text: string | undefined; note?: string } {
+export function describeCpuLimit(instance: Instance): { text: string | undefined; note?: string } {
+  const { type, limits, cpuAllowance } = instance;
   const cpus = limits?.cpu;
+  if (isAllowanceUnknown(instance)) return { text: cpus ?? 'all CPUs', note: 'An allowance may also apply.' };
   // A VM can inherit an allowance from a profile, and ignores it.
-  if (type !== 'container') return { text: cpus };
-  if (cpuAllowance === undefined)
-    return isRecorded ? { text: cpus ?? 'all CPUs', note: 'An allowance may also apply.' } : { text: cpus };
+  if (type !== 'container' || cpuAllowance === undefined) return { text: cpus };
   const text = cpus === undefined ? cpuAllowance : `${cpus}, allowance ${cpuAllowance}`;
   if (cpuAllowance.endsWith('%'))
     return { text, note: 'A soft share, which applies only while the CPUs are busy.' };
-  const [, quotaMs, periodMs] = /^(\d+)(?:ms)?\/([1-9]\d*)(?:ms)?$/.exec(cpuAllowance) ?? [];
-  if (quotaMs === undefined) return { text };
-  return { text, note: `At most ${formatCpu(Number(quotaMs) / Number(periodMs))} of one CPU.` };
+  const cores = cpuLimitOf(instance);
+  return cores === null || allowedCoresOf(cpuAllowance) === null
+    ? { text }
+    : { text, note: `At most ${formatCpu(cores)} of one CPU.` };
 }

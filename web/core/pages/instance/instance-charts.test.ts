@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
+import { hasValues } from '#web/core/components/charts/chart-data.ts';
 import { instanceCharts } from './instance-charts.ts';
 
 const SERIES: InstanceSeries = {
@@ -7,6 +8,7 @@ const SERIES: InstanceSeries = {
   fromMs: 0,
   stepMs: 300_000,
   cpuCores: [1],
+  cpuLimitCores: [null],
   memoryBytes: [131],
   memoryMaxBytes: [850],
   totals: {},
@@ -26,4 +28,26 @@ it.each<[string, Partial<InstanceSeries>, object]>([
   expect(Object.fromEntries(memory?.lines.map(({ label, values }) => [label, values[0]]) ?? [])).toEqual(
     expected,
   );
+});
+
+it('the CPU chart draws a limit only if there is one', () => {
+  const labelsWith = (limit: number | null) =>
+    instanceCharts({ ...SERIES, cpuLimitCores: [limit] }, []).charts[0]?.lines.map(({ label }) => label);
+  expect([labelsWith(0.5), labelsWith(null)]).toEqual([['mean', 'lowest limit'], ['mean']]);
+});
+
+it('a figure has a line and a total for each measured series', () => {
+  const series = { ...SERIES, sentBytesPerSecond: [0], totals: { sentBytesPerSecond: 2048 } };
+  const charts = instanceCharts(series, []).charts.filter(hasValues);
+  expect(charts.map(({ title }) => title)).toEqual(['CPU', 'Memory', 'Network']);
+  expect(charts[2]).toMatchObject({ lines: [{ label: 'sent' }], note: 'Total: 2.00\u00a0KiB sent' });
+});
+
+it('the axis includes the time in which a stopped instance had only a size', () => {
+  const [cpuCores, memoryBytes] = [
+    [null, null, 1],
+    [null, null, 1],
+  ];
+  const { timesMs } = instanceCharts({ ...SERIES, cpuCores, memoryBytes, sizeBytes: [5, 5, 5] }, []);
+  expect(timesMs[0]).toBe(0);
 });

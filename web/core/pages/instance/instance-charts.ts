@@ -1,14 +1,53 @@
-/** Builds the CPU and memory charts of an instance. */
+/** Builds the usage charts of an instance. */
 
 import { outagesOf } from '~domain/instances/spans.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpan } from '~wire/instance-history.ts';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
-import { BINARY_STEPS, type ChartData, LIMIT, timeAxisOf } from '#web/core/components/charts/chart-data.ts';
-import { formatBytes, formatCpu } from '#web/lib/text/units.ts';
+import {
+  FIGURE_NAMES,
+  FIGURE_SERIES,
+  type FigureName,
+  USAGE_FIGURES,
+  type UsageUnit,
+  seriesOfFigure,
+} from '~wire/usage-series.ts';
+import {
+  BINARY_STEPS,
+  type ChartData,
+  LIMIT,
+  LINE_STYLES,
+  timeAxisOf,
+} from '#web/core/components/charts/chart-data.ts';
+import { formatBytes } from '#web/lib/text/units.ts';
+import { formatUsage } from '#web/lib/text/usage-units.ts';
 import type { ChartLine } from '#web/ui/Chart.tsx';
 
-const MIN_CPU_SCALE_CORES = 0.05;
+/** `figure` is omitted for CPU and memory. */
+export type InstanceChart = ChartData & { figure?: FigureName };
+
+const CHARTED = FIGURE_NAMES.filter((figure) => USAGE_FIGURES[figure].hasChart);
+
+/** The minimum keeps the noise of an idle instance from filling a chart. */
+const SCALES: Readonly<Record<UsageUnit, Pick<ChartData, 'atLeast' | 'increments'>>> = {
+  cores: { atLeast: 0.05 },
+  bytes: { atLeast: 2 ** 22, increments: BINARY_STEPS },
+  bytesPerSecond: { atLeast: 2 ** 13, increments: BINARY_STEPS },
+  count: { atLeast: 10 },
+};
+
+const axisOf = (unit: UsageUnit): Pick<ChartData, 'atLeast' | 'increments' | 'format'> => ({
+  ...SCALES[unit],
+  format: (value) => formatUsage(unit, value),
+});
+
+function describeTotals(figure: FigureName, { totals }: InstanceSeries): string | null {
+  const amounts = seriesOfFigure(figure).flatMap((name) => {
+    const [{ unit, label }, total] = [FIGURE_SERIES[name], totals[name]];
+    return total === undefined || unit !== 'bytesPerSecond' ? [] : `${formatBytes(total)} ${label}`;
+  });
+  return amounts.length === 0 ? null : `Total: ${amounts.join(', ')}`;
+}
 
 const optional = (line: ChartLine): ChartLine[] =>
   line.values.some((value) => typeof value === 'number') ? [line] : [];
@@ -18,11 +57,12 @@ export function instanceCharts(
   spans: readonly InstanceSpan[],
 ): {
   timesMs: number[];
-  charts: ChartData[];
+  charts: InstanceChart[];
 } {
-  const { stepMs, cpuCores, memoryBytes, memoryMaxBytes, memoryLimitBytes } = series;
+  const { stepMs, cpuCores, cpuLimitCores, memoryBytes, memoryMaxBytes, memoryLimitBytes } = series;
   const outagesMs = outagesOf(spans).map(({ fromMs }) => fromMs);
-  const { timesMs, lineOf } = timeAxisOf(series, [cpuCores, memoryBytes], outagesMs);
+  const columns = CHARTED.flatMap(seriesOfFigure).map((name) => series[name] ?? []);
+  const { timesMs, lineOf } = timeAxisOf(series, [cpuCores, memoryBytes, ...columns], outagesMs);
   const isSummarized = stepMs > MINUTE_MS;
   const filled = (label: string, values: readonly (number | null)[]): ChartLine => ({
     label,
@@ -35,31 +75,38 @@ export function instanceCharts(
     ...optional(filled('peak', memoryMaxBytes)),
     { label: 'mean', values: lineOf(memoryBytes, MINUTE_MS), color: '--color-chart-2', dash: [3, 2] },
   ];
+  const limit = (values: readonly (number | null)[]): ChartLine[] =>
+    optional({ label: isSummarized ? 'lowest limit' : 'limit', values: lineOf(values, MINUTE_MS), ...LIMIT });
+  const chartOf = (figure: FigureName): InstanceChart => {
+    const names = seriesOfFigure(figure);
+    const [unit = 'count'] = names.map((name) => FIGURE_SERIES[name].unit);
+    return {
+      figure,
+      title: USAGE_FIGURES[figure].label,
+      lines: names.flatMap((name, index) => {
+        const line = filled(FIGURE_SERIES[name].label, series[name] ?? []);
+        return optional({ ...line, ...LINE_STYLES[index % LINE_STYLES.length], filled: index === 0 });
+      }),
+      ...axisOf(unit),
+      note: describeTotals(figure, series),
+    };
+  };
   return {
     timesMs,
     charts: [
       {
         title: 'CPU',
-        lines: [filled(isSummarized ? 'mean' : 'used', cpuCores)],
-        atLeast: MIN_CPU_SCALE_CORES,
-        format: formatCpu,
+        lines: [filled(isSummarized ? 'mean' : 'used', cpuCores), ...limit(cpuLimitCores)],
+        ...axisOf('cores'),
         note: '100% is one core',
       },
       {
         title: 'Memory',
-        lines: [
-          ...(isSummarized ? summarized : [filled('used', memoryBytes)]),
-          ...optional({
-            label: isSummarized ? 'lowest limit' : 'limit',
-            values: lineOf(memoryLimitBytes, MINUTE_MS),
-            ...LIMIT,
-          }),
-        ],
-        atLeast: 2 ** 22,
-        increments: BINARY_STEPS,
-        format: formatBytes,
+        lines: [...(isSummarized ? summarized : [filled('used', memoryBytes)]), ...limit(memoryLimitBytes)],
+        ...axisOf('bytes'),
         note: null,
       },
+      ...CHARTED.map(chartOf),
     ],
   };
 }
