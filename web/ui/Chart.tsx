@@ -75,7 +75,7 @@ export function Chart({ timesMs, lines, marks, zone, atLeast, increments, format
         width: Math.max(root.clientWidth, 1),
         height: HEIGHT_PX,
         ms: 1,
-        padding: [8, 12, 0, 0],
+        padding: [8, 18, 0, 0],
         legend: { show: false },
         cursor: {
           y: false,

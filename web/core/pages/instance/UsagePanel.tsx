@@ -78,7 +78,7 @@ function UsageCharts({ series, history, unmeasured, unavailable, isDenied, nowMs
           {crosshair !== null && (
             <UntrustedText
               text={describeMarks(marks, timesMs, crosshair)}
-              className="one-line min-w-0 text-ink"
+              className="one-line ml-auto min-w-0 text-ink"
             />
           )}
         </p>
