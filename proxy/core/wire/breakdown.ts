@@ -1,0 +1,106 @@
+/** What the instances of a member or a pool contribute to its usage over time. */
+
+import * as z from 'zod/mini';
+import { InstanceRef } from './instance-problem.ts';
+import { figureSeriesSchema } from './usage-series.ts';
+
+/** Index `i` covers the interval that starts at `fromMs + i * stepMs`. */
+const Column = z.array(z.nullable(z.number()));
+const Axis = { nowMs: z.number(), fromMs: z.number(), stepMs: z.number() };
+
+/** More colors could not be told apart. */
+export const MAX_NAMED = 6;
+
+/** An instance under its latest name. The other fields describe it at the end of the range, or when it was last there. */
+const NamedInstance = z.extend(InstanceRef, {
+  type: z.exactOptional(z.string()),
+  /** Set if it has left the member or the pool. */
+  gone: z.exactOptional(z.enum(['moved', 'deleted'])),
+});
+
+/**
+ * Means over the recorded time of each step, to which an instance adds nothing while it does not run, so that they add
+ * up. A value is null if the instance did not run or was not measured, and a column is omitted if all are.
+ */
+export const UsageShare = z.extend(figureSeriesSchema(Column), {
+  cpuCores: z.exactOptional(Column),
+  memoryBytes: z.exactOptional(Column),
+});
+export type UsageShare = z.infer<typeof UsageShare>;
+
+export const BreakdownChart = z.enum(['cpu', 'memory', 'network', 'disk']);
+export type BreakdownChart = z.infer<typeof BreakdownChart>;
+
+/** The series that each chart adds up. */
+export const CHART_SERIES: Readonly<Record<BreakdownChart, readonly (keyof UsageShare)[]>> = {
+  cpu: ['cpuCores'],
+  memory: ['memoryBytes'],
+  network: ['receivedBytesPerSecond', 'sentBytesPerSecond'],
+  disk: ['readBytesPerSecond', 'writtenBytesPerSecond'],
+};
+
+/** Response to `GET /api/clusters/:cluster/members/:member/usage`. */
+export const UsageBreakdown = z.object({
+  ...Axis,
+  /** False for a step without data, which is a gap. */
+  recorded: z.array(z.boolean()),
+  /** At most `MAX_NAMED`, the most notable first. */
+  instances: z.array(
+    z.extend(NamedInstance, {
+      usage: UsageShare,
+      cpuLimitCores: z.exactOptional(z.number()),
+      memoryLimitBytes: z.exactOptional(z.number()),
+      isOnZfs: z.exactOptional(z.literal(true)),
+    }),
+  ),
+  /** The sum of all other instances that ran on the member during the range. */
+  others: z.object({ count: z.number(), usage: UsageShare }),
+  /** The member's used memory that no instance accounts for. Null where that is unknown, and never negative. */
+  unaccountedMemoryBytes: Column,
+  /** The instances that ran without any value in a chart. `instances` names the first few, and `onZfs` counts some. */
+  unmeasured: z.array(
+    z.object({
+      chart: BreakdownChart,
+      count: z.number(),
+      onZfs: z.number(),
+      instances: z.array(InstanceRef),
+    }),
+  ),
+});
+export type UsageBreakdown = z.infer<typeof UsageBreakdown>;
+
+/** `sizeBytes` is the latest size, and `growthBytes` its change during the range. Each is null if it is unknown. */
+const Holding = z.object({
+  sizes: Column,
+  sizeBytes: z.nullable(z.number()),
+  growthBytes: z.nullable(z.number()),
+});
+export type Holding = z.infer<typeof Holding>;
+
+export const PoolBreakdown = z.object({
+  name: z.string(),
+  /** A shared pool has the instances of all members. */
+  isShared: z.boolean(),
+  usedBytes: Column,
+  totalBytes: z.nullable(z.number()),
+  /** At most `MAX_NAMED`: the largest, and those that grew most. */
+  instances: z.array(
+    z.extend(NamedInstance, {
+      ...Holding.shape,
+      member: z.string(),
+      status: z.exactOptional(z.string()),
+      lastUsedAtMs: z.exactOptional(z.number()),
+      quotaBytes: z.exactOptional(z.number()),
+    }),
+  ),
+  others: z.extend(Holding, { count: z.number() }),
+  /** How many instances on the pool have no size. */
+  unsized: z.number(),
+  /** What no instance holds. Null if none has a size, or if the sizes add up to more than the pool uses. */
+  rest: z.nullable(Holding),
+});
+export type PoolBreakdown = z.infer<typeof PoolBreakdown>;
+
+/** Response to `GET /api/clusters/:cluster/members/:member/storage`. */
+export const StorageBreakdown = z.object({ ...Axis, pools: z.array(PoolBreakdown) });
+export type StorageBreakdown = z.infer<typeof StorageBreakdown>;
