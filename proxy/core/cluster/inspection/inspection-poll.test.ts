@@ -275,3 +275,19 @@ it("reads the size of a stopped instance's root disk four times a day", async ()
   expect(measured('state')).toHaveLength(4);
   expect(details.inspections.get(stopped).size?.bytes).toBe(4096);
 });
+
+const stoppedInstances = (count: number): MonitoredInstance[] =>
+  Array.from({ length: count }, (_, index) => instance(`old-${index}`, 'node-1', { status: 'Stopped' }));
+
+it('reads snapshots at once, however many sizes are due', async () => {
+  const { run } = setUp(...stoppedInstances(300), db({}, { autostart: true }));
+  const { run: runAlone } = setUp(db({}, { autostart: true }));
+  expect([await run(1), await runAlone(1)]).toEqual(['degraded', 'degraded']);
+});
+
+it('reads no further size for an hour after one has timed out', async () => {
+  const { server, measured, run } = setUp(...stoppedInstances(5));
+  server.measuringMs = Infinity;
+  await run(55);
+  expect(measured('state')).toHaveLength(1);
+});

@@ -1,4 +1,4 @@
-/** Reads the addresses, size and snapshots of one instance at a time, at a rate that does not grow with their number. */
+/** Reads the state and the snapshots of one instance at a time, at a rate that does not grow with their number. */
 
 import type { MonitoringConfig } from '#core/config/config.ts';
 import { isFinal } from '#core/domain/activity/operation.ts';
@@ -20,6 +20,7 @@ import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
 import type { PollFailures } from '../polling/poll-failures.ts';
 import type { MemberDetails } from '../state/member-details.ts';
+import { createSizePoll } from './size-poll.ts';
 import { isStarted } from './snapshot-policy.ts';
 import {
   MAX_SNAPSHOT_MS,
@@ -46,8 +47,6 @@ const COST_SHARE = 0.001;
 const SPACING = { minMs: 500, maxMs: 30_000 } as const;
 /** The requests that an idle poll saves up, so that a small cluster is read at once. */
 const BURST_SIZE = 100;
-/** While other reads are due, at most one in this many is for the size of a stopped instance. */
-const SIZE_TURNS = 10;
 const SNAPSHOT_OPERATIONS: ReadonlySet<string> = new Set([
   'Snapshotting instance',
   'Creating scheduled instance snapshots',
@@ -118,15 +117,12 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     for (const [id, { instance }] of targets) if (!present.has(instance)) targets.delete(id);
   };
 
-  const isRead = ({ instance }: Target, part: Part): boolean => {
-    if (part === 'addresses') return isStarted(instance);
-    if (part === 'size') return instance.status === 'Stopped';
-    return (
-      instance.snapshotPolicy !== undefined &&
-      instance.status !== UNKNOWN &&
-      deps.monitoring?.()?.ignore?.includes('snapshot-overdue') !== true
-    );
-  };
+  const isRead = ({ instance }: Target, part: Part): boolean =>
+    part === 'addresses'
+      ? isStarted(instance)
+      : instance.snapshotPolicy !== undefined &&
+        instance.status !== UNKNOWN &&
+        deps.monitoring?.()?.ignore?.includes('snapshot-overdue') !== true;
 
   /** Returns the read that has been due the longest. */
   const findDue = (accepts: (read: Read) => boolean): Read | undefined => {
@@ -143,27 +139,18 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     for (const target of targets.values()) {
       consider(target, 'snapshots', target.snapshotsDueMs);
       consider(target, 'addresses', target.addressesDueMs);
-      consider(target, 'size', target.sizeDueMs);
     }
     return next;
   };
 
-  /**
-   * Urgent reads get every second turn, so that they neither wait for a whole round nor starve the others. Sizes show
-   * no problem, so they compete for only a few turns.
-   */
+  /** Urgent reads get every second turn, so that they neither wait for a whole round nor starve the others. */
   const nextRead = (): Read | undefined => {
     const [nowMs, watch] = [now(), deps.monitoring?.()?.watch];
     const isUrgent = ({ target, part }: Read): boolean =>
       part === 'addresses'
         ? isBooting(target, nowMs)
-        : part === 'snapshots' && target.progress !== 'current' && isWatched(target.instance, watch);
-    const isSizeTurn = reads % SIZE_TURNS === SIZE_TURNS - 1;
-    return (
-      (reads % 2 === 0 ? findDue(isUrgent) : undefined) ??
-      findDue(({ part }) => part !== 'size' || isSizeTurn) ??
-      findDue(({ part }) => part === 'size')
-    );
+        : target.progress !== 'current' && isWatched(target.instance, watch);
+    return (reads % 2 === 0 ? findDue(isUrgent) : undefined) ?? findDue(() => true);
   };
 
   const originOf = ({ location }: MonitoredInstance): string | undefined => {
@@ -181,14 +168,19 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
         !isFinal(each),
     );
 
-  const readState = async ({ target, part }: Read, origin: string): Promise<Result<unknown, Failure>> => {
+  const readAddresses = async (target: Target, origin: string): Promise<Result<unknown, Failure>> => {
     const { instance } = target;
     const response = await fetchInstanceState(client, origin, instance, options);
     // Every read repeats the measurement, so a slow one counts even if it succeeds.
-    applyStrain(target, part, response.ok ? response.value.ms >= SLOW_MS : hasTimedOut(response), now());
+    applyStrain(
+      target,
+      'addresses',
+      response.ok ? response.value.ms >= SLOW_MS : hasTimedOut(response),
+      now(),
+    );
     if (target.instance.lastUsedAtMs !== instance.lastUsedAtMs) return response;
     const reading = response.ok ? response.value.value : null;
-    if (part === 'addresses') applyAddresses(target, reading, now());
+    applyAddresses(target, reading, now());
     applyDevices(target, reading, now());
     return response;
   };
@@ -239,11 +231,9 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
       const origin = read && originOf(read.target.instance);
       if (!read || !origin) break;
       const startedAtMs = now();
-      const result = await (read.part === 'snapshots'
-        ? readSnapshots(read.target, origin)
-        : readState(read, origin));
+      const result = await (read.part === 'addresses' ? readAddresses : readSnapshots)(read.target, origin);
       if (signal.aborted) return;
-      if (read.part !== 'size') deps.failures.record(read.part, qualifiedName(read.target.instance), result);
+      deps.failures.record(read.part, qualifiedName(read.target.instance), result);
       if (hasTimedOut(result)) poolsBusyUntilMs.set(poolOf(read.target.instance), now() + RETRY_MS);
       costMs += (now() - startedAtMs - costMs) / 4;
       reads += 1;
@@ -251,6 +241,17 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     }
     isRunning = false;
   };
+
+  const readSizes = createSizePoll({
+    ...deps,
+    targets,
+    originOf({ instance }) {
+      const isPoolBusy = now() < (poolsBusyUntilMs.get(poolOf(instance)) ?? 0);
+      return listed === null || isPoolBusy ? undefined : originOf(instance);
+    },
+    countMembers: () => latest.members.length,
+    onChange,
+  });
 
   onChange();
   return {
@@ -280,6 +281,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
         if (target.newest?.name === subject) target.newest = null;
       }
       if (!isRunning) void readDue();
+      readSizes();
     },
   };
 }

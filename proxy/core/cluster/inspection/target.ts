@@ -20,8 +20,7 @@ const STOPPED_SIZE = { everyMs: 6 * HOUR_MS, retryMs: HOUR_MS } as const;
 export const RETRY_MS = MINUTE_MS;
 const MAX_BACKOFF_MS = 4 * HOUR_MS;
 
-/** `size` is the state of a stopped instance. That of a started one is read for its `addresses`. */
-export type Part = 'addresses' | 'snapshots' | 'size';
+export type Part = 'addresses' | 'snapshots';
 export type NewestSnapshot = { name: string; createdAtMs: number };
 
 export type Target = Inspection & {
