@@ -17,7 +17,7 @@ const FIXED_METRICS = 9;
  * Average bytes per stored item, measured on one year of data for 50 members. Includes indexes and unused
  * page space.
  */
-const BYTES = { fact: 400, change: 280, occurrence: 520, point: 6.6, chunk: 110, usagePoint: 8 };
+const BYTES = { fact: 400, change: 280, occurrence: 520, point: 6.6, chunk: 110, usagePoint: 13 };
 
 /** Rows per member per day, assumed until a full day has been recorded. */
 const TYPICAL_ROWS = { facts: 4, changes: 1.2, occurrences: 16 };

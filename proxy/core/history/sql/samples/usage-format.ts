@@ -5,7 +5,8 @@
  *
  * A second deflate stream can follow, with the `StoredUsagePeaks` of each track on the same line number. Versions up to
  * 1.6 reject a longer track, but stop reading at the end of the first stream. If one of them rewrites the row, only
- * its peaks are lost. A third stream has the `StoredUsageColumns` in the same way, and version 1.7 ignores it.
+ * its peaks are lost. A third stream has the `StoredUsageColumns` in the same way. Version 1.7 ignores it,
+ * and loses it when it rewrites the row.
  */
 
 import { crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
