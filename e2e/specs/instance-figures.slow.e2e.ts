@@ -40,7 +40,7 @@ figuresTest('the lists name the instance that sends or holds the most, now and e
   });
 
   await test.step('the default columns fit on a laptop', async () => {
-    await expect(table.getByRole('columnheader')).toContainText(['Address', 'Network', 'Disk I/O', 'Size']);
+    await expect(table.getByRole('columnheader')).toContainText(['Network', 'Disk I/O', 'Size', /^Last \d/]);
     expect(await overflowPx()).toBe(0);
     await expectAccessible(page, 'the figures of instances');
   });

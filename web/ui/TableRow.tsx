@@ -2,9 +2,6 @@ import { type ReactNode, memo } from 'react';
 import type { ShortNames } from '../lib/text/short-names.ts';
 import { ShortNamesContext } from './UntrustedText.tsx';
 
-/** Columns narrow in the order of `turn`. `toRem` excludes what a cell shows beside a name. */
-export type Squeeze = { turn: number; toRem: number };
-
 export type TableColumn<Row> = {
   label: string;
   /** The column's size in `grid-template-columns`. */
@@ -22,8 +19,8 @@ export type TableColumn<Row> = {
   besideNameRem?: number;
   /** How much of its minimum width the column gives up before the table scrolls sideways. */
   spareRem?: number;
-  /** How it narrows further, if the table then no longer scrolls sideways. */
-  squeezes?: readonly Squeeze[];
+  /** How much narrower its names may become, if the table then no longer scrolls sideways. */
+  nameSpareRem?: number;
   cell(row: Row, nowMs: number): ReactNode;
 };
 

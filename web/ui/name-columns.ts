@@ -21,31 +21,6 @@ const withMinimum = (track: string, rem: number): string => track.replace(MINIMU
 export const minWidthRem = (columns: readonly { track: string }[]): number =>
   columns.reduce((sum, { track }) => sum + minRemOf(track) + GAP_REM, PADDING_REM - GAP_REM);
 
-type Sized<Row> = {
-  column: RowColumn<Row>;
-  names: string[];
-  wantedRem: number;
-  nameRem: number;
-  minRem: number;
-};
-
-/** Takes the lacking width from the columns, each in its turn. Returns null if they cannot give that much. */
-function squeeze<Row>(sized: readonly Sized<Row>[], lackingRem: number): Sized<Row>[] | null {
-  const squeezed = sized.map((each) => ({ ...each }));
-  const steps = squeezed.flatMap((each) => (each.column.squeezes ?? []).map((step) => ({ each, step })));
-  let restRem = lackingRem;
-  for (const { each, step } of steps.toSorted((a, b) => a.step.turn - b.step.turn)) {
-    const { nameOf, besideNameRem = 0, spareRem = 0, track } = each.column;
-    const floorRem =
-      nameOf === undefined ? step.toRem + spareRem : Math.max(step.toRem + besideNameRem, minRemOf(track));
-    const cutRem = Math.max(0, Math.min(restRem, each.minRem - floorRem));
-    each.nameRem -= cutRem;
-    each.minRem -= cutRem;
-    restRem -= cutRem;
-  }
-  return restRem > 0 ? null : squeezed;
-}
-
 /** Name columns share the width that the minimums of all columns leave, from left to right. */
 export function fitNameColumns<Row>(
   columns: readonly RowColumn<Row>[],
@@ -53,7 +28,7 @@ export function fitNameColumns<Row>(
   tableRem: number,
 ): RowColumn<Row>[] {
   const sized = columns.map((column) => {
-    const { nameOf, besideNameRem = 0, isHead, track } = column;
+    const { nameOf, besideNameRem = 0, nameSpareRem = 0, isHead, track } = column;
     const names = nameOf === undefined ? [] : [...new Set(rows.map(nameOf))];
     const wantedRem = names.reduce((widest, name) => Math.max(widest, textWidthRem(name)), 0);
     const nameRem = Math.min(
@@ -61,13 +36,21 @@ export function fitNameColumns<Row>(
       Math.max(MIN_NAME_REM, tableRem * (isHead ? HEAD_SHARE : OTHER_SHARE)),
     );
     const minRem = Math.max(minRemOf(track), nameRem + besideNameRem);
-    return { column, names, wantedRem, nameRem, minRem };
+    const yieldRem = Math.max(0, Math.min(nameSpareRem, nameRem - MIN_NAME_REM, minRem - minRemOf(track)));
+    return { column, names, wantedRem, nameRem, minRem, yieldRem };
   });
   let freeRem = sized.reduce((rest, { minRem }) => rest - minRem - GAP_REM, tableRem - PADDING_REM + GAP_REM);
   const lackingRem = columns.reduce((rest, { spareRem = 0 }) => rest - spareRem, -freeRem);
-  const squeezed = lackingRem > 0 ? squeeze(sized, lackingRem) : null;
-  if (squeezed !== null) freeRem += lackingRem;
-  return (squeezed ?? sized).map(({ column, names, wantedRem, nameRem, minRem }) => {
+  const allYieldRem = sized.reduce((sum, { yieldRem }) => sum + yieldRem, 0);
+  if (lackingRem > 0 && lackingRem <= allYieldRem) {
+    for (const each of sized) {
+      const cutRem = (lackingRem * each.yieldRem) / allYieldRem;
+      each.nameRem -= cutRem;
+      each.minRem -= cutRem;
+    }
+    freeRem += lackingRem;
+  }
+  return sized.map(({ column, names, wantedRem, nameRem, minRem }) => {
     if (column.spareRem !== undefined && freeRem < 0) {
       const cutRem = Math.min(column.spareRem, -freeRem);
       freeRem += cutRem;

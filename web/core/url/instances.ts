@@ -33,14 +33,11 @@ export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: null,
   ...FIGURE_NAMES,
 ]);
 
-/** The other columns must fit in a window of 1366 px. */
 const OPTIONAL_COLUMNS: readonly InstanceColumn[] = [
   'project',
   'type',
   ...FIGURE_NAMES.filter((figure) => !USAGE_FIGURES[figure].isDefaultColumn),
-  'started',
   'created',
-  'architecture',
   'profiles',
   'description',
 ];
@@ -48,16 +45,15 @@ export const DEFAULT_INSTANCE_COLUMNS = INSTANCE_COLUMNS.filter(
   (column) => !OPTIONAL_COLUMNS.includes(column),
 );
 
-/** The chosen columns, such as `?columns=name,status,type`. */
-export const CHOSEN_COLUMNS: Param<readonly InstanceColumn[]> = {
+/** The chosen columns, such as `?columns=name,status,type`. Null stands for the defaults that fit. */
+export const CHOSEN_COLUMNS: Param<readonly InstanceColumn[] | null> = {
   read(params) {
     const names = parseList(params.get('columns') ?? '');
     return names.length === 0
-      ? DEFAULT_INSTANCE_COLUMNS
+      ? null
       : INSTANCE_COLUMNS.filter((column) => column === 'name' || names.includes(column));
   },
-  write(columns) {
-    const text = formatList(INSTANCE_COLUMNS.filter((column) => columns.includes(column)));
-    return { columns: text === formatList(DEFAULT_INSTANCE_COLUMNS) ? '' : text };
-  },
+  write: (columns) => ({
+    columns: formatList(INSTANCE_COLUMNS.filter((column) => columns?.includes(column))),
+  }),
 };

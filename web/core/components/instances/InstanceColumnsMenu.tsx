@@ -1,4 +1,4 @@
-import { DEFAULT_INSTANCE_COLUMNS, type InstanceColumn } from '#web/core/url/instances.ts';
+import type { InstanceColumn } from '#web/core/url/instances.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { Checkbox } from '#web/ui/Field.tsx';
 import { Popover } from '#web/ui/Popover.tsx';
@@ -7,10 +7,13 @@ import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 type InstanceColumnsMenuProps = {
   available: readonly InstanceColumn[];
   chosen: readonly InstanceColumn[];
-  onChange(columns: readonly InstanceColumn[]): void;
+  /** The column that orders the rows is shown even if it is not chosen. */
+  sorted: InstanceColumn | null;
+  /** Null resets the columns. */
+  onChange(columns: readonly InstanceColumn[] | null): void;
 };
 
-export function InstanceColumnsMenu({ available, chosen, onChange }: InstanceColumnsMenuProps) {
+export function InstanceColumnsMenu({ available, chosen, sorted, onChange }: InstanceColumnsMenuProps) {
   return (
     <div className="max-md:hidden">
       <Button look="ghost" popoverTarget="instance-columns" className="h-7">
@@ -22,7 +25,8 @@ export function InstanceColumnsMenu({ available, chosen, onChange }: InstanceCol
           .map((column) => (
             <Checkbox
               key={column}
-              checked={chosen.includes(column)}
+              checked={chosen.includes(column) || column === sorted}
+              disabled={column === sorted && !chosen.includes(column)}
               onChange={({ target }) =>
                 onChange(target.checked ? [...chosen, column] : chosen.filter((each) => each !== column))
               }
@@ -32,7 +36,7 @@ export function InstanceColumnsMenu({ available, chosen, onChange }: InstanceCol
             </Checkbox>
           ))}
         <div className="mt-1 border-t border-line px-2.5 pt-2 pb-1">
-          <Button look="link" onClick={() => onChange(DEFAULT_INSTANCE_COLUMNS)}>
+          <Button look="link" onClick={() => onChange(null)}>
             Reset columns
           </Button>
         </div>

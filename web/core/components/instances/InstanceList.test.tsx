@@ -11,7 +11,7 @@ import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { PartState } from '~wire/snapshot.ts';
 import { instanceMatchesQuery } from '#web/core/api/instance-queries.ts';
-import { INSTANCE_COLUMNS } from '#web/core/url/instances.ts';
+import { DEFAULT_INSTANCE_COLUMNS, INSTANCE_COLUMNS } from '#web/core/url/instances.ts';
 import { USUAL_WIDTH_REM } from '#web/ui/LongTable.tsx';
 import { minWidthRem } from '#web/ui/name-columns.ts';
 import { InstanceList } from './InstanceList.tsx';
@@ -147,8 +147,8 @@ it('adds up the series of a figure, and shows zero only if it was measured', () 
 });
 
 it.each([
-  ['', measured, 'NameStatusMemberCPUMemoryNetworkDisk I/OSizeLast 30 days'],
-  ['', usage, 'NameStatusMemberCPUMemoryLast 30 days'],
+  ['', measured, 'NameStatusMemberCPUMemoryNetworkDisk I/OSizeLast 30 daysLast start'],
+  ['', usage, 'NameStatusMemberCPUMemoryLast 30 daysLast start'],
   ['?columns=name,swap,processes', measured, 'NameSwapProcesses'],
   ['?columns=name,cpu,started,description', measured, 'NameCPULast startDescription'],
 ])('shows the columns of "%s" that have values', (search, readings, head) => {
@@ -174,7 +174,7 @@ it('shows only the size of a stopped instance, unless it has moved', () => {
   );
   const stopped = [withFigures('a', { sizeBytes: 610 * GIB })];
   const { rows, head } = render({ instances, usage: measured.slice(1), sizes: { stopped } });
-  expect(head).toBe('NameStatusMemberSizeLast 30 days');
+  expect(head).toBe('NameStatusMemberSizeLast 30 daysLast start');
   expect(rows.map((row) => /[\d.]+(?=\sGiB)/.exec(row)?.[0])).toEqual(['610', undefined, '2.00']);
 });
 
@@ -358,12 +358,39 @@ it.each([
   expect(render({ instances, usage, search }).html.replaceAll(/<[^>]+>/g, '')).toContain(expected);
 });
 
+it.each([
+  ['', ['Status', 'Member', 'CPU', 'Memory', 'Network', 'Disk I/O', 'Size', 'Last 30 days']],
+  ['?columns=name,status&sort=started', ['Status', 'Last start']],
+  [
+    `?columns=${DEFAULT_INSTANCE_COLUMNS.join()}`,
+    [
+      'Status',
+      'Member',
+      'Address',
+      'CPU',
+      'Memory',
+      'Network',
+      'Disk I/O',
+      'Size',
+      'Last 30 days',
+      'Last start',
+    ],
+  ],
+])('checks exactly the columns that a crowded list shows for "%s"', (search, labels) => {
+  const differs = { project: 'logistics-warehouse', addresses: ['10.0.0.1'] };
+  const instances = [instance('label-printer-gateway-01', 'fra1-prod-r1-compute-01', differs), ...three];
+  const { head, html } = render({ instances, usage: measured, search });
+  const checked = (html.match(/<label.*?<\/label>/g) ?? []).filter((label) => label.includes('checked=""'));
+  expect(head).toBe(`Name${labels.join('')}`);
+  expect(checked.map((label) => label.replaceAll(/<[^>]+>/g, ''))).toEqual(labels);
+});
+
 it('fits long names and the details of a status in the table', () => {
   const lastKnown = { status: 'Running', atMs: NOW_MS - MINUTE };
   const differs = { project: 'logistics-warehouse', addresses: ['10.0.0.1'], status: 'Unknown', lastKnown };
   const instances = [instance('label-printer-gateway-01', 'fra1-prod-r1-compute-01', differs), ...three];
   const tracks = /--tracks:([^"]+)/.exec(render({ instances, usage: measured }).html)?.[1]?.split(' ') ?? [];
-  expect(tracks).toHaveLength(10);
+  expect(tracks).toHaveLength(9);
   expect(minWidthRem(tracks.map((track) => ({ track })))).toBeLessThan(USUAL_WIDTH_REM + 0.1);
 });
 

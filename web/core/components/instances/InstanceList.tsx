@@ -1,5 +1,5 @@
 import type { UseQueryResult } from '@tanstack/react-query';
-import { type ReactNode, useCallback, useMemo, useState } from 'react';
+import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
@@ -20,9 +20,11 @@ import { formatCount } from '#web/lib/text/units.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { DocLink } from '#web/ui/DocLink.tsx';
 import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { USUAL_WIDTH_REM } from '#web/ui/LongTable.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useStableValue } from '#web/ui/useStableValue.ts';
+import { useWidthRem } from '#web/ui/useWidthRem.ts';
 import { QueryStatusNote } from '../QueryStatusNote.tsx';
 import { RowTools } from '../slots.tsx';
 import { StatusShape } from '../StatusShape.tsx';
@@ -51,6 +53,7 @@ import { withSizeReadings } from './row-figures.ts';
 import { UnmeasuredNotes } from './UnmeasuredNotes.tsx';
 import { UsageNote } from './UsageNote.tsx';
 import { useAffectedRows } from './useAffectedRows.ts';
+import { EXPENDABLE, useDefaultColumns } from './useDefaultColumns.ts';
 import { useFilledColumns } from './useFilledColumns.ts';
 import { useInstanceFilter } from './useInstanceFilter.ts';
 import { WatchMenu } from './WatchMenu.tsx';
@@ -127,12 +130,21 @@ export function InstanceList({
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
   const filled = useFilledColumns(columns, all);
   const available = metricsOnly ? filled.filter((column) => METRICS_COLUMNS.has(column)) : filled;
-  const [chosen, setChosen] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
+  const maySelect = at === 'live' && !metricsOnly;
+  const ruler = useRef<HTMLDivElement>(null);
+  const widthRem = useWidthRem(ruler, USUAL_WIDTH_REM);
+  const defaults = useDefaultColumns(available, all, {
+    expendable: EXPENDABLE,
+    widthRem,
+    sorted: sort.column,
+    hasCheckbox: maySelect,
+  });
+  const [choice, setChoice] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
+  const chosen = choice ?? defaults;
   const visibleColumns = useStableValue(
     available.filter((column) => chosen.includes(column) || column === sort.column),
   );
   const hasData = metricsOnly || (query.data !== undefined && query.data.value !== null);
-  const maySelect = at === 'live' && !metricsOnly;
   const mayAct = useCanAct(cluster.key);
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
   const onSelect = useCallback(
@@ -184,7 +196,7 @@ export function InstanceList({
           </>
         )}
       </div>
-      <InstanceColumnsMenu available={available} chosen={chosen} onChange={setChosen} />
+      <InstanceColumnsMenu available={available} chosen={chosen} sorted={sort.column} onChange={setChoice} />
     </>
   );
   const headline = useMemo(() => headlineOf(all), [all]);
@@ -194,6 +206,8 @@ export function InstanceList({
       count={hasData && !isDenied ? count : ''}
       tools={hasData && all.length > 0 && tools}
     >
+      {/* Has the table's width, also while there is no table. */}
+      <div ref={ruler} />
       {metricsOnly && (
         <p className={NOTE}>
           Rollcall's certificate can read metrics but cannot list instances. Only running instances are shown,

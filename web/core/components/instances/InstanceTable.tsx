@@ -10,14 +10,12 @@ import { Checkbox } from '#web/ui/Field.tsx';
 import { LongTable } from '#web/ui/LongTable.tsx';
 import { useStableValue } from '#web/ui/useStableValue.ts';
 import { TrackTextures } from '../lanes/Track.tsx';
-import { INSTANCE_COLUMN_DEFS, SQUEEZES, figureColumn } from './instance-columns.tsx';
+import { INSTANCE_COLUMN_DEFS, figureColumn, nameColumn } from './instance-columns.tsx';
 import type { InstanceRow } from './instance-rows.ts';
 import { StripsContext, useStrips } from './InstanceStrip.tsx';
 import { byFigure, isHiddenByZfs } from './row-figures.ts';
 
 const AGE_REFRESH_MS = 10_000;
-const CHECKBOX_REM = 1.625;
-const VM_REM = 1.5;
 
 type InstanceTableProps = {
   instances: readonly InstanceRow[];
@@ -34,7 +32,6 @@ type InstanceTableProps = {
 
 export function InstanceTable(props: InstanceTableProps) {
   const { instances, columns, sort, onSort, nowMs, selected, onSelect, range = 'month' } = props;
-  const hasOutage = useMemo(() => instances.some(isInOutage), [instances]);
   const hasUnwatched = useMemo(() => instances.some(({ watched }) => watched === false), [instances]);
   const zfsNotes = useStableValue(byFigure((figure) => instances.some((row) => isHiddenByZfs(row, figure))));
   const strips = useStrips(nowMs, RANGE_MS[range]);
@@ -52,11 +49,7 @@ export function InstanceTable(props: InstanceTableProps) {
       ),
       history: { ...INSTANCE_COLUMN_DEFS.history, label: period },
       name: {
-        ...INSTANCE_COLUMN_DEFS.name,
-        // Beside a long name, "not watched" is cut off before the last column is.
-        ...(hasUnwatched && { track: 'minmax(15rem,1.7fr)' }),
-        ...(hasOutage && { squeezes: [SQUEEZES.nameInOutage, SQUEEZES.name] }),
-        besideNameRem: VM_REM + (selected === undefined ? 0 : CHECKBOX_REM),
+        ...nameColumn({ hasUnwatched, hasCheckbox: selected !== undefined }),
         cell: (instance: InstanceRow) =>
           selected === undefined ? (
             INSTANCE_COLUMN_DEFS.name.cell(instance, 0)
@@ -72,7 +65,7 @@ export function InstanceTable(props: InstanceTableProps) {
           ),
       },
     }),
-    [selected, onSelect, hasOutage, hasUnwatched, period, sort.column, zfsNotes],
+    [selected, onSelect, hasUnwatched, period, sort.column, zfsNotes],
   );
   // Round the time, so that a quiet list does not re-render on every clock tick.
   const roundedMs = nowMs - (nowMs % AGE_REFRESH_MS);
@@ -98,8 +91,6 @@ export function InstanceTable(props: InstanceTableProps) {
 }
 
 const compactRow = (): string => 'compact-row';
-
-const isInOutage = ({ down, lastKnown }: InstanceRow): boolean => (down ?? lastKnown) !== undefined;
 
 /** Other views show the age of a fault too, and any age under a minute is shown in seconds. */
 const needsExactTime = (

@@ -75,21 +75,13 @@ export function figureColumn(
   };
 }
 
-/** What a crowded table gives up. The details of a status wrap, unless a very long name makes room in an outage. */
-export const SQUEEZES = {
-  member: { turn: 1, toRem: 7 },
-  nameInOutage: { turn: 2, toRem: 12 },
-  status: { turn: 3, toRem: 8 },
-  name: { turn: 4, toRem: 9.25 },
-} as const;
-
 export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<InstanceRow>>> = {
   name: {
     label: 'Name',
     track: 'minmax(9rem,1.2fr)',
     narrow: 'max-md:flex-1 max-md:leading-6',
     nameOf: qualifiedName,
-    squeezes: [SQUEEZES.name],
+    nameSpareRem: 6,
     cell: (instance) => (
       <>
         <InstanceLink instance={instance} label={qualifiedName(instance)} />
@@ -111,7 +103,7 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     track: 'minmax(5rem,.8fr)',
     narrow: SECOND_LINE,
     nameOf: ({ location }) => location,
-    squeezes: [SQUEEZES.member],
+    nameSpareRem: 1,
     cell: ({ location }) => (location === '' ? EMPTY : <MemberLink name={location} />),
   },
   project: {
@@ -127,7 +119,6 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     // It reserves room for a last known status, so that a fault moves no column.
     track: 'minmax(17rem,1.7fr)',
     spareRem: 2,
-    squeezes: [SQUEEZES.status],
     // The status goes on the first line and its details on the second.
     narrow: 'max-md:contents',
     cell: (instance, nowMs) => <Status instance={instance} nowMs={nowMs} />,
@@ -177,6 +168,18 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     cell: (instance) => <Description instance={instance} />,
   },
 };
+
+const CHECKBOX_REM = 1.625;
+const VM_REM = 1.5;
+
+export type NameLayout = { hasUnwatched: boolean; hasCheckbox: boolean };
+
+export const nameColumn = ({ hasUnwatched, hasCheckbox }: NameLayout): TableColumn<InstanceRow> => ({
+  ...INSTANCE_COLUMN_DEFS.name,
+  // Beside a long name, "not watched" is cut off before the last column is.
+  ...(hasUnwatched && { track: 'minmax(15rem,1.7fr)' }),
+  besideNameRem: VM_REM + (hasCheckbox ? CHECKBOX_REM : 0),
+});
 
 /** The stacked layout has no column headers, so a value gets a label there. */
 const stackedLabel = (label: string): ReactNode => (

@@ -11,18 +11,21 @@ import { sortByImportance, sortInstances, toRows } from '#web/core/components/in
 import { InstanceTable } from '#web/core/components/instances/InstanceTable.tsx';
 import { isSize } from '#web/core/components/instances/row-figures.ts';
 import { UsageBasisNote } from '#web/core/components/instances/UsageNote.tsx';
+import { type Expendable, useDefaultColumns } from '#web/core/components/instances/useDefaultColumns.ts';
 import { useFilledColumns } from '#web/core/components/instances/useFilledColumns.ts';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useHeldOrder, usePanelInUse } from '#web/core/pages/overview/held-order.ts';
 import type { At } from '#web/core/url/at.tsx';
 import { OUTAGE_RANGE, chosenRange } from '#web/core/url/chart-range.ts';
 import { useDisplay } from '#web/core/url/display.tsx';
-import { INSTANCE_SORT } from '#web/core/url/instances.ts';
+import { INSTANCE_SORT, type InstanceColumn } from '#web/core/url/instances.ts';
 import { useParam } from '#web/core/url/param.ts';
 import { pagePaths } from '#web/core/url/paths.ts';
 import { formatCount } from '#web/lib/text/units.ts';
+import { USUAL_WIDTH_REM } from '#web/ui/LongTable.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
+import { useWidthRem } from '#web/ui/useWidthRem.ts';
 import { useMember } from '../member-context.tsx';
 import { useMemberUsage } from '../member-usage.ts';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
@@ -31,6 +34,12 @@ import { MemberQueryNote } from '../MemberQueryNote.tsx';
 const MAX_ROWS = 6;
 /** The figures that show what keeps the member busy. */
 const FIGURES = FIGURE_NAMES.filter((figure) => USAGE_FIGURES[figure].isDefaultColumn && !isSize(figure));
+/** The Instances tab has room for them. */
+const EXPENDABLE: readonly Expendable[] = [
+  { column: 'disk', shortensNames: false },
+  { column: 'network', shortensNames: true },
+  { column: 'history', shortensNames: true },
+];
 
 /** Lists the member's first instances: those in trouble and then the largest, unless a column is sorted. */
 export function InstancesPanel() {
@@ -48,6 +57,15 @@ export function InstancesPanel() {
   const findings = findingsOf(snapshot, briefing, query.data?.part, nowMs);
   const rows = toRows(instances ?? [], readings, findings, usage.isLastKnown);
   const figures = useFilledColumns(FIGURES, rows);
+  const available: InstanceColumn[] = ['name', 'status', 'cpu', 'memory', ...figures, 'history'];
+  const ruler = useRef<HTMLDivElement>(null);
+  const widthRem = useWidthRem(ruler, USUAL_WIDTH_REM);
+  const fitting = useDefaultColumns(available, rows, {
+    expendable: EXPENDABLE,
+    widthRem,
+    sorted: sort.column,
+    hasCheckbox: false,
+  });
   const first = (sort.column === null ? sortByImportance(rows) : sortInstances(rows, sort)).slice(
     0,
     MAX_ROWS,
@@ -77,13 +95,14 @@ export function InstancesPanel() {
   );
   return (
     <Panel title="Instances" tools={tools}>
+      <div ref={ruler} />
       {!instances && <MemberQueryNote query={query} part={snapshot.rings.instances} topic="instances" />}
       {instances?.length === 0 && <p className="px-5 py-2.5 text-soft">No visible instances.</p>}
       <div ref={table} className="contents">
         {rows.length > 0 && (
           <InstanceTable
             instances={shown}
-            columns={['name', 'status', 'cpu', 'memory', ...figures, 'history']}
+            columns={available.filter((column) => fitting.includes(column))}
             range={range}
             sort={sort}
             onSort={setSort}
