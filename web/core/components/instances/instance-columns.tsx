@@ -55,7 +55,8 @@ const VALUE_REM: Readonly<Record<UsageUnit, number>> = {
   bytesPerSecond: 4.5,
   count: 3,
 };
-const SORT_ICON_REM = 1;
+/** The estimated width of a label is generous, and covers the rest of the icon. */
+const SORT_ICON_REM = 0.25;
 const ZFS_NOTE_REM = 7.5;
 
 type FigureLayout = { isOnPhone?: boolean; hasZfsNote?: boolean };
