@@ -142,6 +142,8 @@ describe('the OpenAPI document', () => {
       '/api/clusters/{cluster}/members/{member}/hardware': past,
       '/api/clusters/{cluster}/members/{member}/instances': past,
       '/api/clusters/{cluster}/members/{member}/series': past,
+      '/api/clusters/{cluster}/members/{member}/storage': past,
+      '/api/clusters/{cluster}/members/{member}/usage': past,
       '/api/clusters/{cluster}/notes': past,
       '/api/clusters/{cluster}/notes/{id}/revisions': [200, 304, 401, 403, 404, 503],
       '/api/clusters/{cluster}/resilience': past,

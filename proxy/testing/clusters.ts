@@ -104,6 +104,8 @@ const NO_PAST: HistoryReader = {
   usage: nothing,
   instanceSeries: nothing,
   series: nothing,
+  usageBreakdown: nothing,
+  storageBreakdown: nothing,
   trends: nothing,
   statusHistory: nothing,
   levels: nothing,

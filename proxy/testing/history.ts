@@ -74,6 +74,8 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
         totals: {},
       }),
     series: () => told(undefined),
+    usageBreakdown: () => told(undefined),
+    storageBreakdown: () => told(undefined),
     trends: (_members, atMs) =>
       told({ fromMs: atMs, stepMs: MINUTE, load: [], memory: [], fullestPool: [], runningInstances: [] }),
     levels: (fromMs) => told([{ fromMs, level: 'ok' as const }]),

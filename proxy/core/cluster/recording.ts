@@ -104,6 +104,8 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         (await flushUpTo(toMs)).usageOnMember(member, fromMs, toMs),
       // These reads do not wait for pending writes, because samples are only recorded once a minute.
       series: past.series,
+      usageBreakdown: past.usageBreakdown,
+      storageBreakdown: past.storageBreakdown,
       samples: past.samples,
       sampleSteps: past.sampleSteps,
       trends: past.trends,

@@ -5,6 +5,7 @@
 
 import type { TrendRange } from '../domain/trend-ranges.ts';
 import type { Result } from '../util/result.ts';
+import type { StorageBreakdown, UsageBreakdown } from '../wire/breakdown.ts';
 import type { RecordedChange, ChangeKind } from '../wire/change.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '../wire/detail.ts';
@@ -17,6 +18,7 @@ import type { ProblemRecord } from '../wire/problem.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
+import type { BreakdownQuery } from './read/breakdown/sources.ts';
 import type { ShownProblem, ShownProblemsQuery } from './read/shown-problems.ts';
 import type { Transitions } from './read/transitions.ts';
 import type { LimitedUsagePoint } from './read/usage-limits.ts';
@@ -80,6 +82,9 @@ export type HistoryReader = InstanceReader & {
   placement(atMs: number): ReadResult<RecordedPlacement>;
   /** Returns the member's metrics for the range that ends at `atMs`. */
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
+  /** Returns what each instance used of the member in the range that ends at `atMs`. */
+  usageBreakdown(query: BreakdownQuery): ReadResult<UsageBreakdown | undefined>;
+  storageBreakdown(query: BreakdownQuery): ReadResult<StorageBreakdown | undefined>;
   /** Returns the usage of the day before `atMs`, relative to the capacity that `members` have. */
   trends(members: readonly Member[], atMs: number, range?: TrendRange): ReadResult<Trends>;
   statusHistory(

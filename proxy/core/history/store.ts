@@ -13,7 +13,7 @@ import type { Note } from '../wire/history.ts';
 import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { Role } from '../wire/session.ts';
-import type { FigureValues } from '../wire/usage-series.ts';
+import type { FigureValues, SeriesName } from '../wire/usage-series.ts';
 import type { StoredChange } from './stored/change.ts';
 import type { StoredOccurrence } from './stored/occurrence.ts';
 import type { UnreadableRow } from './stored/read.ts';
@@ -94,6 +94,27 @@ export type UsageQuery = {
   instance?: InstanceRef | undefined;
   member?: string | undefined;
 };
+
+/** The last step may be incomplete. Without `members`, it covers all. */
+export type UsageMeansQuery = Steps & {
+  cluster: string;
+  members?: readonly string[] | undefined;
+  series: readonly SeriesName[];
+};
+
+/** The usage of one instance on one member. Each column has a value for every step. */
+export type UsageMeans = InstanceRef & {
+  member: string;
+  /** For how long any of the series, other than the size, had a reading. */
+  runningMs: number[];
+  /** For each series of the query, the means over the time in which it was measured. */
+  means: (number | null)[][];
+  firstSizeBytes?: number;
+  lastSizeBytes?: number;
+};
+
+/** `storedStepMs` is the longest stored step that was found. If it exceeds the query's step, the means are not valid. */
+export type UsageMeansResult = ParsedRows<UsageMeans> & { storedStepMs: number };
 
 export type NewOccurrence = StoredOccurrence extends infer One
   ? One extends StoredOccurrence
@@ -297,6 +318,8 @@ export type HistoryStore = {
   samplesAt(cluster: string, atMs: number, withinMs: number, member?: string): StoreResult<SampleRow[]>;
   /** Returns the instance usage of the steps that overlap the range, at the resolution that is stored. */
   usage(query: UsageQuery): StoreResult<ParsedRows<UsagePoint>>;
+  /** Summarizes instance usage in the query's steps. It blocks the store, so ask for a few hours at a time. */
+  usageMeans(query: UsageMeansQuery): StoreResult<UsageMeansResult>;
   /** Returns the notes that overlap the range, sorted by start time. */
   notes(cluster: string, fromMs: number, toMs: number, deleted: boolean): StoreResult<Note[]>;
   addNote(cluster: string, note: Omit<Note, 'id' | 'revision' | 'deleted'>): StoreResult<Note>;

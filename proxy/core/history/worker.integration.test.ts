@@ -35,6 +35,14 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
         changes: [change(7, DAY_0), change(8, DAY_0)],
         occurrences: [operationEnded(DAY_0 + 2, DAY_0), lifecycle(DAY_0, 'web-1')],
         samples: [sample(DAY_0), sample(DAY_0, { member: 'node-2' })],
+        usageMeans: (store) =>
+          store.usageMeans({
+            cluster: 'prod',
+            fromMs: 0,
+            toMs: 60_000,
+            stepMs: 60_000,
+            series: ['cpuCores'],
+          }),
         usage: [usageSample(DAY_0)],
       }),
     ),

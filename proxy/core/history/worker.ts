@@ -81,6 +81,7 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
     sampleSteps: (wanted) => call('sampleSteps', wanted),
     samplesAt: (cluster, atMs, withinMs, member) => call('samplesAt', cluster, atMs, withinMs, member),
     usage: (query) => call('usage', query),
+    usageMeans: (query) => call('usageMeans', query),
     notes: (cluster, fromMs, toMs, deleted) => call('notes', cluster, fromMs, toMs, deleted),
     addNote: (cluster, note) => call('addNote', cluster, note),
     reviseNote: (cluster, id, basedOn, revision) => call('reviseNote', cluster, id, basedOn, revision),

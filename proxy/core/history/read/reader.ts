@@ -27,6 +27,8 @@ import {
 } from '../store.ts';
 import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { readStorageBreakdown } from './breakdown/storage.ts';
+import { readUsageBreakdown } from './breakdown/usage.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
 import { incidentsDuring } from './incidents.ts';
 import { createInstanceReader } from './instance-reader.ts';
@@ -162,7 +164,7 @@ export function createHistoryReader({
     member: string,
     atMs: number,
     kinds: readonly string[],
-    make: (decoded: DecodedFacts, past: PastTime) => Promise<T> | T,
+    make: (decoded: DecodedFacts, past: PastTime, unreadable: UnreadableRow[]) => Promise<T> | T,
   ): Promise<Result<T | undefined, StoreFailure>> =>
     read(async (unreadable) => {
       const { facts, when } = await factsAtTime(atMs, ['member', ...kinds], unreadable);
@@ -171,7 +173,7 @@ export function createHistoryReader({
         facts.filter(({ kind, name }) => name === member || name === '' || kind === instanceKind(member)),
       );
       unreadable.push(...decoded.unreadable);
-      return make(decoded, when);
+      return make(decoded, when, unreadable);
     });
 
   const allInstancesAt = async (atMs: number, unreadable: UnreadableRow[]): Promise<InstancesResponse> => {
@@ -312,6 +314,22 @@ export function createHistoryReader({
         const rows = await readFollowedSamples(store, { cluster, members: [member], ...steps }, atMs);
         return seriesOf(steps, atMs, rows, totals);
       }),
+    usageBreakdown: (query) =>
+      readMember(query.member, query.atMs, ['pools'], ({ pools }, _, unreadable) =>
+        readUsageBreakdown(
+          { store, cluster, trailingGap, unreadable },
+          query,
+          pools.get(query.member)?.value ?? [],
+        ),
+      ),
+    storageBreakdown: (query) =>
+      readMember(query.member, query.atMs, ['pools'], ({ pools }, _, unreadable) =>
+        readStorageBreakdown(
+          { store, cluster, trailingGap, unreadable },
+          query,
+          pools.get(query.member)?.value ?? [],
+        ),
+      ),
     trends: (members, atMs, name) =>
       read(async (unreadable) => {
         const range = await unwrap(store.sampleSteps(trendRange(atMs, name)));

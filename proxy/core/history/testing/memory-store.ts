@@ -173,6 +173,7 @@ export function openMemory(): MemoryStore {
       }
       return stored([...matches.values()]);
     },
+    usageMeans: () => stored({ items: [], unreadable: [], storedStepMs: 0 }),
     usage: () => stored({ items: [], unreadable: [] }),
     notes: () => stored([]),
     addNote: missing,

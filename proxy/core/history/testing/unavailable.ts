@@ -19,6 +19,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     sampleSteps: refuse,
     samplesAt: refuse,
     usage: refuse,
+    usageMeans: refuse,
     notes: refuse,
     addNote: refuse,
     reviseNote: refuse,

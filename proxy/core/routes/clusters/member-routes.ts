@@ -17,6 +17,7 @@ import {
 } from '#core/http/request/live-or-historical.ts';
 import { SingleParam, rejectUnknownParams } from '#core/http/request/query.ts';
 import { ApiError } from '#core/wire/api.ts';
+import { StorageBreakdown, UsageBreakdown } from '#core/wire/breakdown.ts';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '#core/wire/detail.ts';
 import { Series, SeriesRange } from '#core/wire/series.ts';
 import { recentSeries } from './recent-series.ts';
@@ -26,6 +27,7 @@ export type MemberRoutesDeps = { clusters: Clusters; now(): number };
 
 const MemberParams = z.object({ cluster: z.string(), member: z.string() });
 const SeriesQuery = z.object({ range: z._default(SeriesRange, 'hour'), at: SingleParam });
+const BreakdownParams = z.object({ range: z._default(SeriesRange, 'day'), at: SingleParam });
 
 /** Functions that read one member's live or historical data. */
 type MemberReaders<T> = {
@@ -121,6 +123,42 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
             ? recentSeries(cluster, startedAtMs, member, range, now())
             : null,
         past: (past, member, atMs) => past.series(member, range, atMs),
+      });
+    },
+  );
+  app.get(
+    `${base}/usage`,
+    {
+      ...options(
+        'Get the CPU, memory, network and disk usage of a member by instance',
+        UsageBreakdown,
+        BreakdownParams,
+      ),
+      onSend: compressResponse,
+    },
+    (request, reply) => {
+      const { range } = BreakdownParams.parse(request.query);
+      return respond(request, reply, {
+        live: () => null,
+        past: (past, member, atMs) => past.usageBreakdown({ member, range, atMs, signal: request.signal }),
+      });
+    },
+  );
+  app.get(
+    `${base}/storage`,
+    {
+      ...options(
+        'Get the used space of the storage pools of a member by instance',
+        StorageBreakdown,
+        BreakdownParams,
+      ),
+      onSend: compressResponse,
+    },
+    (request, reply) => {
+      const { range } = BreakdownParams.parse(request.query);
+      return respond(request, reply, {
+        live: () => null,
+        past: (past, member, atMs) => past.storageBreakdown({ member, range, atMs, signal: request.signal }),
       });
     },
   );

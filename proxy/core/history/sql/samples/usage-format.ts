@@ -160,3 +160,18 @@ export function unpackUsage(
     return null;
   }
 }
+
+export type ScannedTrack = InstanceRef & { member: string; columns: UsageColumn[] };
+
+/** Returns the columns with these stored names, for the tracks of `members` or for all. Null if the row cannot be read. */
+export function scanUsage(
+  data: Uint8Array,
+  names: readonly string[],
+  members: readonly string[] | undefined,
+): ScannedTrack[] | null {
+  const parts = (members ?? [undefined]).map((member) => unpackUsage(data, { member }));
+  if (parts.includes(null)) return null;
+  return parts
+    .flatMap((tracks) => tracks ?? [])
+    .map((track) => ({ ...track, columns: names.map((name) => columnOf(track, name)) }));
+}

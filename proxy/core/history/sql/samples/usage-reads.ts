@@ -7,7 +7,7 @@ import type { UnreadableRow } from '#core/history/stored/read.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { type SeriesName, USAGE_SERIES, byFigureSeries } from '#core/wire/usage-series.ts';
 import type { Sql } from '../tables.ts';
-import { floorTo } from './tiers.ts';
+import { type Tier, floorTo } from './tiers.ts';
 import {
   MEMORY,
   MINUTES_COLUMN,
@@ -61,22 +61,31 @@ const shardsOf = (db: Sql, cluster: string, instance?: InstanceRef) =>
     .where('metric', '=', USAGE_METRIC)
     .$if(instance !== undefined, (query) => query.where('member', '=', instance ? shardOf(instance) : ''));
 
+/** Returns the rows of a tier that overlap the range, oldest first. */
+export async function readUsageRows(
+  db: Sql,
+  { cluster, fromMs, toMs, instance }: UsageQuery,
+  { chunkMs }: Tier,
+): Promise<{ id: number; from_ms: number; data: Uint8Array }[]> {
+  const shards = (await shardsOf(db, cluster, instance).execute()).map(({ id }) => id);
+  if (shards.length === 0) return [];
+  return db
+    .selectFrom('samples')
+    .select(['id', 'from_ms', 'data'])
+    .where('series', 'in', shards)
+    .where('step_ms', '=', chunkMs)
+    .where('from_ms', '>=', floorTo(fromMs, chunkMs))
+    .where('from_ms', '<', toMs)
+    .orderBy('from_ms')
+    .execute();
+}
+
 export async function readUsage(db: Sql, query: UsageQuery): Promise<ParsedRows<UsagePoint>> {
-  const { cluster, fromMs, toMs, instance } = query;
+  const { fromMs, toMs } = query;
   const items: UsagePoint[] = [];
   const unreadable: UnreadableRow[] = [];
-  const shards = (await shardsOf(db, cluster, instance).execute()).map(({ id }) => id);
-  if (shards.length === 0) return { items, unreadable };
   for (const { stepMs, chunkMs } of USAGE_TIERS) {
-    const rows = await db
-      .selectFrom('samples')
-      .select(['id', 'from_ms', 'data'])
-      .where('series', 'in', shards)
-      .where('step_ms', '=', chunkMs)
-      .where('from_ms', '>=', floorTo(fromMs, chunkMs))
-      .where('from_ms', '<', toMs)
-      .orderBy('from_ms')
-      .execute();
+    const rows = await readUsageRows(db, query, { stepMs, chunkMs });
     for (const row of rows) {
       const tracks = unpackUsage(row.data, query);
       if (tracks === null)
