@@ -31,6 +31,7 @@ export const PAGES: Readonly<Record<string, ExpectedPage>> = {
   '/clusters/:cluster/members/:member/instances': { title: MEMBER, shows: 'tbody tr' },
   '/clusters/:cluster/members/:member/raw': { title: MEMBER, shows: 'pre' },
   '/clusters/:cluster/members/:member/storage': { title: MEMBER },
+  '/clusters/:cluster/members/:member/usage': { title: MEMBER, shows: 'figure' },
   '/clusters/:cluster/resilience': { title: 'Resilience · prod', shows: 'input[type=checkbox]' },
   '/clusters/:cluster/timeline': { title: 'Timeline · prod' },
   '/docs/:page?': { title: 'Manual', shows: 'table' },

@@ -88,6 +88,7 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
       const { OverviewTab, loadOverview } = await import('../core/pages/member/overview/OverviewTab.tsx');
       return [OverviewTab, loadOverview];
     }),
+    page('usage', async () => [(await import('../core/pages/member/usage/UsageTab.tsx')).UsageTab]),
     page('hardware', async () => {
       const { HardwareTab, loadHardware } = await import('../core/pages/member/hardware/HardwareTab.tsx');
       return [HardwareTab, loadHardware];

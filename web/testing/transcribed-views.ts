@@ -84,7 +84,7 @@ export const VIEWS: Readonly<Record<string, readonly View[]>> = {
   ],
   member: [
     ...always(MEMBER),
-    ...['/instances', '/storage', '/hardware', '/events', '/raw'].flatMap((tab) =>
+    ...['/usage', '/instances', '/storage', '/hardware', '/events', '/raw'].flatMap((tab) =>
       always(MEMBER + tab, ['healthy', 'no quorum']),
     ),
     at(

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import uPlot from 'uplot';
+import { stack } from '../lib/stack.ts';
 import { type Zone, formatClock, formatDay, zoneName } from '../lib/time/instant.ts';
 import { timeTicks } from '../lib/time/time-ticks.ts';
 
@@ -16,6 +17,9 @@ export type ChartLine = {
   filled?: boolean;
 };
 
+/** A layer of a stack. Null adds nothing to it, and a time at which all layers are null is a gap. */
+export type ChartArea = { key: string; values: readonly (number | null)[]; color: string };
+
 /** Something that happened, drawn on the time axis. A `cross` also shades the time until `toMs`. */
 export type ChartMark = { shape: 'diamond' | 'cross'; color: string; fromMs: number; toMs: number };
 
@@ -23,6 +27,10 @@ type ChartProps = {
   /** Ascending Unix milliseconds, one for each value of a line. */
   timesMs: readonly number[];
   lines: readonly ChartLine[];
+  /** Stacked from the bottom up, behind the lines. */
+  areas?: readonly ChartArea[];
+  /** The key of the area that stands out. */
+  highlighted?: string | null;
   marks: readonly ChartMark[];
   zone: Zone;
   /** The y-axis extends at least to this value. */
@@ -33,6 +41,8 @@ type ChartProps = {
   /** The index of the crosshair, or null to hide it. */
   at: number | null;
   onMove(at: number | null): void;
+  /** Called for a click or a tap. */
+  onSelect?(at: number): void;
 };
 
 const HEIGHT_PX = 168;
@@ -41,17 +51,47 @@ const MARK_RADIUS_PX = 4;
 /** The minimum distance between time labels. */
 const TICK_PX = 84;
 const FILL = '14%';
+const DIMMED = '22%';
+const NO_AREAS: readonly ChartArea[] = [];
 const FONT = '12px "IBM Plex Sans Variable", sans-serif';
 
 /**
  * A time series chart on a canvas. It is hidden from screen readers, so it needs a text summary and a table.
  */
-export function Chart({ timesMs, lines, marks, zone, atLeast, increments, format, at, onMove }: ChartProps) {
+export function Chart({
+  timesMs,
+  lines,
+  areas = NO_AREAS,
+  highlighted = null,
+  marks,
+  zone,
+  atLeast,
+  increments,
+  format,
+  at,
+  onMove,
+  onSelect,
+}: ChartProps) {
   const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(null);
-  const shape = lines.map(({ label }) => label).join('\n');
+  const shape = [...areas.map(({ key, color }) => key + color), ...lines.map(({ label }) => label)].join(
+    '\n',
+  );
 
   const drawCurrentMarks = useEffectEvent((instance: uPlot) => drawMarks(instance, marks));
+  const placeCrosshair = useEffectEvent((instance: uPlot) => {
+    const timeMs = at === null ? undefined : timesMs[at];
+    const left = timeMs === undefined ? -10 : instance.valToPos(timeMs, 'x');
+    instance.setCursor({ left, top: timeMs === undefined ? -10 : 0 }, false);
+  });
+  const topOf = useEffectEvent((max: number | null) => Math.max(max ?? 0, atLeast) * 1.04);
+  const move = useEffectEvent(onMove);
+  const select = useEffectEvent((index: number) => onSelect?.(index));
+  // Each area is filled down to the axis and covered by those below it, so its color must be opaque.
+  const fillOf = useEffectEvent((root: HTMLElement, { key, color }: ChartArea) => {
+    const isDimmed = highlighted !== null && highlighted !== key;
+    return resolveColor(root, color, isDimmed ? DIMMED : '100%', 'var(--color-surface)');
+  });
 
   const createPlot = useEffectEvent((root: HTMLElement): uPlot => {
     const color =
@@ -66,7 +106,7 @@ export function Chart({ timesMs, lines, marks, zone, atLeast, increments, format
     const followMouse = ({ cursor }: uPlot): void => {
       if (cursor.event === last) return;
       last = cursor.event;
-      onMove(cursor.idx ?? null);
+      move(cursor.idx ?? null);
     };
     const grid = { stroke: color('--color-line'), width: 1 };
     const axis = { stroke: color('--color-faint'), font: FONT, grid, ticks: { show: false } };
@@ -80,11 +120,14 @@ export function Chart({ timesMs, lines, marks, zone, atLeast, increments, format
         cursor: {
           y: false,
           drag: { setScale: false, x: false, y: false },
-          points: { size: 7, fill: (_plot, index) => resolveColor(root, lines[index - 1]?.color ?? '') },
+          points:
+            areas.length > 0
+              ? { show: false }
+              : { size: 7, fill: (_plot, index) => resolveColor(root, lines[index - 1]?.color ?? '') },
         },
         scales: {
           x: { time: true },
-          y: { range: (_plot, _min, max) => [0, Math.max(max ?? 0, atLeast) * 1.04] },
+          y: { range: (_plot, _min, max) => [0, topOf(max)] },
         },
         axes: [
           {
@@ -107,6 +150,10 @@ export function Chart({ timesMs, lines, marks, zone, atLeast, increments, format
         ],
         series: [
           {},
+          ...areas.toReversed().map((area) => {
+            const fill = (): string => fillOf(root, area);
+            return { width: 0, fill, points: { show: true, size: 4, width: 0, fill, filter: loneIndices } };
+          }),
           ...lines.map((line) => ({
             label: line.label,
             stroke: color(line.color),
@@ -117,9 +164,13 @@ export function Chart({ timesMs, lines, marks, zone, atLeast, increments, format
             points: { show: true, size: 4, filter: loneIndices },
           })),
         ],
-        hooks: { setCursor: [followMouse], draw: [(instance) => drawCurrentMarks(instance)] },
+        hooks: {
+          setCursor: [followMouse],
+          // The scales are only known once uPlot has drawn, which it does after the effects have run.
+          draw: [(instance) => drawCurrentMarks(instance), (instance) => placeCrosshair(instance)],
+        },
       },
-      dataOf(timesMs, lines),
+      dataOf(timesMs, areas, lines),
       root,
     );
   });
@@ -129,6 +180,10 @@ export function Chart({ timesMs, lines, marks, zone, atLeast, increments, format
     if (root === null) return undefined;
     const instance = createPlot(root);
     plot.current = instance;
+    const { over } = instance;
+    over.addEventListener('click', ({ clientX }) =>
+      select(instance.posToIdx(clientX - over.getBoundingClientRect().left)),
+    );
     const resized = new ResizeObserver(() =>
       instance.setSize({ width: root.clientWidth, height: HEIGHT_PX }),
     );
@@ -149,22 +204,27 @@ export function Chart({ timesMs, lines, marks, zone, atLeast, increments, format
   }, [shape, zone]);
 
   useEffect(() => {
-    plot.current?.setData(dataOf(timesMs, lines));
-  }, [timesMs, lines, marks]);
+    plot.current?.setData(dataOf(timesMs, areas, lines));
+  }, [timesMs, areas, lines, marks]);
 
   useEffect(() => {
-    const instance = plot.current;
-    if (instance === null) return;
-    const timeMs = at === null ? undefined : timesMs[at];
-    const left = timeMs === undefined ? -10 : instance.valToPos(timeMs, 'x');
-    instance.setCursor({ left, top: timeMs === undefined ? -10 : 0 }, false);
+    plot.current?.redraw(false);
+  }, [highlighted]);
+
+  useEffect(() => {
+    if (plot.current !== null) placeCrosshair(plot.current);
   }, [at, timesMs]);
 
   return <div ref={container} aria-hidden="true" className="chart min-w-0" style={{ height: HEIGHT_PX }} />;
 }
 
-const dataOf = (timesMs: readonly number[], lines: readonly ChartLine[]): uPlot.AlignedData => [
+const dataOf = (
+  timesMs: readonly number[],
+  areas: readonly ChartArea[],
+  lines: readonly ChartLine[],
+): uPlot.AlignedData => [
   [...timesMs],
+  ...stack(areas.map(({ values }) => values)).toReversed(),
   ...lines.map(({ values }) => [...values]),
 ];
 
@@ -228,8 +288,8 @@ function loneIndices(plot: uPlot, series: number): number[] {
 }
 
 /** Resolves a color token for the current theme, because a canvas cannot use CSS variables. */
-function resolveColor(root: HTMLElement, token: string, opacity = '100%'): string {
-  root.style.color = `color-mix(in srgb, var(${token}) ${opacity}, transparent)`;
+function resolveColor(root: HTMLElement, token: string, opacity = '100%', base = 'transparent'): string {
+  root.style.color = `color-mix(in srgb, var(${token}) ${opacity}, ${base})`;
   const { color } = getComputedStyle(root);
   root.style.color = '';
   return color;

@@ -1,5 +1,6 @@
 /** The time range of a member's or an instance's page, such as `?range=24h`. */
 
+import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import { type Param, enumParam } from './param.ts';
@@ -12,6 +13,12 @@ export const INSTANCE_RANGE = enumParam<SeriesRange>('range', ['day', 'hour', 'w
 export const MEMBER_RANGE: Param<SeriesRange> = {
   ...INSTANCE_RANGE,
   write: (range) => ({ range: ALIASES[range] }),
+};
+
+/** The time that is selected in the charts. Unlike `at`, it leaves the range and the rest of the page as they are. */
+export const CHART_TIME: Param<number | null> = {
+  read: (params) => parseRfc3339(params.get('time')),
+  write: (timeMs) => ({ time: timeMs === null ? '' : formatRfc3339(timeMs) }),
 };
 
 /** The range that the user chose, which links to a member's other tabs keep. */

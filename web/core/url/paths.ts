@@ -23,7 +23,15 @@ export const apiPaths = {
     urlOf(withBasePath('/api/stream'), { cluster: clusters, compress: 1 }),
 };
 
-export const MEMBER_TABS = ['overview', 'instances', 'storage', 'hardware', 'events', 'raw'] as const;
+export const MEMBER_TABS = [
+  'overview',
+  'usage',
+  'instances',
+  'storage',
+  'hardware',
+  'events',
+  'raw',
+] as const;
 export type MemberTab = (typeof MEMBER_TABS)[number];
 
 /** Returns the member tab for a path, defaulting to the overview. */
@@ -51,8 +59,14 @@ export type PagePaths = {
   home: string;
   cluster(cluster: string): string;
   clusterDetails(cluster: string): string;
-  /** `range` is the range of the charts, as the URL spells it. */
-  member(cluster: string, member: string, tab?: MemberTab, range?: string | null): string;
+  /** `range` is the range of the charts, as the URL spells it, and `timeMs` is the time selected in them. */
+  member(
+    cluster: string,
+    member: string,
+    tab?: MemberTab,
+    range?: string | null,
+    timeMs?: number | null,
+  ): string;
   /** Omit `cluster` for all clusters. */
   timeline(cluster?: string, view?: TimelineLink): string;
   /** Without `fromMs`, the page prompts for it. Without `toMs`, it compares with the present. */
@@ -98,8 +112,11 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
     home: page('/'),
     cluster: (cluster) => page(inCluster(cluster)),
     clusterDetails: (cluster) => page(inCluster(cluster), { details: 'cluster' }),
-    member: (cluster, member, tab = 'overview', range) =>
-      page(`${inCluster(cluster)}/members${below(member)}${tab === 'overview' ? '' : below(tab)}`, { range }),
+    member: (cluster, member, tab = 'overview', range, timeMs = null) =>
+      page(`${inCluster(cluster)}/members${below(member)}${tab === 'overview' ? '' : below(tab)}`, {
+        range,
+        time: timeParam(timeMs),
+      }),
     timeline: (cluster, view = {}) =>
       page(`${cluster === undefined ? '' : inCluster(cluster)}/timeline`, timelineQuery(view)),
     compare: (cluster, fromMs, toMs = null) =>

@@ -247,6 +247,7 @@ describe('paths', () => {
     const paths = pagePaths({ zone: 'utc', theme: 'dark' });
     expect(MEMBER_TABS.map((tab) => paths.member('prod', 'a', tab))).toEqual([
       '/clusters/prod/members/a',
+      '/clusters/prod/members/a/usage',
       '/clusters/prod/members/a/instances',
       '/clusters/prod/members/a/storage',
       '/clusters/prod/members/a/hardware',

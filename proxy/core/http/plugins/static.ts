@@ -34,7 +34,7 @@ const PAGE_PATHS = [
   /^\/enrol$/,
   /^\/settings(?:\/(?:clusters|access|tokens|storage|audit|about))?$/,
   /^\/login$/,
-  /^\/clusters\/[^/]+\/members\/[^/]+(?:\/(?:hardware|instances|storage|events|raw))?$/,
+  /^\/clusters\/[^/]+\/members\/[^/]+(?:\/(?:usage|hardware|instances|storage|events|raw))?$/,
 ];
 
 /** Disables conditional and range requests, which would leave a 404 response without its body. */

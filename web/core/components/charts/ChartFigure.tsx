@@ -1,4 +1,4 @@
-import { type ReactNode, lazy, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useZone } from '#web/core/url/display.tsx';
 import { formatInstant } from '#web/lib/time/instant.ts';
 import { Button } from '#web/ui/Button.tsx';
@@ -7,9 +7,7 @@ import { Suspense } from '#web/ui/Suspense.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { type ChartData, type LabeledMark, describeMarks, hasValues, readingOf } from './chart-data.ts';
 import { ChartTable } from './ChartTable.tsx';
-
-/** Load the chart library only when there is data to draw. */
-const Chart = lazy(async () => ({ default: (await import('#web/ui/Chart.tsx')).Chart }));
+import { LazyChart } from './LazyChart.ts';
 
 type ChartFigureProps = {
   chart: ChartData;
@@ -90,7 +88,7 @@ export function ChartFigure({
               className="sr-only size-px! p-0!"
             />
             <Suspense fallback={<div className="h-42" />}>
-              <Chart
+              <LazyChart
                 timesMs={timesMs}
                 lines={chart.lines}
                 marks={marks}

@@ -9,12 +9,15 @@ import { useMember } from './member-context.tsx';
 
 const LABELS: Readonly<Record<MemberTab, string>> = {
   overview: 'Overview',
+  usage: 'Usage',
   hardware: 'Hardware',
   instances: 'Instances',
   storage: 'Storage',
   events: 'Events',
   raw: 'Raw',
 };
+
+const TABS_WITH_RANGE: ReadonlySet<MemberTab> = new Set(['overview', 'usage', 'storage']);
 
 export function MemberTabs() {
   const { cluster, member } = useMember();
@@ -39,7 +42,7 @@ export function MemberTabs() {
           </Tab>
         ))}
       </Tabs>
-      {current === 'overview' && (
+      {TABS_WITH_RANGE.has(current) && (
         <ParamLinks
           label="Time range"
           param={MEMBER_RANGE}
