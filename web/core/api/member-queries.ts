@@ -6,6 +6,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import { MINUTE_MS } from '~domain/time.ts';
+import type { UsageBreakdown } from '~wire/breakdown.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '~wire/detail.ts';
 import type { Series, SeriesRange, StatusHistory } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
@@ -60,6 +61,17 @@ export const instancesQuery = (cluster: string, member: string, at: At = 'live')
     queryFn: ({ signal }) => get<InstancesResponse>(memberApiPaths.instances(cluster, member, at), signal),
     ...CACHE_OPTIONS,
   });
+
+/** Usage is read once a minute, and the long ranges change more slowly. */
+export function usageBreakdownQuery(cluster: string, member: string, range: SeriesRange, at: At) {
+  const everyMs = RANGE_MS[range] > DAY_MS ? GC_TIME_MS : MINUTE_MS;
+  return queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'usage-breakdown', member, range),
+    queryFn: ({ signal }) => get<UsageBreakdown>(memberApiPaths.usage(cluster, member, range, at), signal),
+    ...CACHE_OPTIONS,
+    ...(at === 'live' && { staleTime: everyMs, refetchInterval: everyMs }),
+  });
+}
 
 export const fetchClusterInstances = (
   cluster: string,

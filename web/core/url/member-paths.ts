@@ -21,6 +21,8 @@ export const memberApiPaths = {
     urlOf(`${memberPath(cluster, member)}/hardware`, { at: timeParam(at) }),
   instances: (cluster: string, member: string, at: At = 'live'): string =>
     urlOf(`${memberPath(cluster, member)}/instances`, { at: timeParam(at) }),
+  usage: (cluster: string, member: string, range: SeriesRange, at: At): string =>
+    urlOf(`${memberPath(cluster, member)}/usage`, { range, at: timeParam(at) }),
   problem: (cluster: string, member: string): string => `${memberPath(cluster, member)}/problem`,
   allInstances: (cluster: string, at: At = 'live'): string =>
     apiPaths.inCluster(cluster, '/instances', { at: timeParam(at) }),

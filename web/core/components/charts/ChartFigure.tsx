@@ -18,6 +18,8 @@ type ChartFigureProps = {
   nowMs: number;
   /** Shown instead of a chart that has no data. */
   empty?: ReactNode;
+  /** Shown after the title. */
+  link?: ReactNode;
 };
 
 const NO_MARKS: readonly LabeledMark[] = [];
@@ -31,6 +33,7 @@ export function ChartFigure({
   onMove,
   nowMs,
   empty,
+  link,
 }: ChartFigureProps) {
   const zone = useZone();
   const [asTable, setAsTable] = useState(false);
@@ -46,6 +49,7 @@ export function ChartFigure({
       <figcaption className="flex min-h-7 flex-wrap items-center gap-x-3 gap-y-1">
         <h3 className="font-semibold">{chart.title}</h3>
         {chart.note !== null && <span className="text-sm text-faint">{chart.note}</span>}
+        {link}
         {hasData && (
           <Button
             look="tool"

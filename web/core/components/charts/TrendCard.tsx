@@ -3,7 +3,8 @@ import type { ReactNode } from 'react';
 /** `value` is undefined if there is no reading. `children` is the line, or without `detail` the entries that replace both. */
 type TrendCardProps = {
   label: ReactNode;
-  period?: string;
+  /** A period or a link, which a phone has no room for. */
+  period?: ReactNode;
   value?: string | undefined;
   /** Set if the value is only the last known one. */
   age?: ReactNode;

@@ -9,37 +9,17 @@ import {
   FIGURE_SERIES,
   type FigureName,
   USAGE_FIGURES,
-  type UsageUnit,
   seriesOfFigure,
 } from '~wire/usage-series.ts';
-import {
-  BINARY_STEPS,
-  type ChartData,
-  LIMIT,
-  LINE_STYLES,
-  timeAxisOf,
-} from '#web/core/components/charts/chart-data.ts';
+import { type ChartData, LIMIT, LINE_STYLES, timeAxisOf } from '#web/core/components/charts/chart-data.ts';
+import { axisOf } from '#web/core/components/charts/usage-axis.ts';
 import { formatBytes } from '#web/lib/text/units.ts';
-import { formatUsage } from '#web/lib/text/usage-units.ts';
 import type { ChartLine } from '#web/ui/Chart.tsx';
 
 /** `figure` is omitted for CPU and memory. */
 export type InstanceChart = ChartData & { figure?: FigureName };
 
 const CHARTED = FIGURE_NAMES.filter((figure) => USAGE_FIGURES[figure].hasChart);
-
-/** The minimum keeps the noise of an idle instance from filling a chart. */
-const SCALES: Readonly<Record<UsageUnit, Pick<ChartData, 'atLeast' | 'increments'>>> = {
-  cores: { atLeast: 0.05 },
-  bytes: { atLeast: 2 ** 22, increments: BINARY_STEPS },
-  bytesPerSecond: { atLeast: 2 ** 13, increments: BINARY_STEPS },
-  count: { atLeast: 10 },
-};
-
-const axisOf = (unit: UsageUnit): Pick<ChartData, 'atLeast' | 'increments' | 'format'> => ({
-  ...SCALES[unit],
-  format: (value) => formatUsage(unit, value),
-});
 
 function describeTotals(figure: FigureName, { totals }: InstanceSeries): string | null {
   const amounts = seriesOfFigure(figure).flatMap((name) => {

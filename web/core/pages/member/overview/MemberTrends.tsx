@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import { Link, useSearchParams } from 'react-router';
+import { Link, useLocation, useSearchParams } from 'react-router';
 import { probeStatusOf } from '~domain/members/member-status.ts';
 import { type Freshness, readingsOf } from '~domain/members/readings.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
@@ -11,9 +11,11 @@ import { Sparkline } from '#web/core/components/charts/Sparkline.tsx';
 import { TrendCard } from '#web/core/components/charts/TrendCard.tsx';
 import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
 import { ReadingAge } from '#web/core/components/time/ReadingAge.tsx';
-import { MEMBER_RANGE, coveringRange } from '#web/core/url/chart-range.ts';
+import { MEMBER_RANGE, chosenRange, coveringRange } from '#web/core/url/chart-range.ts';
 import { enumParam, useParam, withParam } from '#web/core/url/param.ts';
+import { usePaths } from '#web/core/url/paths.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '#web/lib/text/units.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useStableValue } from '#web/ui/useStableValue.ts';
 import { useFreshness } from '../last-known.tsx';
@@ -115,6 +117,7 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
               label={link}
               value={value}
               age={age}
+              period={!age && <BreakdownLink chart={key} />}
               detail={<UntrustedText text={detail} />}
             >
               {chart && (
@@ -134,11 +137,30 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
             at={crosshair}
             onMove={setCrosshair}
             nowMs={nowMs}
+            link={<BreakdownLink chart={full.key} />}
             empty={<EmptyChart chart={full.key} />}
           />
         </div>
       )}
     </section>
+  );
+}
+
+/** Links to the tab that breaks a figure down by instance. */
+function BreakdownLink({ chart }: { chart: ChartKey }) {
+  const { cluster, member } = useMember();
+  const paths = usePaths();
+  const { search } = useLocation();
+  if (chart === 'latency') return null;
+  const tab = chart === 'storage' ? 'storage' : 'usage';
+  return (
+    <TextLink
+      to={paths.member(cluster, member.server_name, tab, chosenRange(search))}
+      aria-label={`${chart === 'storage' ? 'Storage' : LABELS[chart]} by instance`}
+      className="relative z-2 -my-1 inline-block py-1 text-sm"
+    >
+      By instance
+    </TextLink>
   );
 }
 

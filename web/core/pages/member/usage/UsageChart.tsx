@@ -1,0 +1,110 @@
+import { useMemo } from 'react';
+import type { BreakdownChart, UsageBreakdown } from '~wire/breakdown.ts';
+import type { Member } from '~wire/snapshot.ts';
+import { StackedChart } from '#web/core/components/charts/StackedChart.tsx';
+import { Swatch } from '#web/core/components/charts/Swatch.tsx';
+import { axisOf } from '#web/core/components/charts/usage-axis.ts';
+import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { sumColumns } from '#web/lib/stack.ts';
+import { formatBytes, formatCount } from '#web/lib/text/units.ts';
+import { formatInstant } from '#web/lib/time/instant.ts';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { useMember } from '../member-context.tsx';
+import { describeUnmeasured } from './describe-unmeasured.ts';
+import { type UsageRows, areasOf, peakOf } from './usage-rows.ts';
+
+const CHARTS = {
+  cpu: { title: 'CPU', unit: 'cores' },
+  memory: { title: 'Memory', unit: 'bytes' },
+  network: { title: 'Network', unit: 'bytesPerSecond' },
+  disk: { title: 'Disk I/O', unit: 'bytesPerSecond' },
+} as const;
+
+/** Below this share of the member's memory, an axis up to the total would flatten the instances. */
+const MIN_MEMORY_SHARE = 0.25;
+
+function noteOf(chart: BreakdownChart, { cpuThreads, memory }: Member['vitals']): string {
+  switch (chart) {
+    case 'cpu':
+      return cpuThreads && cpuThreads > 1
+        ? `${formatCount(cpuThreads)} threads; 100% is one`
+        : '100% is one thread';
+    case 'memory':
+      return memory ? formatBytes(memory.totalBytes) : '';
+    case 'network':
+      return 'received and sent';
+    case 'disk':
+      return 'read and written';
+  }
+}
+
+type UsageChartProps = {
+  chart: BreakdownChart;
+  usage: UsageRows;
+  unmeasured: UsageBreakdown['unmeasured'][number] | undefined;
+  highlighted: string | null;
+  cursor: TimeCursor;
+};
+
+export function UsageChart({
+  chart,
+  usage: { timesMs, rows },
+  unmeasured,
+  highlighted,
+  cursor,
+}: UsageChartProps) {
+  const { member, nowMs } = useMember();
+  const zone = useZone();
+  const { title, unit } = CHARTS[chart];
+  const axis = axisOf(unit);
+  const { areas, peak } = useMemo(() => {
+    const layers = areasOf(rows, chart);
+    return { areas: layers, peak: peakOf(sumColumns(layers.map(({ values }) => values))) };
+  }, [rows, chart]);
+  const capacity = chart === 'memory' ? (member.vitals.memory?.totalBytes ?? 0) : 0;
+  const at = cursor.at ?? peak.at;
+  const values = areas.map((area) => (area.key === 'rest' ? null : (area.values[at] ?? null)));
+  const most = peakOf(values);
+  const largest = rows.find(({ key }) => key === areas[most.at]?.key);
+  return (
+    <figure aria-label={title} className="flex min-w-0 flex-col gap-1">
+      <figcaption className="flex flex-wrap items-baseline gap-x-2">
+        <h2 className="font-semibold">{title}</h2>
+        <span className="text-faint">{noteOf(chart, member.vitals)}</span>
+      </figcaption>
+      {areas.length === 0 ? (
+        unmeasured === undefined && <p className="text-soft">No data for this time range.</p>
+      ) : (
+        <>
+          {/* On a phone, the table is out of view. */}
+          <p aria-hidden="true" className="flex h-5 items-center gap-1.5 text-sm whitespace-nowrap md:hidden">
+            <span className="text-faint">{formatInstant(timesMs[at] ?? nowMs, zone, nowMs)}</span>
+            {largest && (
+              <>
+                <Swatch color={largest.color} />
+                <UntrustedText text={largest.label} className="one-line" />
+                {axis.format(most.value)}
+              </>
+            )}
+          </p>
+          <StackedChart
+            {...axis}
+            atLeast={Math.max(axis.atLeast, peak.value >= capacity * MIN_MEMORY_SHARE ? capacity : 0)}
+            title={title}
+            timesMs={timesMs}
+            areas={areas}
+            highlighted={highlighted}
+            cursor={cursor}
+            nowMs={nowMs}
+          />
+        </>
+      )}
+      {unmeasured && (
+        <p className="text-sm wrap-anywhere text-soft">
+          <UntrustedText text={describeUnmeasured(unmeasured)} />
+        </p>
+      )}
+    </figure>
+  );
+}

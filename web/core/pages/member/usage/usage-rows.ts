@@ -1,0 +1,134 @@
+/** Turns a member's usage into the rows that its charts stack and its table lists. */
+
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import {
+  type BreakdownChart,
+  CHART_SERIES,
+  MAX_NAMED,
+  type UsageBreakdown,
+  type UsageShare,
+} from '~wire/breakdown.ts';
+import { USAGE_SERIES } from '~wire/usage-series.ts';
+import { OTHERS_COLOR, REST_COLOR, instanceColor } from '#web/core/components/charts/Swatch.tsx';
+import { axisOf } from '#web/core/components/charts/usage-axis.ts';
+import { sumColumns } from '#web/lib/stack.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import type { ChartArea } from '#web/ui/Chart.tsx';
+
+export type ShareSeries = keyof UsageShare;
+export type NamedUsage = UsageBreakdown['instances'][number];
+
+export type UsageRow = { key: string; label: string; color: string; usage: UsageShare } & (
+  | { kind: 'instance'; instance: NamedUsage }
+  | { kind: 'others' | 'rest' }
+);
+
+/** The columns of the rows have one value for each of `timesMs`, which is null unless it is `recorded`. */
+export type UsageRows = { timesMs: number[]; recorded: boolean[]; rows: UsageRow[] };
+
+export type Peak = { value: number; at: number };
+
+/** A burst is at least this many times the instance's mean. */
+const BURST_FACTOR = 2;
+/** Smaller bursts are hardly visible beside the highest value of the column. */
+const MIN_BURST_SHARE = 0.25;
+
+const SERIES = Object.values(CHART_SERIES).flat();
+
+/** A deleted instance can have the name of its successor. */
+export const instanceKeys = ({ instances }: Pick<UsageBreakdown, 'instances'>): string[] =>
+  instances
+    .map(({ project, name }) => `${project}/${name}`)
+    .map((id, index, ids) => (ids.indexOf(id) === index ? id : `${id}/${index}`));
+
+/** Gives each key a slot, whose index is its color. A key keeps its slot when the ranking changes. */
+export function assignSlots(keys: readonly string[], before: readonly (string | null)[]): (string | null)[] {
+  const added = keys.filter((key) => !before.includes(key));
+  return Array.from(
+    { length: MAX_NAMED },
+    (_, slot) => keys.find((key) => key === before[slot]) ?? added.shift() ?? null,
+  );
+}
+
+/** The axis starts at the first step with data, so that a short history fills it. */
+export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | null)[]): UsageRows {
+  const { fromMs, stepMs, instances, others, unaccountedMemoryBytes } = breakdown;
+  const first = Math.max(0, Math.min(breakdown.recorded.indexOf(true), breakdown.recorded.length - 2));
+  const recorded = breakdown.recorded.slice(first);
+  const onAxis = (usage: UsageShare): UsageShare => {
+    const trimmed: UsageShare = {};
+    for (const name of SERIES) {
+      const values = recorded.map((isRecorded, at) =>
+        isRecorded ? (usage[name]?.[first + at] ?? null) : null,
+      );
+      if (values.some((value) => value !== null)) trimmed[name] = values;
+    }
+    return trimmed;
+  };
+  const keys = instanceKeys(breakdown);
+  const rows = instances.map((instance, index): UsageRow => {
+    const key = keys[index] ?? '';
+    const color = instanceColor(slots.indexOf(key));
+    return {
+      kind: 'instance',
+      key,
+      label: qualifiedName(instance),
+      color,
+      usage: onAxis(instance.usage),
+      instance,
+    };
+  });
+  if (others.count > 0) {
+    const label = `${formatCount(others.count)} other ${others.count === 1 ? 'instance' : 'instances'}`;
+    rows.push({ kind: 'others', key: 'others', label, color: OTHERS_COLOR, usage: onAxis(others.usage) });
+  }
+  const rest = onAxis({ memoryBytes: unaccountedMemoryBytes });
+  if (rest.memoryBytes !== undefined)
+    rows.push({ kind: 'rest', key: 'rest', label: 'Host and other', color: REST_COLOR, usage: rest });
+  return { timesMs: recorded.map((_, at) => fromMs + (first + at) * stepMs), recorded, rows };
+}
+
+export const areasOf = (rows: readonly UsageRow[], chart: BreakdownChart): ChartArea[] =>
+  rows.flatMap(({ key, color, usage }) => {
+    const columns = CHART_SERIES[chart].map((name) => usage[name]).filter((column) => column !== undefined);
+    return columns.length === 0 ? [] : { key, color, values: sumColumns(columns) };
+  });
+
+/** An instance adds nothing while it does not run. The host always runs, so its missing values are unknown. */
+function samplesOf({ kind, usage }: UsageRow, name: ShareSeries, recorded: readonly boolean[]): number[] {
+  return (usage[name] ?? []).flatMap((value, at) => value ?? (recorded[at] && kind !== 'rest' ? 0 : []));
+}
+
+export function meanOf(row: UsageRow, name: ShareSeries, recorded: readonly boolean[]): number | null {
+  const samples = samplesOf(row, name, recorded);
+  return samples.length === 0 ? null : samples.reduce((sum, value) => sum + value, 0) / samples.length;
+}
+
+export function peakOf(values: readonly (number | null)[]): Peak {
+  const value = Math.max(0, ...values.map((each) => each ?? 0));
+  return { value, at: values.indexOf(value) };
+}
+
+/** Returns, by row key, the large peaks that the mean of the range hides. */
+export function burstsOf({ rows, recorded }: UsageRows, name: ShareSeries): Map<string, Peak> {
+  const peaks = rows
+    .filter(({ kind }) => kind !== 'rest')
+    .map((row) => ({ row, peak: peakOf(row.usage[name] ?? []) }));
+  const highest = Math.max(...peaks.map(({ peak }) => peak.value));
+  const floor = Math.max(highest * MIN_BURST_SHARE, axisOf(USAGE_SERIES[name].unit).atLeast);
+  const bursts = peaks.filter(
+    ({ row, peak }) => peak.value >= Math.max(floor, BURST_FACTOR * (meanOf(row, name, recorded) ?? 0)),
+  );
+  return new Map(bursts.map(({ row, peak }) => [row.key, peak]));
+}
+
+/** Returns the step that a row links to, or null for the viewed time. An instance is opened when it existed. */
+export function linkStepOf(row: UsageRow, selected: number | null): number | null {
+  if (row.kind !== 'instance') return selected;
+  const ran = sumColumns(Object.values(row.usage)).map((value) => value !== null);
+  const isDeleted = row.instance.gone === 'deleted';
+  const step = selected !== null && ran[selected] ? selected : isDeleted ? ran.lastIndexOf(true) : -1;
+  if (step === -1) return null;
+  // It may have been created during the first step of a run.
+  return ran[step - 1] === false && ran[step + 1] ? step + 1 : step;
+}
