@@ -208,7 +208,8 @@ export function Chart({
   }, [timesMs, areas, lines, marks]);
 
   useEffect(() => {
-    plot.current?.redraw(false);
+    // Without the second argument, uPlot would skip a layout that is still pending.
+    plot.current?.redraw(false, true);
   }, [highlighted]);
 
   useEffect(() => {
