@@ -66,13 +66,14 @@ describe('the palette', () => {
     expect(
       resultTexts('', { cluster: 'prod', member: 'web-1' }).map(([group, ...names]) => [
         group,
-        names.slice(0, 9),
+        names.slice(0, 10),
       ]),
     ).toEqual([
       [
         'Pages',
         [
           'Overview web-1',
+          'Usage web-1',
           'Instances web-1',
           'Storage web-1',
           'Hardware web-1',
@@ -97,6 +98,7 @@ describe('the palette', () => {
           'Times in UTC time zone',
           'Local time time zone',
           'Choose time zone…',
+          'Keyboard shortcuts help',
         ],
       ],
       ['Instances', ['web web-1, prod', 'web web-1, prod']],

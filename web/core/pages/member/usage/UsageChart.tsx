@@ -8,7 +8,7 @@ import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { sumColumns } from '#web/lib/stack.ts';
 import { formatBytes, formatCount } from '#web/lib/text/units.ts';
-import { formatInstant } from '#web/lib/time/instant.ts';
+import { formatClock } from '#web/lib/time/instant.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useMember } from '../member-context.tsx';
 import { describeUnmeasured } from './describe-unmeasured.ts';
@@ -49,7 +49,7 @@ type UsageChartProps = {
 
 export function UsageChart({
   chart,
-  usage: { timesMs, rows },
+  usage: { timesMs, recorded, rows },
   unmeasured,
   highlighted,
   cursor,
@@ -64,9 +64,13 @@ export function UsageChart({
   }, [rows, chart]);
   const capacity = chart === 'memory' ? (member.vitals.memory?.totalBytes ?? 0) : 0;
   const at = cursor.at ?? peak.at;
-  const values = areas.map((area) => (area.key === 'rest' ? null : (area.values[at] ?? null)));
-  const most = peakOf(values);
-  const largest = rows.find(({ key }) => key === areas[most.at]?.key);
+  const named = rows.filter(({ kind }) => kind === 'instance');
+  const most = peakOf(named.map((row) => areas.find(({ key }) => key === row.key)?.values[at] ?? null));
+  const largest = most.value > 0 ? named[most.at] : undefined;
+  const awaitsRate = areas.length === 0 && chart !== 'memory' && recorded.filter(Boolean).length === 1;
+  const whyEmpty = awaitsRate
+    ? 'Too little history. A rate takes two readings, which are a minute apart.'
+    : unmeasured === undefined && 'No data for this time range.';
   return (
     <figure aria-label={title} className="flex min-w-0 flex-col gap-1">
       <figcaption className="flex flex-wrap items-baseline gap-x-2">
@@ -74,13 +78,19 @@ export function UsageChart({
         <span className="text-faint">{noteOf(chart, member.vitals)}</span>
       </figcaption>
       {areas.length === 0 ? (
-        unmeasured === undefined && <p className="text-soft">No data for this time range.</p>
+        whyEmpty && <p className="text-soft">{whyEmpty}</p>
       ) : (
         <>
           {/* On a phone, the table is out of view. */}
           <p aria-hidden="true" className="flex h-5 items-center gap-1.5 text-sm whitespace-nowrap md:hidden">
-            <span className="text-faint">{formatInstant(timesMs[at] ?? nowMs, zone, nowMs)}</span>
-            {largest && (
+            <span className="text-faint">
+              {cursor.at === null
+                ? 'Most at the peak:'
+                : `Most at ${formatClock(timesMs[at] ?? nowMs, zone).slice(0, 5)}:`}
+            </span>
+            {largest === undefined ? (
+              '–'
+            ) : (
               <>
                 <Swatch color={largest.color} />
                 <UntrustedText text={largest.label} className="one-line" />
@@ -100,7 +110,7 @@ export function UsageChart({
           />
         </>
       )}
-      {unmeasured && (
+      {unmeasured && !awaitsRate && (
         <p className="text-sm wrap-anywhere text-soft">
           <UntrustedText text={describeUnmeasured(unmeasured)} />
         </p>

@@ -6,7 +6,7 @@ import { formatUsage } from '#web/lib/text/usage-units.ts';
 import { formatClock, formatDay } from '#web/lib/time/instant.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { useMember } from '../member-context.tsx';
-import { type ShareSeries, type UsageRow, type UsageRows, burstsOf, meanOf } from './usage-rows.ts';
+import { type ShareSeries, type UsageRow, type UsageRows, burstsOf, meanOf, peakOf } from './usage-rows.ts';
 import { UsageRowName } from './UsageRowName.tsx';
 
 const COLUMNS = [
@@ -34,9 +34,13 @@ function describeMissing(row: UsageRow, name: ShareSeries): string {
   return isDisk && row.kind === 'instance' && row.instance.isOnZfs ? 'not measured on ZFS' : 'not measured';
 }
 
+/** A sum of many instances names no cause, so only single ones count. */
+const largestOf = (rows: readonly UsageRow[], values: readonly (number | null)[]): number =>
+  peakOf(values.filter((_, index) => rows[index]?.kind === 'instance')).value;
+
 type UsageTableProps = { usage: UsageRows; cursor: TimeCursor; onHighlight(key: string | null): void };
 
-/** The legend of the charts. Peaks stay while the cursor moves, and values do not wrap, so that the rows hold still. */
+/** The legend of the charts. Peaks keep their text while the cursor moves, and values do not wrap, so that the rows hold still. */
 export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
   const { nowMs } = useMember();
   const zone = useZone();
@@ -44,24 +48,17 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
   const { at } = cursor;
   const summaries = useMemo(
     () =>
-      COLUMNS.map(({ name, head }) => ({
-        name,
-        head,
-        means: usage.rows.map((row) => meanOf(row, name, usage.recorded)),
-        bursts: burstsOf(usage, name),
-      })),
+      COLUMNS.map(({ name, head }) => {
+        const means = usage.rows.map((row) => meanOf(row, name, usage.recorded));
+        const bursts = burstsOf(usage, name);
+        const highs = usage.rows.map(({ key }, index) => bursts.get(key)?.value ?? means[index] ?? null);
+        return { name, head, means, bursts, highest: largestOf(usage.rows, highs) };
+      }),
     [usage],
   );
-  const columns = summaries.map(({ name, head, means, bursts }) => {
+  const columns = summaries.map(({ name, head, means, bursts, highest }) => {
     const values = at === null ? means : rows.map((row) => row.usage[name]?.[at] ?? null);
-    const candidates = [
-      ...values.filter((_, index) => rows[index]?.kind === 'instance'),
-      ...rows.flatMap(({ kind, key }) =>
-        at === null && kind === 'instance' ? (bursts.get(key)?.value ?? []) : [],
-      ),
-    ];
-    const largest = Math.max(0, ...candidates.map((value) => value ?? 0));
-    return { name, head, values, bursts, largest };
+    return { name, head, values, bursts, highest, largest: at === null ? highest : largestOf(rows, values) };
   });
   const timeOf = (step: number): string => {
     const timeMs = timesMs[step] ?? nowMs;
@@ -73,7 +70,7 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
       <thead className="border-b border-line text-sm text-faint max-md:sr-only">
         <tr>
           {['Instance', ...COLUMNS.map(({ head }) => head)].map((head) => (
-            <th key={head} scope="col" className={`${CELL} font-normal first:w-[17%] nth-3:w-[17%]`}>
+            <th key={head} scope="col" className={`${CELL} font-normal first:w-[16%] nth-2:w-[13%]`}>
               {head}
             </th>
           ))}
@@ -92,14 +89,14 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
             <th scope="row" className={`${CELL} col-span-2 font-normal`}>
               <UsageRowName row={row} timesMs={timesMs} selected={cursor.selected} />
             </th>
-            {columns.map(({ name, head, values, bursts, largest }) => {
+            {columns.map(({ name, head, values, bursts, highest, largest }) => {
               if (row.kind === 'rest' && name !== 'memoryBytes')
                 return <td key={name} className="max-md:hidden" />;
               const [value = null, limit, burst] = [values[index], limitOf(row, name), bursts.get(row.key)];
               const format = (amount: number): string => formatUsage(USAGE_SERIES[name].unit, amount);
-              const emphasize = (amount: number) =>
-                row.kind === 'instance' && amount === largest && amount > 0 ? (
-                  <strong className="font-bold text-ink">{format(amount)}</strong>
+              const emphasize = (amount: number, top: number, color: string) =>
+                row.kind === 'instance' && amount === top && amount > 0 ? (
+                  <strong className={`font-bold ${color}`}>{format(amount)}</strong>
                 ) : (
                   format(amount)
                 );
@@ -109,7 +106,7 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
                     {value === null ? (
                       <span className="text-faint">{describeMissing(row, name)}</span>
                     ) : (
-                      emphasize(value)
+                      emphasize(value, largest, 'text-ink')
                     )}
                     {value !== null && limit !== undefined && (
                       <span className="text-faint"> of {format(limit)}</span>
@@ -122,7 +119,8 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
                       className="text-left text-sm whitespace-normal!"
                     >
                       <span>
-                        peak {at === null ? emphasize(burst.value) : format(burst.value)} {timeOf(burst.at)}
+                        peak {emphasize(burst.value, highest, at === null ? 'text-ink' : '')}{' '}
+                        {timeOf(burst.at)}
                       </span>
                     </Button>
                   )}

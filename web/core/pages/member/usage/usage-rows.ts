@@ -28,8 +28,8 @@ export type UsageRows = { timesMs: number[]; recorded: boolean[]; rows: UsageRow
 
 export type Peak = { value: number; at: number };
 
-/** A burst is at least this many times the instance's mean. */
-const BURST_FACTOR = 2;
+/** A burst is at least this many times the instance's mean. A daily cycle doubles a rate, but memory is steadier. */
+const BURST_FACTOR = { rate: 2.5, gauge: 1.5 };
 /** Smaller bursts are hardly visible beside the highest value of the column. */
 const MIN_BURST_SHARE = 0.25;
 
@@ -117,7 +117,9 @@ export function burstsOf({ rows, recorded }: UsageRows, name: ShareSeries): Map<
   const highest = Math.max(...peaks.map(({ peak }) => peak.value));
   const floor = Math.max(highest * MIN_BURST_SHARE, axisOf(USAGE_SERIES[name].unit).atLeast);
   const bursts = peaks.filter(
-    ({ row, peak }) => peak.value >= Math.max(floor, BURST_FACTOR * (meanOf(row, name, recorded) ?? 0)),
+    ({ row, peak }) =>
+      peak.value >=
+      Math.max(floor, BURST_FACTOR[USAGE_SERIES[name].kind] * (meanOf(row, name, recorded) ?? 0)),
   );
   return new Map(bursts.map(({ row, peak }) => [row.key, peak]));
 }

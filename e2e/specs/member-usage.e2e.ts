@@ -1,0 +1,151 @@
+import type { Page } from '@playwright/test';
+import { expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
+
+const TAB = '/clusters/prod/members/node-2/usage';
+const STEP_MS = 600_000;
+const STEPS = 12;
+const BURST = 4;
+const GAP = 8;
+
+const column = (usual: number, burst = usual): (number | null)[] =>
+  Array.from({ length: STEPS }, (_, step) => (step === GAP ? null : step === BURST ? burst : usual));
+
+/** A test's proxy has no history, so this supplies two hours of it. Returns the time of the burst. */
+async function serveHistory(page: Page, changes: object = {}): Promise<string> {
+  const nowMs = Math.floor(Date.now() / STEP_MS) * STEP_MS;
+  const fromMs = nowMs - STEPS * STEP_MS;
+  const db = { project: 'shop', name: 'db' };
+  const json = {
+    nowMs,
+    fromMs,
+    stepMs: STEP_MS,
+    recorded: column(1).map((value) => value !== null),
+    instances: [
+      {
+        ...db,
+        isOnZfs: true,
+        cpuLimitCores: 4,
+        usage: { cpuCores: column(1), memoryBytes: column(2 ** 30) },
+      },
+      {
+        project: 'default',
+        name: 'backup',
+        usage: {
+          cpuCores: column(0, 3.3),
+          sentBytesPerSecond: column(0, 2 ** 26),
+          readBytesPerSecond: column(0, 2 ** 27),
+        },
+      },
+    ],
+    others: { count: 198, usage: { cpuCores: column(0.5) } },
+    unaccountedMemoryBytes: column(2 ** 29),
+    unmeasured: [{ chart: 'disk', count: 1, onZfs: 1, instances: [db] }],
+    ...changes,
+  };
+  await page.route('**/api/clusters/prod/members/node-2/usage?*', (route) => route.fulfill({ json }));
+  return new Date(fromMs + BURST * STEP_MS).toISOString().replace('.000', '');
+}
+
+const paramOf = (page: Page, name: string): string | null => new URL(page.url()).searchParams.get(name);
+
+test('a tile leads to the table, which names the cause of a past burst', async ({ page }) => {
+  await serveHistory(page);
+  await page.goto('/clusters/prod/members/node-2');
+  await page.getByRole('link', { name: 'Load by instance' }).click();
+  const backup = page.getByRole('row', { name: /^backup/ });
+  await expect(backup.getByRole('cell').first()).toContainText(/^30%peak 330%/);
+  await expect(backup.getByRole('strong').first()).toHaveText('330%');
+  await expect(page.getByRole('row', { name: /^shop\/db/ })).toContainText(
+    /100% of 400%.*not measured on ZFS/,
+  );
+  await expect(page.getByRole('figure', { name: 'Disk I/O' })).toContainText('Not measured on ZFS: shop/db.');
+  await expect(page.getByRole('row', { name: /^Host and other/ })).toContainText(/512\sMiB/);
+  await expectAccessible(page, 'the usage of a member');
+});
+
+test('a selected time is in the URL, and the links open it', async ({ page }) => {
+  const time = await serveHistory(page);
+  await page.goto(TAB);
+  await page.getByRole('button', { name: /^peak 330%/ }).click();
+  await expect.poll(() => paramOf(page, 'time')).toBe(time);
+  await page.reload();
+  await expect(page.getByRole('row', { name: /^backup/ })).toContainText(/^backup330%/);
+  await expect(page.locator('.u-cursor-x:not(.u-off)')).toHaveCount(4);
+  for (const name of ['backup', '198 other instances', 'Dashboard at this time']) {
+    const href = await page.getByRole('link', { name, exact: true }).getAttribute('href');
+    expect(decodeURIComponent(href ?? '')).toContain(`?at=${time}`);
+  }
+  await page.getByRole('button', { name: 'Show the whole range' }).click();
+  await expect(page.getByRole('heading', { name: /^Means since/ })).toBeVisible();
+});
+
+test('the keyboard selects a time in all charts, and a gap has no data', async ({ page }) => {
+  await serveHistory(page);
+  await page.goto(TAB);
+  const slider = page.getByRole('slider', { name: 'CPU over time' });
+  for (let step = STEPS - 1; step > GAP; step--) {
+    await slider.press('ArrowLeft');
+    await expect(page.getByRole('slider', { name: 'Memory over time' })).toHaveValue(String(step - 1));
+  }
+  await expect(slider).toHaveAttribute('aria-valuetext', /no data$/);
+  await slider.press('Escape');
+  await expect.poll(() => paramOf(page, 'time')).toBeNull();
+});
+
+test('the rows hold still while the pointer moves over a chart', async ({ page }) => {
+  await serveHistory(page);
+  await page.goto(TAB);
+  const last = page.getByRole('row', { name: /^Host and other/ });
+  const chart = page.locator('.u-over').first();
+  await expect(page.locator('.u-over')).toHaveCount(4);
+  const box = await last.boundingBox();
+  await chart.hover();
+  await expect(page.getByRole('heading', { name: /^At / })).toBeVisible();
+  expect(await last.boundingBox()).toEqual(box);
+  expect(paramOf(page, 'time')).toBeNull();
+});
+
+test('pointing at a row highlights its area', async ({ page }) => {
+  await serveHistory(page);
+  await page.goto(TAB);
+  const canvas = page.getByRole('figure', { name: 'CPU' }).locator('canvas');
+  const pixels = (): Promise<string> => canvas.screenshot().then((image) => image.toString('base64'));
+  await canvas.waitFor();
+  await page.getByRole('rowheader', { name: 'backup' }).hover();
+  const before = await pixels();
+  await page.getByRole('rowheader', { name: 'shop/db' }).hover();
+  await expect.poll(pixels).not.toBe(before);
+});
+
+test('a member without recorded usage says why it has no charts', async ({ page }) => {
+  await serveHistory(page, { instances: [], others: { count: 0, usage: {} } });
+  await page.route('**/instance-usage?*', async (route) => {
+    const usage: { part: object } = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...usage, part: { ...usage.part, status: 'refused' } } });
+  });
+  await page.goto(TAB);
+  await expect(page.getByRole('main')).toContainText('cannot read metrics');
+  await expect(page.getByRole('link', { name: 'How to grant access' })).toBeVisible();
+});
+
+test('after a single reading, a chart of rates says that it needs another', async ({ page }) => {
+  await serveHistory(page, {
+    recorded: column(0, 1).map((value) => value === 1),
+    instances: [{ project: 'shop', name: 'db', usage: { memoryBytes: column(2 ** 30) } }],
+  });
+  await page.goto(TAB);
+  await expect(page.getByRole('figure', { name: 'Network' })).toContainText('Too little history');
+  await expect(page.getByRole('figure', { name: 'Memory' }).locator('canvas')).toBeVisible();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('a tap selects a time', async ({ page }) => {
+    await serveHistory(page);
+    await page.goto(TAB);
+    await page.locator('.u-over').first().tap();
+    await expect.poll(() => paramOf(page, 'time')).not.toBeNull();
+    await expectNoHorizontalScroll(page, 'the usage of a member');
+  });
+});

@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest';
+import type { UsageBreakdown, UsageShare } from '~wire/breakdown.ts';
+import { describeUnmeasured } from './describe-unmeasured.ts';
+import {
+  type NamedUsage,
+  type UsageRows,
+  areasOf,
+  assignSlots,
+  burstsOf,
+  instanceKeys,
+  linkStepOf,
+  meanOf,
+  usageRows,
+} from './usage-rows.ts';
+
+const named = (name: string, usage: UsageShare): NamedUsage => ({ project: 'default', name, usage });
+
+function rowsOf(instances: NamedUsage[], rest: Partial<UsageBreakdown> = {}): UsageRows {
+  const breakdown: UsageBreakdown = {
+    nowMs: 40,
+    fromMs: 0,
+    stepMs: 10,
+    recorded: [true, true, true, true],
+    instances,
+    others: { count: 0, usage: {} },
+    unaccountedMemoryBytes: [],
+    unmeasured: [],
+    ...rest,
+  };
+  return usageRows(breakdown, assignSlots(instanceKeys(breakdown), []));
+}
+
+describe('the rows of a member’s usage', () => {
+  it('start at the first recorded step, and keep later gaps', () => {
+    const { timesMs, rows } = rowsOf([], {
+      recorded: [false, true, false, true],
+      unaccountedMemoryBytes: [1, 2, 3, 4],
+    });
+    expect(timesMs).toEqual([10, 20, 30]);
+    expect(areasOf(rows, 'memory').map(({ values }) => values)).toEqual([[2, null, 4]]);
+  });
+
+  it('add both directions, and have no area without values', () => {
+    const { rows } = rowsOf([
+      named('a', { sentBytesPerSecond: [1, 1, null, 0], receivedBytesPerSecond: [2, null, null, 0] }),
+    ]);
+    expect(areasOf(rows, 'network').map(({ values }) => values)).toEqual([[3, 1, null, 0]]);
+    expect(areasOf(rows, 'disk')).toEqual([]);
+  });
+
+  it('count a stopped instance as zero in a mean, but neither a gap nor unknown host memory', () => {
+    const { rows, recorded } = rowsOf([named('a', { memoryBytes: [6, null, null, 3] }), named('b', {})], {
+      recorded: [true, true, false, true],
+      unaccountedMemoryBytes: [4, null, null, 2],
+    });
+    expect(rows.map((row) => meanOf(row, 'memoryBytes', recorded))).toEqual([3, null, 3]);
+  });
+
+  it('show the peak of a large burst, but not of a steady load or a small burst', () => {
+    const usage = rowsOf([
+      named('steady', { cpuCores: [4, 5, 4, 4] }),
+      named('burst', { cpuCores: [0, 0, 3, 0] }),
+      named('small', { cpuCores: [0, 0.5, 0, 0] }),
+    ]);
+    expect([...burstsOf(usage, 'cpuCores')]).toEqual([['default/burst', { value: 3, at: 2 }]]);
+  });
+
+  it('do not call the noise of an idle member a burst', () => {
+    expect(burstsOf(rowsOf([named('a', { cpuCores: [0, 0.01, 0, 0] })]), 'cpuCores').size).toBe(0);
+  });
+
+  it('keep their colors when the ranking changes', () => {
+    expect(assignSlots(['new', 'c', 'a'], ['a', 'b', 'c'])).toEqual(['a', 'new', 'c', null, null, null]);
+  });
+
+  it('link to a time at which the instance existed', () => {
+    const usage = { cpuCores: [1, 1, null, null] };
+    const { rows } = rowsOf([named('a', usage), { ...named('b', usage), gone: 'deleted' }]);
+    expect(rows.map((row) => [null, 0, 3].map((step) => linkStepOf(row, step)))).toEqual([
+      [null, 0, null],
+      [1, 0, 1],
+    ]);
+  });
+});
+
+it.each([
+  [1, 1, 'Not measured on ZFS: shop/db.'],
+  [1, 0, 'Not measured: shop/db.'],
+  [4, 3, 'Not measured: shop/db and 3 more (3 on ZFS).'],
+])('names %i unmeasured instances, of which %i are on ZFS', (count, onZfs, text) => {
+  expect(
+    describeUnmeasured({ chart: 'disk', count, onZfs, instances: [{ project: 'shop', name: 'db' }] }),
+  ).toBe(text);
+});
