@@ -1,4 +1,4 @@
-import type { UseQueryResult } from '@tanstack/react-query';
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { REPLICAS_NOTE, countsReplicas } from '~domain/resources/pools.ts';
 import { isNearlyFull, poolLimits } from '~domain/resources/thresholds.ts';
 import { currentUnavailable } from '~domain/resources/unavailable.ts';
@@ -7,7 +7,10 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { MemberDetail, MemberPool } from '~wire/detail.ts';
 import type { PoolTotal } from '~wire/snapshot.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
+import { usageQuery } from '#web/core/api/instance-queries.ts';
+import { useTimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { Unknown } from '#web/core/components/FactList.tsx';
+import { UnsizedPoolsNote } from '#web/core/components/instances/UnsizedPoolsNote.tsx';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { formatBytes, formatCount, formatShare } from '#web/lib/text/units.ts';
@@ -17,13 +20,20 @@ import { LastKnownNote, useFreshness } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { UsageBar } from '../UsageBar.tsx';
+import { POOL_NOTE, PoolSpace } from './PoolSpace.tsx';
+import { useStorageHistory } from './useStorageHistory.ts';
 
 export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
-  const { view, nowMs } = useMember();
+  const { cluster, member, at, view, nowMs } = useMember();
   const { part, value } = query.data?.pools ?? { part: undefined, value: null };
   const { observedAtMs } = part ?? { observedAtMs: null };
   const { isCurrent } = useFreshness('pools', observedAtMs);
   const totals = new Map(view.snapshot.pools.map((pool) => [pool.name, pool]));
+  const { timesMs, stepMs, pools, range, error, isPending } = useStorageHistory();
+  const cursor = useTimeCursor(timesMs, stepMs);
+  const unsizedPools = useQuery(usageQuery(cluster, member.server_name, at)).data?.unsizedPools;
+  // The note names all such pools, so only the first one shows it.
+  const firstUnsized = value?.find(({ name }) => unsizedPools?.some((each) => each.name === name));
   return (
     <Panel title="Storage pools" count={value === null ? '' : formatCount(value.length)}>
       <LastKnownNote poll="pools" atMs={observedAtMs} />
@@ -31,10 +41,29 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
       {value !== null && value.length === 0 && <p className="px-5 py-3 text-soft">No storage pools.</p>}
       {value !== null && value.length > 0 && (
         <ul>
-          {value.map((pool) => (
-            <Pool key={pool.name} pool={pool} total={totals.get(pool.name)} isStale={!isCurrent} />
-          ))}
+          {value.map((pool) => {
+            const history = pools.find(({ name }) => name === pool.name);
+            const note = pool === firstUnsized && (
+              <UnsizedPoolsNote pools={unsizedPools} className={POOL_NOTE} />
+            );
+            return (
+              <li key={pool.name} className="border-t-8 border-sunken first:border-t-0">
+                <Pool pool={pool} total={totals.get(pool.name)} isStale={!isCurrent} />
+                {isPending && (
+                  <p data-awaited className={`${POOL_NOTE} h-51`}>
+                    Loading…
+                  </p>
+                )}
+                {history && <PoolSpace pool={history} {...{ timesMs, range, cursor }} unsizedNote={note} />}
+              </li>
+            );
+          })}
         </ul>
+      )}
+      {error !== null && value !== null && (
+        <p className="border-t border-line px-5 py-2 text-sm text-soft">
+          Failed to load the history: {error.message}
+        </p>
       )}
       {isCurrent && part?.status === 'ok' && observedAtMs !== null && (
         <p className="border-t border-line px-5 py-2 text-sm text-faint">
@@ -57,7 +86,7 @@ function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total
   const listed = isUnread ? 'Cannot be read' : pool?.status;
   const status = unavailable ? `Unavailable${isCurrent ? '' : ' when last checked'}` : listed;
   return (
-    <li className="grid gap-x-8 gap-y-2 border-t border-line px-5 py-3 first:border-t-0 md:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)_minmax(0,1fr)]">
+    <div className="grid gap-x-8 gap-y-2 px-5 py-3 md:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)_minmax(0,1fr)]">
       <div className="min-w-0">
         <h3 className="flex flex-wrap items-baseline gap-x-2.5 font-semibold">
           <UntrustedText text={name} />
@@ -85,7 +114,7 @@ function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total
         <Usage title="Space" limits={limits} usage={space} format={formatBytes} />
         <Usage title="Inodes" limits={limits} usage={inodes} format={formatCount} />
       </div>
-    </li>
+    </div>
   );
 }
 

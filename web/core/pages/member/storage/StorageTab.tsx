@@ -1,8 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { useLocation } from 'react-router';
+import { usageQuery } from '#web/core/api/instance-queries.ts';
 import { detailQuery, hardwareQuery } from '#web/core/api/member-queries.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
-import { chosenRange } from '#web/core/url/chart-range.ts';
+import { storageQuery } from '#web/core/api/storage-query.ts';
+import { MEMBER_RANGE, chosenRange } from '#web/core/url/chart-range.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { DiskPanel } from '../hardware/DiskPanel.tsx';
@@ -11,9 +13,11 @@ import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { PoolPanel } from './PoolPanel.tsx';
 import { UnavailablePanel } from './UnavailablePanel.tsx';
 
-export const loadStorage = prefetchLoader(({ queryClient, cluster, member, at }) => [
+export const loadStorage = prefetchLoader(({ queryClient, cluster, member, at, params }) => [
   queryClient.prefetchQuery(detailQuery(cluster, member, at)),
   queryClient.prefetchQuery(hardwareQuery(cluster, member, at)),
+  queryClient.prefetchQuery(storageQuery(cluster, member, MEMBER_RANGE.read(params), at)),
+  queryClient.prefetchQuery(usageQuery(cluster, member, at)),
 ]);
 
 export function StorageTab() {

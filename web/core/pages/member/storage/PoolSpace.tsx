@@ -1,0 +1,91 @@
+import { type ReactNode, useState } from 'react';
+import type { SeriesRange } from '~wire/series.ts';
+import { BINARY_STEPS, valueAt } from '#web/core/components/charts/chart-data.ts';
+import { StackedChart } from '#web/core/components/charts/StackedChart.tsx';
+import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
+import { RANGE_CHOICES } from '#web/core/url/chart-range.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatBytes, formatCount } from '#web/lib/text/units.ts';
+import { formatInstant } from '#web/lib/time/instant.ts';
+import { Button } from '#web/ui/Button.tsx';
+import { useMember } from '../member-context.tsx';
+import { HolderTable } from './HolderTable.tsx';
+import type { PoolHistory } from './pool-history.ts';
+
+type PoolSpaceProps = {
+  pool: PoolHistory;
+  timesMs: readonly number[];
+  range: SeriesRange;
+  cursor: TimeCursor;
+  /** Says why the pool reports no sizes. */
+  unsizedNote: ReactNode;
+};
+
+export const POOL_NOTE = 'px-5 pb-3 text-sm text-soft';
+
+/** Shows a pool's history, and what holds its space. */
+export function PoolSpace({ pool, timesMs, range, cursor, unsizedNote }: PoolSpaceProps) {
+  const { nowMs } = useMember();
+  const zone = useZone();
+  const [highlighted, setHighlighted] = useState<string | null>(null);
+  const { name, rows, areas, lines, hasValues, sizedSinceMs } = pool;
+  const timeMs = cursor.at === null ? undefined : timesMs[cursor.at];
+  const used = valueAt(lines[0].values, cursor.at);
+  const growthHead =
+    sizedSinceMs === null
+      ? `Growth in ${RANGE_CHOICES.find(({ value }) => value === range)?.text}`
+      : `Growth since ${formatInstant(sizedSinceMs, zone, nowMs)}`;
+  const note = describeLimits(pool, Boolean(unsizedNote));
+  return (
+    <>
+      {!hasValues && <p className={POOL_NOTE}>No usage was recorded in this time range.</p>}
+      {hasValues && (
+        <figure aria-label={`Used space of pool ${name}`} className="px-5 pb-2">
+          <figcaption className="flex h-7 items-center gap-x-3 text-sm whitespace-nowrap">
+            <span className="one-line text-soft">
+              {timeMs === undefined
+                ? 'Used space'
+                : `${used === null ? 'No data' : `${formatBytes(used)} used`} at ${formatInstant(timeMs, zone, nowMs)}`}
+            </span>
+            {cursor.selected !== null && (
+              <Button look="link" onClick={() => cursor.onSelect(null)} className="ml-auto shrink-0">
+                Show latest
+              </Button>
+            )}
+          </figcaption>
+          <StackedChart
+            title={`Used space of pool ${name}`}
+            timesMs={timesMs}
+            areas={areas}
+            lines={lines}
+            highlighted={highlighted}
+            atLeast={pool.atLeast}
+            increments={BINARY_STEPS}
+            format={formatBytes}
+            cursor={cursor}
+            nowMs={nowMs}
+          />
+        </figure>
+      )}
+      {rows.length > 0 && (
+        <HolderTable pool={pool} at={cursor.at} growthHead={growthHead} onPoint={setHighlighted} />
+      )}
+      {note !== '' && <p className={POOL_NOTE}>{note}</p>}
+      {unsizedNote}
+    </>
+  );
+}
+
+/** Explains a missing stack, and counts the instances that neither the table nor another note accounts for. */
+function describeLimits({ rows, areas, hasValues, unsized }: PoolHistory, hasUnsizedNote: boolean): string {
+  if (areas.length > 0) return '';
+  const notes = [
+    hasValues &&
+      rows.length > 0 &&
+      'The sizes add up to more than the pool uses, as they can with clones, compression or thin volumes.',
+    unsized > 0 &&
+      !hasUnsizedNote &&
+      `No size is known for ${formatCount(unsized)} ${unsized === 1 ? 'instance' : 'instances'} on this pool.`,
+  ];
+  return notes.filter(Boolean).join(' ');
+}
