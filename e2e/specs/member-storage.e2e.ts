@@ -113,3 +113,17 @@ storageTest(
     await expect(page).toHaveURL(/\/clusters\/prod\/instances\?sort=-size$/);
   },
 );
+
+storageTest('a pool without sizes has its line, and one note says why', async ({ page }) => {
+  await page.route('**/instance-usage?*', async (route) => {
+    const usage: object = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...usage, unsizedPools: [{ name: 'local', driver: 'dir' }] } });
+  });
+  const others = { count: 0, sizes: [null, null, null], sizeBytes: null, growthBytes: null };
+  await openWithHistory(page, { instances: [], others, unsized: 3, rest: null });
+  await expect(page.getByRole('figure', { name: 'Used space of pool local' })).toBeVisible();
+  await expect(page.getByText('Pool local reports no sizes')).toHaveCount(1);
+  await expect(page.getByText('No size is known for 3')).toBeHidden();
+  await expect(tableOf(page)).toBeHidden();
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+});

@@ -1,10 +1,11 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { useLocation } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { Swatch } from '#web/core/components/charts/Swatch.tsx';
 import { Unknown } from '#web/core/components/FactList.tsx';
 import { InstanceLink } from '#web/core/components/instances/InstanceLink.tsx';
 import { InstanceShape } from '#web/core/components/instances/InstanceStatus.tsx';
+import { useHeldOrder, usePanelInUse } from '#web/core/pages/overview/held-order.ts';
 import { chosenRange } from '#web/core/url/chart-range.ts';
 import { INSTANCE_SORT } from '#web/core/url/instances.ts';
 import { withParam } from '#web/core/url/param.ts';
@@ -34,6 +35,16 @@ const GROWTH = `${FIGURE} max-md:col-start-3`;
 /** Lists what holds a pool's space. It is also the legend of the chart. */
 export function HolderTable({ pool, at, growthHead, onPoint }: HolderTableProps) {
   const isStacked = pool.areas.length > 0;
+  const table = useRef<HTMLTableElement>(null);
+  const named = pool.rows.filter(({ kind }) => kind === 'instance');
+  const order = useHeldOrder(
+    named.map(({ key }) => key),
+    usePanelInUse(table),
+  );
+  const rows = [
+    ...order.flatMap((key) => named.find((row) => row.key === key) ?? []),
+    ...pool.rows.filter(({ kind }) => kind !== 'instance'),
+  ];
   const heads = [
     ['Used by', ''],
     ['Status', 'max-md:sr-only'],
@@ -42,7 +53,7 @@ export function HolderTable({ pool, at, growthHead, onPoint }: HolderTableProps)
     ['Quota', 'text-right max-md:sr-only'],
   ];
   return (
-    <table role="table" aria-label={`What uses pool ${pool.name}`} className="block text-left">
+    <table ref={table} role="table" aria-label={`What uses pool ${pool.name}`} className="block text-left">
       <thead role="rowgroup" className="block text-sm text-faint">
         <tr role="row" className={`${ROW} py-1.5`}>
           {heads.map(([head, className]) => (
@@ -53,7 +64,7 @@ export function HolderTable({ pool, at, growthHead, onPoint }: HolderTableProps)
         </tr>
       </thead>
       <tbody role="rowgroup" className="block">
-        {pool.rows.map((row) => {
+        {rows.map((row) => {
           const size = at === null ? row.sizeBytes : (row.values[at] ?? null);
           const instance = row.kind === 'instance' ? row.instance : null;
           return (

@@ -47,10 +47,10 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
               <UnsizedPoolsNote pools={unsizedPools} className={POOL_NOTE} />
             );
             return (
-              <li key={pool.name} className="border-t-8 border-sunken first:border-t-0">
+              <li key={pool.name} className="border-t border-line first:border-t-0">
                 <Pool pool={pool} total={totals.get(pool.name)} isStale={!isCurrent} />
                 {isPending && (
-                  <p data-awaited className={`${POOL_NOTE} h-51`}>
+                  <p data-awaited className={`${POOL_NOTE} h-53`}>
                     Loading…
                   </p>
                 )}
@@ -86,7 +86,7 @@ function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total
   const listed = isUnread ? 'Cannot be read' : pool?.status;
   const status = unavailable ? `Unavailable${isCurrent ? '' : ' when last checked'}` : listed;
   return (
-    <div className="grid gap-x-8 gap-y-2 px-5 py-3 md:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)_minmax(0,1fr)]">
+    <div className="grid gap-x-8 gap-y-2 bg-sunken px-5 py-3 md:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)_minmax(0,1fr)]">
       <div className="min-w-0">
         <h3 className="flex flex-wrap items-baseline gap-x-2.5 font-semibold">
           <UntrustedText text={name} />

@@ -21,7 +21,7 @@ type PoolSpaceProps = {
   unsizedNote: ReactNode;
 };
 
-export const POOL_NOTE = 'px-5 pb-3 text-sm text-soft';
+export const POOL_NOTE = 'px-5 py-2 text-sm text-soft';
 
 /** Shows a pool's history, and what holds its space. */
 export function PoolSpace({ pool, timesMs, range, cursor, unsizedNote }: PoolSpaceProps) {
@@ -40,7 +40,7 @@ export function PoolSpace({ pool, timesMs, range, cursor, unsizedNote }: PoolSpa
     <>
       {!hasValues && <p className={POOL_NOTE}>No usage was recorded in this time range.</p>}
       {hasValues && (
-        <figure aria-label={`Used space of pool ${name}`} className="px-5 pb-2">
+        <figure aria-label={`Used space of pool ${name}`} className="px-5 py-2">
           <figcaption className="flex h-7 items-center gap-x-3 text-sm whitespace-nowrap">
             <span className="one-line text-soft">
               {timeMs === undefined

@@ -87,6 +87,28 @@ describe('the history of a pool', () => {
     );
   });
 
+  it('keeps the color of an instance that outgrows another', () => {
+    const colorsAt = (size: number): string[] =>
+      historyOf({ instances: [instance('log', holding([size])), instance('db', holding([40]))] })
+        .rows.toSorted((a, b) => a.key.localeCompare(b.key))
+        .map(({ color }) => color);
+    expect(colorsAt(41)).toEqual(colorsAt(39));
+  });
+
+  it('draws a single step as an area', () => {
+    const instances = [instance('db', holding([40]))];
+    const history = historyOf({
+      usedBytes: [60],
+      instances,
+      others: { count: 0, ...holding([null]) },
+      rest: holding([20]),
+    });
+    expect(history.areas.map(({ values }) => values)).toEqual([
+      [40, 40],
+      [20, 20],
+    ]);
+  });
+
   it('scales to the capacity unless the pool is mostly empty', () => {
     expect(historyOf({}).atLeast).toBe(100);
     expect(historyOf({ totalBytes: 1e6 }).atLeast).toBeLessThan(1e6);

@@ -1,11 +1,11 @@
 /** Prepares the chart and the table of each pool. */
 
-import { instanceId } from '~domain/instances/instance.ts';
+import { compareInstances, instanceId } from '~domain/instances/instance.ts';
 import type { Holding, PoolBreakdown, StorageBreakdown } from '~wire/breakdown.ts';
 import { timeAxisOf, valueAt } from '#web/core/components/charts/chart-data.ts';
 import { OTHERS_COLOR, REST_COLOR, instanceColor } from '#web/core/components/charts/Swatch.tsx';
 import { formatBytes } from '#web/lib/text/units.ts';
-import type { ChartArea, ChartLine } from '#web/ui/Chart.tsx';
+import type { ChartArea, ChartLine, ChartValue } from '#web/ui/Chart.tsx';
 
 export type PoolInstance = PoolBreakdown['instances'][number];
 
@@ -44,8 +44,8 @@ function holdersOf({
   rest,
 }: PoolBreakdown): (Holder & Holding & Omit<ChartArea, 'values'>)[] {
   const named = instances
-    // Sizes are never negative, so an unknown one comes last.
-    .toSorted((a, b) => (b.sizeBytes ?? -1) - (a.sizeBytes ?? -1))
+    // Colors go by name, so that they stay when one instance outgrows another.
+    .toSorted(compareInstances)
     .map((instance, index) => {
       const { sizes, sizeBytes, growthBytes, gone } = instance;
       // A new instance can have the name of a deleted one.
@@ -59,7 +59,9 @@ function holdersOf({
         sizeBytes,
         growthBytes,
       };
-    });
+    })
+    // Sizes are never negative, so an unknown one comes last.
+    .toSorted((a, b) => (b.sizeBytes ?? -1) - (a.sizeBytes ?? -1));
   return [
     ...named,
     ...(others.count === 0
@@ -77,10 +79,15 @@ export function storageHistoryOf(breakdown: StorageBreakdown, everyMs: number): 
     ...instances.map(({ sizes }) => sizes),
   ]);
   const axis = timeAxisOf(breakdown, columns, []);
+  // Old history can have a single step in a short range. It needs a second point to have a width.
+  const isOneStep = axis.timesMs.length === 1;
+  const timesMs = isOneStep ? [fromMs, Math.max(breakdown.nowMs, fromMs + 1)] : axis.timesMs;
+  const lineOf = (column: Holding['sizes']): ChartValue[] =>
+    isOneStep ? [...column, ...column] : axis.lineOf(column, everyMs);
   const pools = breakdown.pools.map((pool): PoolHistory => {
     const { name, isShared, unsized, usedBytes, totalBytes, instances } = pool;
     const rows = holdersOf(pool).map(({ sizes, ...holder }): HolderRow => {
-      const line = axis.lineOf(sizes, everyMs);
+      const line = lineOf(sizes);
       return { ...holder, values: line.map((_, index) => valueAt(line, index)) };
     });
     const growths = rows.map((row) => (row.kind === 'instance' ? (row.growthBytes ?? 0) : 0));
@@ -96,7 +103,7 @@ export function storageHistoryOf(breakdown: StorageBreakdown, everyMs: number): 
       lines: [
         {
           label: 'used',
-          values: axis.lineOf(usedBytes, everyMs),
+          values: lineOf(usedBytes),
           color: '--color-soft',
           filled: pool.rest === null,
         },
@@ -109,7 +116,7 @@ export function storageHistoryOf(breakdown: StorageBreakdown, everyMs: number): 
       sizedSinceMs: firstSized > 1 ? fromMs + firstSized * stepMs : null,
     };
   });
-  return { timesMs: axis.timesMs, stepMs, pools };
+  return { timesMs, stepMs, pools };
 }
 
 /** Formats a change of size, such as `+9.00 GiB`. */
