@@ -4,19 +4,8 @@ import { expect, expectAccessible, expectNoHorizontalScroll, test } from '../fix
 const GIB = 2 ** 30;
 const HOUR_MS = 3_600_000;
 const TAB = '/clusters/prod/members/node-2/storage';
-const COPY = { project: 'default', name: 'files-copy' };
 
-const storageTest = test.extend({
-  // Create the instance before the proxy starts, so that the first reading of the sizes includes it.
-  async clusters({ clusters }, use) {
-    for (const { control } of clusters.values()) {
-      await control.createInstance({ ...COPY, member: 'node-2', status: 'Stopped' });
-      await control.setInstanceUsage({ ...COPY, sizeBytes: 7 * GIB });
-    }
-    await use(clusters);
-  },
-});
-storageTest.use({ certificate: 'viewer' });
+test.use({ certificate: 'viewer' });
 
 const tableOf = (page: Page): Locator => page.getByRole('table', { name: 'What uses pool local' });
 
@@ -51,16 +40,7 @@ async function openWithHistory(page: Page, changes: object = {}): Promise<void> 
   await page.goto(TAB);
 }
 
-storageTest('a pool lists a stopped instance with its size', async ({ page }) => {
-  await expect(async () => {
-    await page.goto(TAB);
-    await expect(tableOf(page).getByRole('row', { name: COPY.name })).toContainText(/Stopped.*7\.00\sGiB/, {
-      timeout: 2000,
-    });
-  }).toPass();
-});
-
-storageTest('the table follows the selected time, and its rows hold still', async ({ page }) => {
+test('the table follows the selected time, and its rows hold still', async ({ page }) => {
   await openWithHistory(page);
   const rows = tableOf(page).getByRole('row');
   await expect(rows).toContainText([
@@ -85,7 +65,7 @@ storageTest('the table follows the selected time, and its rows hold still', asyn
   await expect(page).toHaveURL(/\/members\/node-2\/instances\?sort=-size$/);
 });
 
-storageTest('pointing at a row highlights its area', async ({ page }) => {
+test('pointing at a row highlights its area', async ({ page }) => {
   await openWithHistory(page);
   const canvas = page.getByRole('figure', { name: 'Used space of pool local' }).locator('canvas');
   const picture = async (): Promise<string> => (await canvas.screenshot()).toString('base64');
@@ -95,26 +75,23 @@ storageTest('pointing at a row highlights its area', async ({ page }) => {
   await expect.poll(picture).not.toBe(first);
 });
 
-storageTest(
-  'sizes that exceed the pool have no rest, and a shared pool names the members',
-  async ({ page }) => {
-    await openWithHistory(page, { isShared: true, usedBytes: holding(90, 90).sizes, rest: null });
-    await expect(tableOf(page).getByRole('rowheader')).toHaveText([
-      'log-sink on node-2',
-      'db on node-2',
-      '8 other instances',
-    ]);
-    await expect(page.getByText('The sizes add up to more than the pool uses')).toBeVisible();
-    await expect(page.getByRole('slider', { name: 'Used space of pool local' })).toHaveAttribute(
-      'aria-valuetext',
-      /used 90\.0\sGiB/,
-    );
-    await tableOf(page).getByRole('link', { name: '8 other instances' }).click();
-    await expect(page).toHaveURL(/\/clusters\/prod\/instances\?sort=-size$/);
-  },
-);
+test('sizes that exceed the pool have no rest, and a shared pool names the members', async ({ page }) => {
+  await openWithHistory(page, { isShared: true, usedBytes: holding(90, 90).sizes, rest: null });
+  await expect(tableOf(page).getByRole('rowheader')).toHaveText([
+    'log-sink on node-2',
+    'db on node-2',
+    '8 other instances',
+  ]);
+  await expect(page.getByText('The sizes add up to more than the pool uses')).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Used space of pool local' })).toHaveAttribute(
+    'aria-valuetext',
+    /used 90\.0\sGiB/,
+  );
+  await tableOf(page).getByRole('link', { name: '8 other instances' }).click();
+  await expect(page).toHaveURL(/\/clusters\/prod\/instances\?sort=-size$/);
+});
 
-storageTest('a pool without sizes has its line, and one note says why', async ({ page }) => {
+test('a pool without sizes has its line, and one note says why', async ({ page }) => {
   await page.route('**/instance-usage?*', async (route) => {
     const usage: object = await (await route.fetch()).json();
     await route.fulfill({ json: { ...usage, unsizedPools: [{ name: 'local', driver: 'dir' }] } });

@@ -254,6 +254,7 @@ export function responsesOf(snapshot: ClusterSnapshot): Record<string, unknown> 
     responses[path] = detailOf(host);
     responses[`${path}/hardware`] = { part: readAt(host.vitals.resourcesAtMs), value: hardwareOf(host) };
     responses[`${path}/instances`] = { part, value: [instanceOf(host)] };
+    responses[`${path}/storage`] = { nowMs: snapshot.observedAtMs, fromMs: 0, stepMs: SECOND, pools: [] };
   }
   return responses;
 }
