@@ -298,16 +298,18 @@ export function registerFieldDescriptions(): void {
     limits: "An instance's `limits.memory` over time. Omitted if it had none.",
     before:
       'The first and the last value before the incident. Null if there is none, or if the stored steps are too ' +
-      'long to tell whether a rise came before it.',
+      'long to tell whether a rise came before it. For network and disk I/O, the usual rate and the highest recent one.',
+    onsetMs:
+      "Set if the subject's problem joined the incident later. The figures are then those before this time.",
     beforeBasis: 'Set if `before` has the peaks or the means of longer steps instead of single readings.',
-    topInstance: "Set for a member's memory and load, if the usage of its instances was recorded.",
+    topInstance: 'Set for a member or a pool, if one instance accounts for a substantial part of its usage.',
   });
   describeFields(TopInstance, {
-    rank: '`grew-most` or, if none grew notably, `largest` for memory, in bytes. `busiest` for CPU, in cores.',
+    rank: '`grew-most` or, if none grew notably, `largest` for memory and pools, in bytes. `busiest` for CPU, in cores. `rose-most` for network and disk I/O, in bytes per second.',
     first: 'Set with `grew-most`, unless the instance appeared on the member during the lead-up.',
     last: 'The last figure before an outage. If the member stayed up, it can be from just after the onset.',
     basis: 'Set if the figures are the peaks or the means of longer steps instead of single readings.',
-    atMs: "A time for a link to the instance's page, at most the onset of the incident.",
+    atMs: "A time for a link to the instance's page, at most the onset of the problem.",
   });
   describeFields(Trends, {
     stepMs:

@@ -1,6 +1,7 @@
 /** Runs the incident state machine against a scripted cluster, one second at a time. */
 
 import { trackProblems } from '../core/cluster/problems/tracker.ts';
+import type { ObservedSnapshot } from '../core/domain/instances/instance-evidence.ts';
 import {
   NOW_MS,
   answering,
@@ -41,7 +42,7 @@ export class Scenario {
   timeZone = 'UTC';
   /** Full pools, as `POOL/MEMBER`. */
   readonly fullPools = new Set<string>();
-  overrides: Partial<ClusterSnapshot> = {};
+  overrides: Partial<ObservedSnapshot> = {};
   memberOverrides: Record<string, Partial<Member>> = {};
   readonly incidents = new Map<string, Incident>();
   readonly alerts = new Map<string, Alert>();

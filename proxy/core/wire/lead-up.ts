@@ -14,9 +14,9 @@ const Column = z.array(z.nullable(z.number()));
 const FigureBasis = z.enum(['peak', 'mean']);
 export type FigureBasis = z.infer<typeof FigureBasis>;
 
-/** The instance that stands out on a member. Figures are in bytes, or in cores for `busiest`. */
+/** The instance that stands out. Figures are in bytes, in cores for `busiest`, and in bytes per second for `rose-most`. */
 export const TopInstance = z.extend(InstanceRef, {
-  rank: z.enum(['grew-most', 'largest', 'busiest']),
+  rank: z.enum(['grew-most', 'largest', 'busiest', 'rose-most']),
   first: z.exactOptional(z.number()),
   last: z.number(),
   basis: z.exactOptional(FigureBasis),
@@ -39,15 +39,27 @@ export const LeadUpLine = z.object({
   /** The first and the last value measured before the incident, or null. A long step can precede the range. */
   before: z.nullable(z.object({ first: z.number(), last: z.number() })),
   beforeBasis: z.exactOptional(FigureBasis),
+  onsetMs: z.exactOptional(z.number()),
   topInstance: z.exactOptional(TopInstance),
 });
 export type LeadUpLine = z.infer<typeof LeadUpLine>;
 
 /** One metric, with a line for each subject of its kind. */
 export const LeadUpChart = z.object({
-  metric: z.enum(['memory', 'load', 'latency', 'instance-cpu', 'instance-memory', 'pool']),
+  metric: z.enum([
+    'memory',
+    'load',
+    'latency',
+    'instance-cpu',
+    'instance-memory',
+    'pool',
+    'network',
+    'disk-io',
+    'instance-network',
+    'instance-disk-io',
+  ]),
   /** A `share` of 1 is the whole capacity, which a load can exceed. */
-  unit: z.enum(['share', 'number', 'ms', 'cores', 'bytes']),
+  unit: z.enum(['share', 'number', 'ms', 'cores', 'bytes', 'bytesPerSecond']),
   /** For example `Memory of h3`. */
   title: z.string(),
   lines: z.array(LeadUpLine),

@@ -95,6 +95,7 @@ const DATABASE = {
   crashedHost: text,
   silentHosts: names,
   wasRefused: flag,
+  /** `memory-full` has it too. */
   hasOneMember: flag,
   /** A member's outage has it too, with the number of the domain's members as `domainSize`. */
   domain: text,
@@ -110,6 +111,12 @@ const READINGS = {
   isEstimated: flag,
   isCache: flag,
   hasReplicas: flag,
+  /** The instance that stands out in a member's memory or in a pool. It has a growth if it grew most. */
+  topInstance: text,
+  topBytes: number,
+  topAtMs: number,
+  topGrowthBytes: number,
+  topGrowthMs: number,
   hungPool: text,
   path: text,
   hadSpace: flag,

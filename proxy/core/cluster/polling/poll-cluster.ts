@@ -36,6 +36,7 @@ import { type Sensors, isTurnedOff, readSensors } from '../sensors/sensor.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
 import { createUsageSensors } from '../sensors/usage.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
+import { trackGrowth } from '../state/instance-growth.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
 import { createMemberConditions } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
@@ -123,6 +124,7 @@ export type ClusterPolling = {
 export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const { cluster, client, costly, endpoints, details, clock, random, spacing = createSpacing(clock) } = deps;
   const now = clock.nowMs;
+  const growth = trackGrowth({ usage: details.usage, listed: details.instances.list });
   const controller = new AbortController();
   const { signal } = controller;
   const current = createCurrentSnapshot(deps.first);
@@ -231,6 +233,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
           return {
             ...observed,
             vanishedOperations: operations.vanished(now()),
+            usesOf: growth(observed.members, now()),
             readings: readSensors(sensors, { ...observed, problems }, deps.monitoring?.(), details.instances),
           };
         },

@@ -203,6 +203,7 @@ export function trackProblems(
     reboots = [],
     readings,
     removals,
+    usesOf,
     vanishedOperations = [],
     ...observed
   }: ObservedSnapshot,
@@ -222,6 +223,7 @@ export function trackProblems(
       ...(findInstance && { findInstance }),
       ...(readings && { readings }),
       ...(removals && { removals }),
+      ...(usesOf && { usesOf }),
     },
     nowMs,
   );

@@ -8,6 +8,7 @@ const FORMATS: Readonly<Record<LeadUpChart['unit'], (value: number) => string>> 
   ms: formatLatency,
   cores: formatCpu,
   bytes: formatBytes,
+  bytesPerSecond: (value) => `${formatBytes(value)}/s`,
 };
 
 /** Formats a value of a lead-up chart as the page of its member or instance does. */
@@ -21,6 +22,7 @@ export const RANK_LABELS: Readonly<Record<TopInstance['rank'], string>> = {
   'grew-most': 'Grew most',
   largest: 'Largest',
   busiest: 'Most CPU',
+  'rose-most': 'Rose most',
 };
 
 /** Beside a load in percent of all CPUs, a percentage of one core would mislead. */
@@ -30,6 +32,7 @@ const formatCores = (cores: number): string => `${cores.toFixed(cores < 0.995 ? 
 export function formatTopFigures({ rank, first, last, basis }: TopInstance): string {
   const suffix = basisSuffix(basis, first !== undefined);
   if (rank === 'busiest') return `${formatCores(last)}${suffix}`;
+  if (rank === 'rose-most') return `to ${FORMATS.bytesPerSecond(last)}${suffix}`;
   const to = formatBytes(last);
   if (first === undefined) return `${rank === 'grew-most' ? 'to ' : ''}${to}${suffix}`;
   const from = formatBytes(first);

@@ -1,11 +1,12 @@
 /** Chooses and reads the charts of an incident's subjects. */
 
 import type { Cluster } from '#core/cluster/cluster.ts';
-import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { instanceId, instanceLabel } from '#core/domain/instances/instance.ts';
 import { type Metric, poolMetric } from '#core/domain/resources/metrics.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
+import type { Use } from '#core/domain/resources/top-user.ts';
 import { leadUpBounds, subjectKey, subjectsOf } from '#core/domain/summary/lead-up.ts';
-import { HOUR_MS } from '#core/domain/time.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
 import type { HistoryStore, UsagePoint } from '#core/history/store.ts';
 import type { Range } from '#core/http/request/range.ts';
@@ -18,48 +19,54 @@ import type {
   TopInstance,
 } from '#core/wire/lead-up.ts';
 import type { ClusterSnapshot, PartState } from '#core/wire/snapshot.ts';
-import { readCapacity } from './capacity.ts';
+import { type Capacity, readCapacity } from './capacity.ts';
 import { readFigures } from './figures.ts';
-import { type HostedUsage, READING_LAG_MS, topByCpu, topByMemory } from './top-instances.ts';
+import { type IoFigure, ioColumnOf, sharpRiseOf } from './io.ts';
+import { type HostedUsage, READING_LAG_MS, topByCpu, topByMemory, topBySize } from './top-instances.ts';
 import { type Track, hasAllPeaks, readInstanceTrack, readMemberTrack } from './tracks.ts';
 
 /** The charts have this many line styles. */
 const MAX_LINES = 4;
 
-/** `unit` applies if no capacity is known. */
-type ChartKind = Pick<LeadUpChart, 'metric' | 'unit'> & { label: string } & (
+/** Below this share, a member's memory needs no explanation, so an instance is compared only with the others. */
+const HIGH_MEMORY_SHARE = 0.8;
+
+/** `unit` applies if no capacity is known. With `laterCause`, the chart is only for such a problem after another one. */
+type ChartKind = Pick<LeadUpChart, 'metric' | 'unit'> & { label: string; laterCause?: string } & (
     | { of: 'instance'; field: 'cpuCores' | 'memoryBytes' }
     | {
         of: 'member' | 'pool';
         stored(name: string): Metric;
         poll?: 'state' | 'resources' | 'pools';
-        top?(usage: HostedUsage): TopInstance | undefined;
       }
   );
 
+const MEMORY: ChartKind = {
+  metric: 'memory',
+  unit: 'bytes',
+  label: 'Memory',
+  of: 'member',
+  stored: () => 'memoryUsed',
+  poll: 'resources',
+};
+
 const CHARTS: readonly ChartKind[] = [
-  {
-    metric: 'memory',
-    unit: 'bytes',
-    label: 'Memory',
-    of: 'member',
-    stored: () => 'memoryUsed',
-    poll: 'resources',
-    top: topByMemory,
-  },
-  {
-    metric: 'load',
-    unit: 'number',
-    label: 'Load',
-    of: 'member',
-    stored: () => 'load1',
-    poll: 'state',
-    top: topByCpu,
-  },
+  MEMORY,
+  { ...MEMORY, label: 'Later memory use', laterCause: 'memory-full' },
+  { metric: 'load', unit: 'number', label: 'Load', of: 'member', stored: () => 'load1', poll: 'state' },
   { metric: 'latency', unit: 'ms', label: 'Response time', of: 'member', stored: () => 'latency' },
   { metric: 'instance-cpu', unit: 'cores', label: 'CPU', of: 'instance', field: 'cpuCores' },
   { metric: 'instance-memory', unit: 'bytes', label: 'Memory', of: 'instance', field: 'memoryBytes' },
   { metric: 'pool', unit: 'bytes', label: 'Usage', of: 'pool', stored: poolMetric, poll: 'pools' },
+];
+
+type IoKind = Pick<LeadUpChart, 'metric'> & { label: string; of: 'member' | 'instance'; figure: IoFigure };
+
+const IO_CHARTS: readonly IoKind[] = [
+  { metric: 'network', label: 'Instance traffic', of: 'member', figure: 'network' },
+  { metric: 'disk-io', label: 'Instance disk I/O', of: 'member', figure: 'disk' },
+  { metric: 'instance-network', label: 'Traffic', of: 'instance', figure: 'network' },
+  { metric: 'instance-disk-io', label: 'Disk I/O', of: 'instance', figure: 'disk' },
 ];
 
 type LeadUpCluster = Pick<Cluster, 'key' | 'history' | 'members' | 'view'>;
@@ -74,7 +81,7 @@ type LeadUpContext = {
   onsetMs: number;
   problems: Incident['problems'];
   /** Reads the usage of a member's instances once for all charts. */
-  usageOn: (member: string) => Promise<UsagePoint[]>;
+  usageOn: (member: string, lead: Range) => Promise<UsagePoint[]>;
   nowMs: number;
 };
 
@@ -97,20 +104,84 @@ export async function readLeadUp(
   );
   const onsetMs = incident.startedAfterMs ?? incident.startedAtMs;
   const usage = new Map<string, Promise<UsagePoint[]>>();
-  const usageOn = (member: string): Promise<UsagePoint[]> => {
-    const fromMs = Math.min(bounds.fromMs, onsetMs - HOUR_MS);
+  const usageOn: LeadUpContext['usageOn'] = (member, lead) => {
+    const [key, fromMs] = [`${lead.toMs} ${member}`, Math.min(lead.fromMs, lead.toMs - HOUR_MS)];
     const points =
-      usage.get(member) ??
-      unwrap(cluster.history.usageOnMember(member, fromMs, onsetMs + READING_LAG_MS + 1));
-    usage.set(member, points);
+      usage.get(key) ?? unwrap(cluster.history.usageOnMember(member, fromMs, lead.toMs + READING_LAG_MS + 1));
+    usage.set(key, points);
     return points;
   };
   const context = { cluster, store, snapshot, bounds, onsetMs, problems: incident.problems, usageOn, nowMs };
   const charts = CHARTS.flatMap((kind) => {
-    const own = subjects.filter((subject) => subject.kind === kind.of);
+    const own = subjects.filter(
+      (subject) =>
+        subject.kind === kind.of &&
+        (kind.laterCause === undefined ||
+          leadOf(subject, context, kind.laterCause).lead.toMs >=
+            leadOf(subject, context).lead.toMs + MINUTE_MS),
+    );
     return own.length === 0 ? [] : [readChart(kind, own, context)];
   });
-  return { ...bounds, charts: await Promise.all(charts) };
+  const io = IO_CHARTS.map((kind) =>
+    readIoChart(
+      kind,
+      subjects.filter((each) => each.kind === kind.of),
+      context,
+    ),
+  );
+  return { ...bounds, charts: (await Promise.all([...charts, ...io])).filter((chart) => chart !== null) };
+}
+
+/** Returns null unless the I/O of a subject rose sharply. The other charts say if the history cannot be read. */
+async function readIoChart(
+  kind: IoKind,
+  subjects: readonly ProblemSubject[],
+  context: LeadUpContext,
+): Promise<LeadUpChart | null> {
+  const {
+    cluster: { history },
+    bounds,
+  } = context;
+  const readIoLine = async (subject: ProblemSubject): Promise<LeadUpLine[]> => {
+    const { lead } = leadOf(subject, context);
+    const [name, project] = [subject.name ?? '', subject.project ?? 'default'];
+    const read = ({ fromMs, toMs }: Range): Promise<UsagePoint[]> =>
+      unwrap(
+        kind.of === 'member'
+          ? history.usageOnMember(name, fromMs, toMs)
+          : history.instanceUsage({ project, name }, fromMs, toMs),
+      );
+    const fromMs = lead.toMs - HOUR_MS;
+    const points = await (kind.of === 'member'
+      ? context.usageOn(name, lead)
+      : read({ fromMs, toMs: lead.toMs + 1 }));
+    // The last hour decides, so that a chart is there in every range.
+    const rise = sharpRiseOf(
+      points.filter(({ atMs }) => atMs >= fromMs),
+      kind.figure,
+      lead.toMs,
+    );
+    if (rise === null) return [];
+    const { topInstance, ...figures } = rise;
+    return [
+      {
+        subject,
+        ...ioColumnOf(await read(bounds), kind.figure, bounds),
+        ...figures,
+        ...laterOnsetOf(lead, context),
+        ...(kind.of === 'member' && topInstance && { topInstance }),
+      },
+    ];
+  };
+  const read = await catchStoreErrors(() => Promise.all(subjects.slice(0, MAX_LINES).map(readIoLine)));
+  const lines = read.ok ? read.value.flat() : [];
+  if (lines.length === 0) return null;
+  const title = titleOf(
+    kind,
+    lines.map(({ subject }) => subject),
+    lines.length,
+  );
+  return { metric: kind.metric, unit: 'bytesPerSecond', title, lines };
 }
 
 async function readChart(
@@ -135,7 +206,12 @@ async function readLines(
   if (kind.of === 'instance') {
     const lines = subjects.map((subject) => {
       const instance = { project: subject.project ?? 'default', name: subject.name ?? '' };
-      return readLine(subject, (range) => readInstanceTrack(cluster, instance, kind.field, range), context);
+      return readLine(
+        subject,
+        (range) => readInstanceTrack(cluster, instance, kind.field, range),
+        leadOf(subject, context),
+        context,
+      );
     });
     return { unit: kind.unit, lines: await Promise.all(lines) };
   }
@@ -161,14 +237,66 @@ async function readLines(
     const wasListed = snapshot.members.some(({ server_name }) => server_name === source.member);
     const namedAtMs = wasListed ? snapshot.observedAtMs : bounds.toMs;
     const query = { ...source, namedAtMs, everyMs, probeIntervalMs, nowMs };
-    const line = await readLine(subject, (range) => readMemberTrack(cluster, query, range), context);
-    const topInstance = kind.top?.({
-      points: await context.usageOn(source.member),
-      ...leadOf(subject, context),
-    });
+    const own = leadOf(subject, context, kind.laterCause);
+    const line = await readLine(subject, (range) => readMemberTrack(cluster, query, range), own, context);
+    const whole = wholeOf(kind, line, source.capacity, own);
+    const topInstance = await readTopInstance(kind, subject, { ...own, whole }, context);
     return { ...line, ...(topInstance && { topInstance }) };
   });
   return { unit: shares.length > 0 ? 'share' : kind.unit, lines: await Promise.all(lines) };
+}
+
+type Lead = Pick<HostedUsage, 'lead' | 'problems'>;
+
+/** Returns the figure beside which an instance is named, in bytes or in busy cores. */
+function wholeOf(
+  { metric }: ChartKind,
+  { before }: LeadUpLine,
+  capacity: Capacity | null,
+  { lead, problems }: Lead,
+): Use | undefined {
+  if (before === null) return undefined;
+  const total = capacity?.(lead.toMs) ?? 1;
+  // A load counts waiting processes too, which no instance's CPU time can reach.
+  if (metric === 'load')
+    return { amount: capacity === null ? before.last : Math.min(1, before.last) * total };
+  const isHigh =
+    (capacity !== null && before.last >= HIGH_MEMORY_SHARE) ||
+    problems.some(({ cause }) => cause === 'memory-full');
+  return metric === 'pool' || isHigh
+    ? { amount: before.last * total, growth: (before.last - before.first) * total }
+    : undefined;
+}
+
+async function readTopInstance(
+  { metric }: ChartKind,
+  { name, member }: ProblemSubject,
+  usage: Omit<HostedUsage, 'points'>,
+  { cluster: { history }, snapshot, usageOn }: LeadUpContext,
+): Promise<TopInstance | undefined> {
+  if (metric === 'latency') return undefined;
+  const { lead } = usage;
+  const hosts = member === null ? snapshot.members.map(({ server_name }) => server_name) : [member];
+  const points = (await Promise.all(hosts.map((host) => usageOn(host, lead)))).flat();
+  if (metric !== 'pool') return (metric === 'load' ? topByCpu : topByMemory)({ ...usage, points });
+  const sized = points.filter(({ sizeBytes }) => sizeBytes !== undefined);
+  if (sized.length === 0) return undefined;
+  const startMs = sized.reduce(
+    (min, { atMs, stepMs }) => Math.min(min, Math.max(lead.fromMs, atMs + stepMs)),
+    lead.toMs,
+  );
+  const [first, last] = await Promise.all([
+    unwrap(member === null ? history.allInstances(startMs) : history.instances(member, startMs)),
+    unwrap(history.placement(lead.toMs)),
+  ]);
+  const earlier = first?.value && new Set(first.value.map(instanceId));
+  const inPool = new Set(
+    last.instances.value?.filter(({ placement }) => placement?.rootPool === name).map(instanceId),
+  );
+  return topBySize(
+    { ...usage, points: sized.filter((point) => inPool.has(instanceId(point))) },
+    (point) => earlier?.has(instanceId(point)) ?? true,
+  );
 }
 
 /** Every member reports the same usage for a shared pool. */
@@ -178,22 +306,30 @@ function reporterOf({ name }: ProblemSubject, { members }: ClusterSnapshot): str
   return reporter?.server_name ?? '';
 }
 
-const leadOf = (
-  subject: ProblemSubject,
-  { bounds, onsetMs, problems }: LeadUpContext,
-): Omit<HostedUsage, 'points'> => ({
-  lead: { fromMs: bounds.fromMs, toMs: onsetMs },
-  problems: problems.filter((each) => subjectKey(each.subject) === subjectKey(subject)),
-});
+/** Returns the time before the subject's first problem, or its first with this cause. That can join an open incident. */
+function leadOf(subject: ProblemSubject, context: LeadUpContext, cause?: string): Lead {
+  const { bounds, onsetMs } = context;
+  const all = context.problems.filter((each) => subjectKey(each.subject) === subjectKey(subject));
+  const problems = all.filter((each) => cause === undefined || each.cause === cause);
+  const starts = problems.map(({ startedAfterMs, startedAtMs }) => startedAfterMs ?? startedAtMs);
+  const firstMs = context.problems.reduce((min, { startedAtMs }) => Math.min(min, startedAtMs), Infinity);
+  const isFirst = problems.length === 0 || problems.some(({ startedAtMs }) => startedAtMs === firstMs);
+  const laterMs = isFirst ? 0 : Math.max(0, Math.min(...starts) - onsetMs);
+  return { lead: { fromMs: bounds.fromMs + laterMs, toMs: onsetMs + laterMs }, problems };
+}
+
+/** Problems that begin within a minute read as one event. */
+const laterOnsetOf = ({ toMs }: Range, { onsetMs }: LeadUpContext): Pick<LeadUpLine, 'onsetMs'> =>
+  toMs - onsetMs < MINUTE_MS ? {} : { onsetMs: toMs };
 
 async function readLine(
   subject: ProblemSubject,
   read: (range: Range) => Promise<Track>,
+  { lead, problems }: Lead,
   context: LeadUpContext,
 ): Promise<LeadUpLine> {
   const whole = await read(context.bounds);
   const { fromMs, stepMs, values, peaks, limits } = whole;
-  const { lead, problems } = leadOf(subject, context);
   return {
     subject,
     fromMs,
@@ -202,6 +338,7 @@ async function readLine(
     ...(peaks && hasAllPeaks(whole) && { peaks: peaks.values }),
     ...(limits !== undefined && limits.length > 0 && { limits }),
     ...(await readFigures(read, whole, lead, problems)),
+    ...laterOnsetOf(lead, context),
   };
 }
 
@@ -210,7 +347,11 @@ export function lineLabel({ kind, name, project = 'default', member }: ProblemSu
   return kind === 'pool' ? `pool ${name}${member === null ? '' : ` on ${member}`}` : (name ?? '');
 }
 
-function titleOf({ label, of }: ChartKind, subjects: readonly ProblemSubject[], drawn: number): string {
+function titleOf(
+  { label, of }: ChartKind | IoKind,
+  subjects: readonly ProblemSubject[],
+  drawn: number,
+): string {
   if (drawn > 0 && drawn < subjects.length) return `${label} of ${drawn} of ${subjects.length} ${of}s`;
   return `${label} of ${subjects.length > 1 ? `${subjects.length} ${of}s` : subjects.map(lineLabel).join()}`;
 }

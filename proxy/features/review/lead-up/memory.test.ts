@@ -178,6 +178,61 @@ it('names no busiest instance if a mean mixes the time before and after the outa
   expect((await review(SHORT_OUTAGE, { usage }, 3)).load?.topInstance).toBeUndefined();
 });
 
+it('names no instance whose CPU is a small part of the load', async () => {
+  const samples = [sample(at(10), { metric: 'load1', min: 13_500, sum: 13_500, max: 13_500 })];
+  const nameOf = async (mib: number) =>
+    (await review(LONG_OUTAGE, { samples, usage: course('worker', mib, mib, mib) }, 0)).load?.topInstance
+      ?.name;
+  expect([await nameOf(10), await nameOf(60_000)]).toEqual([undefined, 'worker']);
+});
+
+describe('a problem that joins an open incident', () => {
+  const usage = [
+    ...course('db', 4000, ...Array<number>(12).fill(4000)),
+    ...course('hog', 10, ...Array<number>(9).fill(10), 9000, 9000, 9000),
+  ];
+  const joining = (first: Incident): Incident => ({
+    ...first,
+    endedAtMs: at(25),
+    problems: [
+      ...first.problems,
+      ...incidentOf(HOST, 'memory-full', 25).problems.map((each) => ({ ...each, startedAtMs: at(20) })),
+    ],
+  });
+
+  it.each([
+    ['of an instance', CRASH],
+    ['of the same member', SHORT_OUTAGE],
+  ])('has its own figures after a problem %s', async (_title, first) => {
+    const { memory } = await review(joining(first), { usage }, 0);
+    expect(memory).toMatchObject({ onsetMs: at(20), topInstance: { name: 'hog', rank: 'grew-most' } });
+  });
+});
+
+describe('traffic before an outage', () => {
+  const traffic = (name: string, usual: number, ...later: number[]): UsageSample[] =>
+    course(name, usual, ...later).map((each) => ({ ...each, sentBytesPerSecond: each.memoryBytes ?? 0 }));
+
+  it('is shown if it rose sharply, with the instance that rose most', async () => {
+    const usage = [...traffic('db', 2, 2, 2), ...traffic('copy', 0, 0, 90)];
+    const charts = await review(LONG_OUTAGE, { usage }, 0);
+    expect(charts.network).toMatchObject({
+      before: { first: 2 * MIB, last: 92 * MIB },
+      topInstance: { name: 'copy' },
+    });
+    expect(charts.network?.values).toContain(92 * MIB);
+    expect(charts['disk-io']).toBeUndefined();
+  });
+
+  it.each([
+    ['is steady', traffic('db', 90, 90, 120)],
+    ['stays small', traffic('db', 0, 0, 0.5)],
+    ['rose only afterwards', traffic('db', 2, 2, 2, 90, 90)],
+  ])('is not shown if it %s', async (_title, usage) => {
+    expect((await review(LONG_OUTAGE, { usage }, 0)).network).toBeUndefined();
+  });
+});
+
 it.each([
   [{ rank: 'grew-most', first: 3174 * MIB, last: 14_336 * MIB }, '3.10 to 14.0 GiB'],
   [{ rank: 'grew-most', first: 300 * MIB, last: 1900 * MIB, basis: 'peak' }, '300 MiB to 1.86 GiB (peaks)'],

@@ -44,25 +44,30 @@ function figures({ fromMs, charts }: LeadUpResponse, clock: Clock): string[] {
   if (charts.length === 0) return [];
   return [
     `The first and last figures from ${clock.both(fromMs)} until the incident:`,
-    charts.map(itemOf).join('\n'),
+    charts.map((chart) => itemOf(chart, clock)).join('\n'),
   ];
 }
 
 /** Several subjects get a nested list. */
-function itemOf({ title, lines, unit, missing }: LeadUpChart): string {
+function itemOf({ title, lines, unit, missing }: LeadUpChart, clock: Clock): string {
   const [only] = lines.filter(({ subject }) => title.endsWith(` of ${lineLabel(subject)}`));
-  const text = missing ?? (only && figuresOf(only, unit));
+  const text = missing ?? (only && figuresOf(only, unit, clock));
   if (text !== undefined) return `- ${markdownText(`${title}: ${text}`)}`;
   const items = lines.map(
-    (line) => `  - ${markdownText(`${lineLabel(line.subject)}: ${figuresOf(line, unit)}`)}`,
+    (line) => `  - ${markdownText(`${lineLabel(line.subject)}: ${figuresOf(line, unit, clock)}`)}`,
   );
   return [`- ${markdownText(title)}:`, ...items].join('\n');
 }
 
-function figuresOf({ before, beforeBasis, topInstance: top }: LeadUpLine, unit: LeadUpChart['unit']): string {
-  const own =
+function figuresOf(
+  { before, beforeBasis, onsetMs, topInstance: top }: LeadUpLine,
+  unit: LeadUpChart['unit'],
+  clock: Clock,
+): string {
+  const values =
     before === null
       ? 'too few values'
       : `${formatFigure(before.first, unit)} to ${formatFigure(before.last, unit)}${basisSuffix(beforeBasis, true)}`;
+  const own = onsetMs === undefined ? values : `${values} before its problem began at ${clock.both(onsetMs)}`;
   return top ? `${own}. ${RANK_LABELS[top.rank]}: ${instanceLabel(top)}, ${formatTopFigures(top)}` : own;
 }

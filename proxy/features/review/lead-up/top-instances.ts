@@ -1,6 +1,7 @@
-/** Finds the instances that stand out on a member before an incident. That shows no cause. */
+/** Finds the instances that stand out on a member or in a pool before an incident. That shows no cause. */
 
 import { instanceId } from '#core/domain/instances/instance.ts';
+import { type Use, highest, topUsers } from '#core/domain/resources/top-user.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import { peakOf } from '#core/history/read/past-usage.ts';
 import type { UsagePoint } from '#core/history/store.ts';
@@ -13,13 +14,16 @@ import { lastsThrough } from './figures.ts';
 export const READING_LAG_MS = 2 * MINUTE_MS;
 /** An instance that ended longer than this before the member's last reading no longer counts. */
 const RECENT_MS = 5 * MINUTE_MS;
-/** Growth below either of these is the usual variation. The share is of all instances' memory. */
-const MIN_GROWTH = { bytes: 16 * 2 ** 20, share: 0.02 };
 /** Less is displayed as zero. */
 const MIN_CORES = 0.005;
 
-/** `lead` ends at the onset, and `problems` are those of the member. */
-export type HostedUsage = { points: readonly UsagePoint[]; lead: Range; problems: readonly Problem[] };
+/** `lead` ends at the onset, and `problems` are those of the subject. `whole` is the usage that an instance is named beside. */
+export type HostedUsage = {
+  points: readonly UsagePoint[];
+  lead: Range;
+  problems: readonly Problem[];
+  whole?: Use | undefined;
+};
 
 type Figure = { point: UsagePoint; value: number };
 
@@ -46,10 +50,14 @@ function reachesPastOutage(point: UsagePoint, { lead, problems }: HostedUsage): 
   );
 }
 
-type Course = { first: Figure; last: Figure; isNew: boolean };
+type Course = Use & { first: Figure; last: Figure; isNew: boolean };
 
 /** Returns the first and the last figure of each instance that was still running. */
-function coursesOf(figures: readonly Figure[], onsetMs: number): Course[] {
+function coursesOf(
+  figures: readonly Figure[],
+  onsetMs: number,
+  existed?: (point: UsagePoint) => boolean,
+): Course[] {
   const [startMs, endMs] = [figures[0]?.point.atMs ?? 0, figures.at(-1)?.point.atMs ?? 0];
   return [...Map.groupBy(figures, ({ point }) => instanceId(point)).values()].flatMap((own) => {
     const [first, latest] = [own[0], own.at(-1)];
@@ -60,12 +68,11 @@ function coursesOf(figures: readonly Figure[], onsetMs: number): Course[] {
       own.findLastIndex(({ point }) => point.atMs <= onsetMs),
     );
     const last = highest(own.slice(atOnset), ({ value }) => value) ?? latest;
-    return { first, last, isNew: first.point.atMs > startMs };
+    const isNew = first.point.atMs > startMs && existed?.(first.point) !== true;
+    // An instance that has appeared has added all that it uses.
+    return { first, last, isNew, amount: last.value, growth: last.value - (isNew ? 0 : first.value) };
   });
 }
-
-const highest = <T>(items: readonly T[], valueOf: (item: T) => number): T | undefined =>
-  items.toSorted((a, b) => valueOf(b) - valueOf(a))[0];
 
 function describe(
   rank: TopInstance['rank'],
@@ -88,26 +95,6 @@ function describe(
   };
 }
 
-/** An instance that has appeared on the member has added all of its memory. */
-const growthOf = ({ first, last, isNew }: Course): number => last.value - (isNew ? 0 : first.value);
-
-/** `grown` is undefined if no instance grew notably. */
-function rankByMemory(
-  figures: readonly Figure[],
-  onsetMs: number,
-): Record<'grown' | 'largest', Course | undefined> {
-  const courses = coursesOf(figures, onsetMs);
-  const totalBytes = courses.reduce((sum, { last }) => sum + last.value, 0);
-  const minBytes = Math.max(MIN_GROWTH.bytes, MIN_GROWTH.share * totalBytes);
-  return {
-    grown: highest(
-      courses.filter((course) => growthOf(course) >= minBytes),
-      growthOf,
-    ),
-    largest: highest(courses, ({ last }) => last.value),
-  };
-}
-
 const isSameInstance = (one: Figure, other: Figure | undefined): boolean =>
   other !== undefined && instanceId(one.point) === instanceId(other.point);
 
@@ -126,12 +113,30 @@ export function topByMemory(usage: HostedUsage): TopInstance | undefined {
     ({ point }) => !reachesPastOutage(point, usage) || (peakOf(point)?.atMs ?? onsetMs) <= onsetMs,
   );
   // A peak after the outage hides what the instance used just before it, which can have been as much.
-  const [{ grown, largest }, atMost] = [rankByMemory(known, onsetMs), rankByMemory(all, onsetMs)];
+  const [{ grown, largest }, atMost] = [
+    topUsers(coursesOf(known, onsetMs), usage.whole),
+    topUsers(coursesOf(all, onsetMs), usage.whole),
+  ];
   if (grown !== undefined && isSameInstance(grown.last, atMost.grown?.last))
     return describe('grew-most', grown.isNew ? { last: grown.last } : grown, basis, onsetMs);
   if (largest !== undefined && isSameInstance(largest.last, atMost.largest?.last))
     return describe('largest', { last: largest.last }, basis, onsetMs);
   return undefined;
+}
+
+/** Like `topByMemory`, for root disks. A size can first be read long after the instance `existed`. */
+export function topBySize(
+  usage: HostedUsage,
+  existed: (point: UsagePoint) => boolean,
+): TopInstance | undefined {
+  const onsetMs = usage.lead.toMs;
+  const figures = pointsOf(usage).flatMap((point) =>
+    point.sizeBytes === undefined ? [] : { point, value: point.sizeBytes },
+  );
+  const { grown, largest } = topUsers(coursesOf(figures, onsetMs, existed), usage.whole);
+  if (grown !== undefined)
+    return describe('grew-most', grown.isNew ? { last: grown.last } : grown, 'mean', onsetMs);
+  return largest && describe('largest', { last: largest.last }, 'mean', onsetMs);
 }
 
 /** Returns the instance that used the most CPU at the onset. */
@@ -141,7 +146,7 @@ export function topByCpu(usage: HostedUsage): TopInstance | undefined {
     point.cpuCores === null ? [] : { point, value: point.cpuCores },
   );
   const busiestOf = (figures: readonly Figure[]): Figure | undefined =>
-    highest(coursesOf(figures, onsetMs), ({ last }) => last.value)?.last;
+    topUsers(coursesOf(figures, onsetMs), usage.whole).largest?.last;
   const last = busiestOf(all.filter(({ point }) => !reachesPastOutage(point, usage)));
   if (last === undefined || last.value < MIN_CORES) return undefined;
   // If another instance leads in the step of the outage, that may have been before or after it.

@@ -2,6 +2,8 @@
 
 import { useMutation } from '@tanstack/react-query';
 import { isHostUp } from '~domain/members/unreachable.ts';
+import { openWithKey } from '~domain/problems/record.ts';
+import { DAY_MS } from '~domain/time.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import { send } from '#web/core/api/actions.ts';
 import { memberApiPaths } from '#web/core/url/member-paths.ts';
@@ -33,7 +35,6 @@ function OwnStepButton({ board, item, look }: NextStepButtonProps) {
   const cluster = snapshot.cluster.key;
   const action = item.nextStep?.action;
   const pool = item.subjects?.find(({ kind }) => kind === 'pool');
-  const poolHost = item.members[0] ?? snapshot.members[0]?.server_name;
   if (moment === null && action?.kind === 'dismiss')
     return <DismissButton cluster={cluster} member={action.member} look={look} />;
   if (moment === null && action?.kind === 'resume')
@@ -42,10 +43,21 @@ function OwnStepButton({ board, item, look }: NextStepButtonProps) {
         Resume…
       </ButtonLink>
     );
-  if (pool === undefined || poolHost === undefined || action) return null;
+  const records = item.problems.flatMap((key) => openWithKey(key, snapshot) ?? []);
+  const isMemory = records.some(({ code }) => code === 'memory-full');
+  const named = records.find(({ params }) => params.topInstance);
+  const host = named?.subject.member ?? item.members[0] ?? snapshot.members[0]?.server_name;
+  if ((pool === undefined && !isMemory) || host === undefined || action) return null;
+  const tab = pool === undefined ? 'usage' : 'storage';
+  // The tab shows a day. The figures of an older reading still apply, so it then opens at the present.
+  const readAtMs = named?.params.topAtMs ?? null;
+  const timeMs = readAtMs !== null && board.nowMs - readAtMs < DAY_MS ? readAtMs : null;
   return (
-    <ButtonLink look={look === 'small' ? look : 'secondary'} to={paths.member(cluster, poolHost, 'storage')}>
-      Show storage
+    <ButtonLink
+      look={look === 'small' ? look : 'secondary'}
+      to={paths.member(cluster, host, tab, null, timeMs)}
+    >
+      Show {tab}
     </ButtonLink>
   );
 }

@@ -5,6 +5,7 @@ import { isReadingFresh } from '#core/domain/freshness.ts';
 import { isEvacuatedByOperator } from '#core/domain/maintenance/maintenance.ts';
 import { hasNoRoute } from '#core/domain/members/member-status.ts';
 import { isZfsCache } from '#core/domain/resources/member-memory.ts';
+import { describeNamedUsers, nameUser, namedUserOf } from '#core/domain/resources/named-user.ts';
 import { EXT4_RESERVE, REPLICAS_NOTE, countsReplicas, poolSpacesOf } from '#core/domain/resources/pools.ts';
 import { hasOwnLimits, memoryLimits, poolLimits } from '#core/domain/resources/thresholds.ts';
 import { memoryShare, percentOf, share } from '#core/domain/resources/usage.ts';
@@ -33,6 +34,19 @@ function findUsage(subject: ProblemSubject, used: number, limits: UsageLimits, m
     },
   ];
 }
+
+/** Adds the instance that stands out. Its figures have no effect on the level or on a notification. */
+function withNamedUser(code: ReasonCode, finding: Finding, { snapshot, nowMs }: Situation): Finding {
+  if (finding.params?.isCache === true) return finding;
+  const recorded = openRecordsOf(code, finding.subject, snapshot)[0]?.params ?? {};
+  const uses = snapshot.usesOf?.(finding.subject);
+  // After a start of Rollcall, the member can be read before its instances.
+  const unread = nowMs - snapshot.watchedSinceMs < GRACE_MS.unread ? namedUserOf(recorded) : {};
+  return { ...finding, params: { ...finding.params, ...(uses ? nameUser(uses, recorded) : unread) } };
+}
+
+const detailOf = ({ problems }: ProblemGroup, note?: string): string | undefined =>
+  [...describeNamedUsers(problems), ...(note === undefined ? [] : [note])].join(' ') || undefined;
 
 function poolTitle(group: ProblemGroup): string {
   const place = group.members.length === 0 ? '' : ` on ${namesOf(group.members)}`;
@@ -175,21 +189,23 @@ function isUnread({ name, member }: ProblemSubject, situation: Situation): boole
 
 export const poolFull: ProblemKind = {
   detect: (situation) =>
-    [...Map.groupBy(freshPools(situation), ({ pool }) => pool.name)].flatMap(([name, reports]) => {
-      const limits = poolLimits(situation.snapshot, name);
-      if (isShared(name, reports, situation.snapshot)) {
-        const used = Math.max(...reports.map(usedShare));
-        const findings = findUsage({ kind: 'pool', name, member: null }, used, limits);
-        return countsReplicas(situation.snapshot, name)
-          ? findings.map((each) => ({ ...each, params: { ...each.params, hasReplicas: true } }))
-          : findings;
-      }
-      return reports.flatMap((report) =>
-        findLocalUsage(report, limits, situation).map((finding): Finding =>
-          canReadPools(report.member, situation) ? finding : { ...finding, state: 'unobserved' },
-        ),
-      );
-    }),
+    [...Map.groupBy(freshPools(situation), ({ pool }) => pool.name)]
+      .flatMap(([name, reports]) => {
+        const limits = poolLimits(situation.snapshot, name);
+        if (isShared(name, reports, situation.snapshot)) {
+          const used = Math.max(...reports.map(usedShare));
+          const findings = findUsage({ kind: 'pool', name, member: null }, used, limits);
+          return countsReplicas(situation.snapshot, name)
+            ? findings.map((each) => ({ ...each, params: { ...each.params, hasReplicas: true } }))
+            : findings;
+        }
+        return reports.flatMap((report) =>
+          findLocalUsage(report, limits, situation).map((finding): Finding =>
+            canReadPools(report.member, situation) ? finding : { ...finding, state: 'unobserved' },
+          ),
+        );
+      })
+      .map((finding) => withNamedUser('pool-full', finding, situation)),
   recovery(problem, situation) {
     if (isUnread(problem.subject, situation)) return 'unobserved';
     if (problem.subject.member !== null) return byPoolReading(problem, situation);
@@ -215,8 +231,8 @@ export const poolFull: ProblemKind = {
     Math.round(params.reservedPercent ?? 0),
   ],
   title: poolTitle,
-  detail: explainUsage,
-  sentence: (group) => [`${poolTitle(group)}.`, explainUsage(group) ?? []].flat().join(' '),
+  detail: (group) => detailOf(group, explainUsage(group)),
+  sentence: (group) => [`${poolTitle(group)}.`, detailOf(group, explainUsage(group)) ?? []].flat().join(' '),
   nextStep: ({ subject: { name, member } }) =>
     `Delete unused snapshots, images or volumes in pool ${name}${member === null ? '' : ` on ${member}`}, or enlarge it.`,
 };
@@ -271,7 +287,16 @@ export const memoryFull: ProblemKind = {
       const { snapshot, nowMs } = situation;
       const used = memoryShare(member.vitals);
       return used !== null && isReadingFresh(member.vitals.resourcesAtMs, snapshot.rings.resources, nowMs)
-        ? findMemoryUsage(member, used, situation)
+        ? findMemoryUsage(member, used, situation).map(({ params, ...finding }) =>
+            withNamedUser(
+              'memory-full',
+              {
+                ...finding,
+                params: { ...params, ...(snapshot.members.length === 1 && { hasOneMember: true }) },
+              },
+              situation,
+            ),
+          )
         : [];
     }),
   recovery: byMember(({ vitals }, { snapshot, nowMs }) =>
@@ -287,9 +312,13 @@ export const memoryFull: ProblemKind = {
   },
   groupBy: ({ params }) => [params.isEstimated, params.isCache],
   title: memoryTitle,
-  sentence: (group) => `${memoryTitle(group)}.`,
-  nextStep: ({ subject, params }) =>
-    params.isCache === true
-      ? `ZFS releases its cache when memory is needed. To see its size, run \`grep -w size /proc/spl/kstat/zfs/arcstats\` on ${subject.member}.`
-      : `Move instances away from ${subject.member}, which can require stopping them, or reduce their memory use.`,
+  detail: (group) => detailOf(group),
+  sentence: (group) => [`${memoryTitle(group)}.`, detailOf(group) ?? []].flat().join(' '),
+  nextStep({ subject, params }) {
+    if (params.isCache === true)
+      return `ZFS releases its cache when memory is needed. To see its size, run \`grep -w size /proc/spl/kstat/zfs/arcstats\` on ${subject.member}.`;
+    return params.hasOneMember === true
+      ? `Stop instances on ${subject.member} or reduce their memory use, or add memory.`
+      : `Move instances away from ${subject.member}, which can require stopping them, or reduce their memory use.`;
+  },
 };

@@ -139,7 +139,7 @@ export function ImpactPanel({
               )}
               {plots.map((plot) => (
                 <PlotRow
-                  key={plot.metric}
+                  key={`${plot.metric} ${plot.title}`}
                   cluster={incident.cluster}
                   plot={plot}
                   subjects={subjects}

@@ -4,9 +4,10 @@ import { RANK_LABELS, basisSuffix, formatFigure, formatTopFigures } from '~domai
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { FigureBasis, TopInstance } from '~wire/lead-up.ts';
 import { LIMIT, LINE_STYLES } from '#web/core/components/charts/chart-data.ts';
-import { useDisplay } from '#web/core/url/display.tsx';
+import { useDisplay, useZone } from '#web/core/url/display.tsx';
 import { pagePaths } from '#web/core/url/paths.ts';
 import { shortenNames } from '#web/lib/text/short-names.ts';
+import { formatInstant } from '#web/lib/time/instant.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { ShortNamesContext, UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -35,10 +36,12 @@ type PlotRowProps = {
 
 export function PlotRow({ cluster, plot, view: { bounds, cursorMs }, subjects, isFirst }: PlotRowProps) {
   const { title, unit, lines, missing = 'No data in this range.' } = plot;
+  const zone = useZone();
   if (lines.length === 0) return <MissingPlot title={title} reason={missing} />;
   // The title names only a single subject. Of several, just one may have data.
   const isShared = subjects.filter(({ kind }) => kind === lines[0]?.subject.kind).length !== 1;
   const { label: step, basis: drawnBasis } = describeSteps(plot, bounds);
+  const suffix = isFirst ? ` before${isShared ? '' : ' the incident'}` : '';
   const named = linesWithInstance(lines);
   const name = (
     <p className="text-soft">
@@ -75,11 +78,15 @@ export function PlotRow({ cluster, plot, view: { bounds, cursorMs }, subjects, i
                 line={line}
                 unit={unit}
                 basis={line.beforeBasis === drawnBasis ? undefined : line.beforeBasis}
-                suffix={isFirst ? ` before${isShared ? '' : ' the incident'}` : ''}
+                suffix={
+                  line.onsetMs === undefined
+                    ? suffix
+                    : ` before ${formatInstant(line.onsetMs, zone, bounds.toMs)}`
+                }
               />
             </Reading>
             {line.topInstance && named.includes(line) && (
-              <TopInstanceNote cluster={cluster} top={line.topInstance} />
+              <TopInstanceNote cluster={cluster} top={line.topInstance} subject={line.subject} />
             )}
             <LimitNote line={line} />
           </div>
@@ -101,8 +108,12 @@ export const MissingPlot = ({ title, reason }: { title: string; reason: string }
   </li>
 );
 
-function TopInstanceNote({ cluster, top }: { cluster: string; top: TopInstance }) {
-  const path = pagePaths(useDisplay(), top.atMs).instance(cluster, top.project, top.name);
+type TopInstanceNoteProps = { cluster: string; top: TopInstance; subject: ProblemSubject };
+
+function TopInstanceNote({ cluster, top, subject: { kind, member } }: TopInstanceNoteProps) {
+  const paths = pagePaths(useDisplay(), top.atMs);
+  const path = paths.instance(cluster, top.project, top.name);
+  const tab = kind === 'pool' ? 'storage' : 'usage';
   return (
     <p className="col-start-2 -col-end-1 wrap-anywhere">
       {RANK_LABELS[top.rank]}:{' '}
@@ -110,6 +121,14 @@ function TopInstanceNote({ cluster, top }: { cluster: string; top: TopInstance }
         <UntrustedText text={qualifiedName(top)} />
       </TextLink>
       , <span className="whitespace-nowrap">{formatTopFigures(top)}</span>
+      {member !== null && (
+        <>
+          {' · '}
+          <TextLink to={paths.member(cluster, member, tab, null, top.atMs)} className="whitespace-nowrap">
+            Show {tab}
+          </TextLink>
+        </>
+      )}
     </p>
   );
 }

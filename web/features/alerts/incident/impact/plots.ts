@@ -32,6 +32,7 @@ const MIN_TOPS: Readonly<Record<LeadUpChart['unit'], number>> = {
   ms: 50,
   cores: 0.1,
   bytes: 2 ** 24,
+  bytesPerSecond: 2 ** 20,
 };
 
 /** With fewer values on the axis, a slope between two of them would suggest a course that was not measured. */
@@ -42,13 +43,14 @@ const isCoarse = (stepMs: number, { fromMs, toMs }: Bounds): boolean =>
 
 /** `label` is null if a value is a single reading, or close to one. `basis` is set if it applies to every line. */
 export function describeSteps(
-  { metric, lines }: Plot,
+  { metric, unit, lines }: Plot,
   bounds: Bounds,
 ): { label: string | null; basis?: FigureBasis } {
   const stepMs = Math.max(...lines.map((line) => line.stepMs));
   const per = `per ${formatDuration(stepMs)}`;
   // Instances are read once a minute.
-  const isSummarized = metric.startsWith('instance-') ? stepMs > MINUTE_MS : stepMs >= MINUTE_MS;
+  const isSummarized =
+    metric.startsWith('instance-') || unit === 'bytesPerSecond' ? stepMs > MINUTE_MS : stepMs >= MINUTE_MS;
   if (!isSummarized) return { label: isCoarse(stepMs, bounds) ? `one value ${per}` : null };
   const [basis, other] = new Set(
     lines.map(({ peaks }): FigureBasis => (peaks === undefined ? 'mean' : 'peak')),

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { type Use, topUsers } from './top-user.ts';
+
+const GIB = 2 ** 30;
+const use = (amount: number, growth = 0): Use => ({ amount: amount * GIB, growth: growth * GIB });
+
+it.each<[string, Use[], Use | undefined, grown: number | undefined, largest: number | undefined]>([
+  ['both, if they differ', [use(50), use(10, 8)], use(63, 8), 1, 0],
+  ['nobody who holds little of the whole', [use(5), use(3)], use(63), undefined, undefined],
+  ['nobody among many alike', Array.from({ length: 8 }, () => use(1)), undefined, undefined, undefined],
+  ['no growth that is the usual variation', [use(50), use(10, 1)], use(63, 1), undefined, 0],
+  ['no growth that is little of the whole growth', [use(5, 3)], use(63, 40), undefined, undefined],
+  ['nobody who uses nothing', [use(0)], undefined, undefined, undefined],
+])('names %s', (_title, users, whole, grown, largest) => {
+  expect(topUsers(users, whole)).toEqual({ grown: users[grown ?? -1], largest: users[largest ?? -1] });
+});

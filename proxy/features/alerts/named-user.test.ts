@@ -1,0 +1,61 @@
+/** Problems about memory and pools name an instance, without any effect on who is notified and when. */
+
+import { expect, it } from 'vitest';
+import { GIB, vitals } from '#core/domain/testing/snapshots.ts';
+import { Scenario, channel } from '#testing/incident-scenario.ts';
+
+function lowMemory(memberCount: number, channels = [channel('slack')]) {
+  const cluster = new Scenario({ channels }, memberCount);
+  const gib: Record<string, number> = { 'lab/indexer': 30, 'shop/db': 29 };
+  cluster.overrides.usesOf = () => ({
+    whole: { amount: 63 * GIB },
+    instances: Object.entries(gib).map(([name, each]) => ({
+      name,
+      amount: each * GIB,
+      atMs: cluster.nowMs,
+      overMs: 0,
+    })),
+  });
+  const memory = { totalBytes: 64 * GIB, usedBytes: 63 * GIB, freeBytes: null };
+  const run = (seconds: number) =>
+    Array.from({ length: seconds }).flatMap(() => {
+      cluster.memberOverrides['node-1'] = { vitals: vitals({ memory, resourcesAtMs: cluster.nowMs }) };
+      return cluster.run(1);
+    });
+  return { cluster, gib, run };
+}
+
+it.each([
+  [1, false],
+  [3, true],
+])('names the instance, and advises a move only to other members (%d)', (count, isMoveAdvised) => {
+  const [message] = lowMemory(count).run(320);
+  expect(message?.text).toContain('lab/indexer');
+  expect(message?.text.includes('Move')).toBe(isMoveAdvised);
+});
+
+it('keeps the record while the figures only vary', () => {
+  const { cluster, gib, run } = lowMemory(3);
+  run(5);
+  const { problems } = cluster.snapshot();
+  Object.assign(gib, { 'lab/indexer': 29.5, 'shop/db': 29.8 });
+  run(5);
+  expect(cluster.snapshot().problems).toBe(problems);
+});
+
+it('names another instance without a message', () => {
+  const { cluster, gib, run } = lowMemory(3);
+  expect(run(320)).toHaveLength(1);
+  Object.assign(gib, { 'lab/indexer': 5, 'shop/db': 55 });
+  expect(run(320)).toEqual([]);
+  expect(cluster.snapshot().problems).toMatchObject([{ params: { topInstance: 'shop/db' } }]);
+});
+
+it("does not name the instance to another project's channel", () => {
+  const { cluster, run } = lowMemory(5, [channel('webhook', { projects: ['shop'] })]);
+  const first = run(320);
+  cluster.stop('node-2', 'node-3');
+  const messages = [...first, ...run(60)];
+  expect(messages).not.toEqual([]);
+  expect(JSON.stringify(messages)).not.toContain('indexer');
+});
