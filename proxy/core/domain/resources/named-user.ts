@@ -62,7 +62,7 @@ export function describeNamedUsers(problems: readonly Pick<ProblemRecord, 'subje
       const place = problems.length > 1 && subject.member !== null ? ` on ${subject.member}` : '';
       const amount = formatBytes(topBytes ?? 0);
       return topGrowthBytes
-        ? `${topInstance} grew most${place}, by ${formatBytes(topGrowthBytes)} to ${amount} within ${formatDuration(topGrowthMs ?? 0)}.`
+        ? `${topInstance} grew most${place}, from ${formatBytes((topBytes ?? 0) - topGrowthBytes)} to ${amount} within ${formatDuration(topGrowthMs ?? 0)}.`
         : `The largest instance${place} is ${topInstance}, with ${amount}.`;
     });
 }

@@ -18,6 +18,7 @@ import type {
   LeadUpResponse,
   TopInstance,
 } from '#core/wire/lead-up.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { ClusterSnapshot, PartState } from '#core/wire/snapshot.ts';
 import { type Capacity, readCapacity } from './capacity.ts';
 import { readFigures } from './figures.ts';
@@ -290,9 +291,8 @@ async function readTopInstance(
     unwrap(history.placement(lead.toMs)),
   ]);
   const earlier = first?.value && new Set(first.value.map(instanceId));
-  const inPool = new Set(
-    last.instances.value?.filter(({ placement }) => placement?.rootPool === name).map(instanceId),
-  );
+  const listed: readonly MonitoredInstance[] = last.instances.value ?? [];
+  const inPool = new Set(listed.filter(({ placement }) => placement?.rootPool === name).map(instanceId));
   return topBySize(
     { ...usage, points: sized.filter((point) => inPool.has(instanceId(point))) },
     (point) => earlier?.has(instanceId(point)) ?? true,

@@ -144,7 +144,9 @@ export function ImpactPanel({
                   plot={plot}
                   subjects={subjects}
                   view={view}
-                  isFirst={plot === plots.find(({ lines }) => lines.length > 0)}
+                  isFirst={
+                    plot === plots.find(({ lines }) => lines.some(({ onsetMs }) => onsetMs === undefined))
+                  }
                 />
               ))}
               {isPending && chartCount > 0 && (

@@ -1,6 +1,7 @@
 import { type SVGProps, memo } from 'react';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { RANK_LABELS, basisSuffix, formatFigure, formatTopFigures } from '~domain/summary/lead-up-figures.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { FigureBasis, TopInstance } from '~wire/lead-up.ts';
 import { LIMIT, LINE_STYLES } from '#web/core/components/charts/chart-data.ts';
@@ -18,6 +19,8 @@ import { figureAt } from './readings.ts';
 const NAME_REM = 8.5;
 /** A share from here on is emphasized. */
 const HIGH_SHARE = 0.9;
+/** A member's tab opens this long after the onset, because its instances can show a rise later than the member. */
+const AFTERMATH_MS = 15 * MINUTE_MS;
 
 /** Without a line, returns the stroke of a limit. */
 function strokeOf(line?: PlotLine): SVGProps<SVGPathElement> {
@@ -86,7 +89,12 @@ export function PlotRow({ cluster, plot, view: { bounds, cursorMs }, subjects, i
               />
             </Reading>
             {line.topInstance && named.includes(line) && (
-              <TopInstanceNote cluster={cluster} top={line.topInstance} subject={line.subject} />
+              <TopInstanceNote
+                cluster={cluster}
+                top={line.topInstance}
+                subject={line.subject}
+                bounds={bounds}
+              />
             )}
             <LimitNote line={line} />
           </div>
@@ -108,9 +116,9 @@ export const MissingPlot = ({ title, reason }: { title: string; reason: string }
   </li>
 );
 
-type TopInstanceNoteProps = { cluster: string; top: TopInstance; subject: ProblemSubject };
+type TopInstanceNoteProps = { cluster: string; top: TopInstance; subject: ProblemSubject; bounds: Bounds };
 
-function TopInstanceNote({ cluster, top, subject: { kind, member } }: TopInstanceNoteProps) {
+function TopInstanceNote({ cluster, top, subject: { kind, member }, bounds }: TopInstanceNoteProps) {
   const paths = pagePaths(useDisplay(), top.atMs);
   const path = paths.instance(cluster, top.project, top.name);
   const tab = kind === 'pool' ? 'storage' : 'usage';
@@ -124,7 +132,12 @@ function TopInstanceNote({ cluster, top, subject: { kind, member } }: TopInstanc
       {member !== null && (
         <>
           {' · '}
-          <TextLink to={paths.member(cluster, member, tab, null, top.atMs)} className="whitespace-nowrap">
+          <TextLink
+            to={paths
+              .at(Math.min(bounds.toMs, top.atMs + AFTERMATH_MS))
+              .member(cluster, member, tab, null, top.atMs)}
+            className="whitespace-nowrap"
+          >
             Show {tab}
           </TextLink>
         </>
