@@ -11,6 +11,7 @@ const BENCHMARKS = [
   'incident-page',
   'site',
   'usage-store',
+  'breakdown',
   'busy-review',
   'cluster-load',
   'wall',

@@ -455,6 +455,25 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.size())).toMatchObject({ instances: 2, clusters: [{ series: 0 }] });
     });
 
+    test('instance usage is summarized in steps, weighted by the time in which it ran', async () => {
+      const usage = [0, 1, 2, 5].map((minute) =>
+        usageSample(DAY_0 + minute * MINUTE, { cpuCores: minute === 5 ? 5 : 1, sizeBytes: minute * MIB }),
+      );
+      await write(1, DAY_0, { usage: [...usage, usageSample(DAY_0, { name: 'db', member: 'node-2' })] });
+      const query = { cluster: 'prod', fromMs: DAY_0, toMs: DAY_0 + 20 * MINUTE, stepMs: 10 * MINUTE };
+      const meansOf = async (members?: string[]) =>
+        valueOf(await store.usageMeans({ ...query, members, series: ['cpuCores', 'sizeBytes'] }));
+      const own = {
+        runningMs: [4 * MINUTE, 0],
+        means: [[2, null], expect.anything()],
+        lastSizeBytes: 5 * MIB,
+      };
+      expect(await meansOf(['node-1'])).toMatchObject({ storedStepMs: MINUTE, items: [own] });
+      while (valueOf(await store.upkeep(DEFAULT_RETENTION, DAY_0 + DAY)));
+      expect(await meansOf(['node-1'])).toMatchObject({ storedStepMs: 5 * MINUTE, items: [own] });
+      expect((await meansOf()).items).toHaveLength(2);
+    });
+
     test('instance usage becomes 5 min means, then hourly means, and then expires', async () => {
       const usage = [0, 1, 10].map((minute) => usageSample(DAY_0 + minute * MINUTE, { cpuCores: minute }));
       await write(1, DAY_0, { usage });

@@ -41,6 +41,18 @@ beforeAll(async () => {
     hardware: recorded(empty),
     instances: recorded(empty),
     series: recorded(series),
+    usageBreakdown: async ({ atMs }) =>
+      ok({
+        nowMs: atMs,
+        fromMs: atMs,
+        stepMs: MINUTE,
+        recorded: [],
+        instances: [],
+        others: { count: 0, usage: {} },
+        unaccountedMemoryBytes: [],
+        unmeasured: [],
+      }),
+    storageBreakdown: async ({ atMs }) => ok({ nowMs: atMs, fromMs: atMs, stepMs: MINUTE, pools: [] }),
   });
   app = await makeApp({ history });
 });
@@ -64,6 +76,8 @@ const PATHS = [
   `${MEMBER}/hardware`,
   `${MEMBER}/instances`,
   `${MEMBER}/series`,
+  `${MEMBER}/usage`,
+  `${MEMBER}/storage`,
 ];
 
 describe('a history request', () => {

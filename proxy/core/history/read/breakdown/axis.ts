@@ -1,29 +1,21 @@
 /** The steps of a breakdown, and the share of each step that periods of time cover. */
 
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { Steps } from '#core/history/store.ts';
 import type { SeriesRange } from '#core/wire/series.ts';
+import { INSTANCE_RANGES } from '../past-usage.ts';
 
 export type Column = (number | null)[];
 export type Period = { fromMs: number; toMs: number };
 
-/** Longer steps would flatten a nightly job, and shorter ones could not be selected in a chart of half a page. */
-const RANGES = {
-  hour: { lengthMs: HOUR_MS, stepMs: MINUTE_MS },
-  day: { lengthMs: DAY_MS, stepMs: 10 * MINUTE_MS },
-  week: { lengthMs: 7 * DAY_MS, stepMs: 30 * MINUTE_MS },
-  month: { lengthMs: 30 * DAY_MS, stepMs: 2 * HOUR_MS },
-} as const satisfies Record<SeriesRange, { lengthMs: number; stepMs: number }>;
-
 /** The last step contains `atMs`. */
-export function breakdownSteps(range: SeriesRange, atMs: number): Steps {
-  const { lengthMs, stepMs } = RANGES[range];
+export function breakdownSteps(range: SeriesRange, stepMs: number, atMs: number): Steps {
+  const { lengthMs } = INSTANCE_RANGES[range];
   const toMs = (Math.floor(atMs / stepMs) + 1) * stepMs;
   return { fromMs: toMs - lengthMs, toMs, stepMs };
 }
 
 export const filled = <T>({ fromMs, toMs, stepMs }: Steps, value: T): T[] =>
-  new Array<T>((toMs - fromMs) / stepMs).fill(value);
+  Array<T>((toMs - fromMs) / stepMs).fill(value);
 
 /** Returns how long the periods last in each step that they touch, by its index. They must not overlap. */
 export function durationsOf(

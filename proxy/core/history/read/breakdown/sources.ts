@@ -44,7 +44,12 @@ export type BreakdownSources = {
   metric(name: Metric): Column;
 };
 
-type Selection = { series: readonly SeriesName[]; metrics: readonly Metric[]; ofAllMembers: boolean };
+type Selection = {
+  stepsMs: Readonly<Record<SeriesRange, number>>;
+  series: readonly SeriesName[];
+  metrics: readonly Metric[];
+  ofAllMembers: boolean;
+};
 
 /** Returns coarser steps instead if the store no longer has the resolution of `steps`. */
 async function readInstances(
@@ -117,7 +122,7 @@ export async function readSources(
   deps: BreakdownDeps,
   query: BreakdownQuery,
   selection: Selection,
-  steps = breakdownSteps(query.range, query.atMs),
+  steps = breakdownSteps(query.range, selection.stepsMs[query.range], query.atMs),
 ): Promise<BreakdownSources> {
   const { store, cluster, unreadable } = deps;
   const { atMs, signal } = query;

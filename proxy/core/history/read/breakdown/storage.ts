@@ -4,6 +4,7 @@ import { compareInstances } from '#core/domain/instances/instance.ts';
 import { parseByteSize } from '#core/domain/resources/byte-size.ts';
 import { poolMetric } from '#core/domain/resources/metrics.ts';
 import { mostNotable } from '#core/domain/resources/notable.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { PoolsFact } from '#core/history/stored/member.ts';
 import { type Holding, MAX_NAMED, type PoolBreakdown, type StorageBreakdown } from '#core/wire/breakdown.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
@@ -13,6 +14,8 @@ import { type Stay, goneOf, rootPoolOf } from './stays.ts';
 
 type Pool = NonNullable<PoolsFact['value']>[number];
 
+/** Sizes change slowly, and a shared pool has those of the whole cluster. */
+const STEPS_MS = { hour: MINUTE_MS, day: 30 * MINUTE_MS, week: 2 * HOUR_MS, month: 6 * HOUR_MS };
 /** Sizes are read less often than their pool, so they can exceed it for a moment after files are deleted. */
 const MAX_EXCEEDING_SHARE = 0.05;
 
@@ -165,6 +168,7 @@ export async function readStorageBreakdown(
   pools: readonly Pool[],
 ): Promise<StorageBreakdown> {
   const sources = await readSources(deps, query, {
+    stepsMs: STEPS_MS,
     series: ['sizeBytes'],
     metrics: pools.map(({ name }) => poolMetric(name)),
     ofAllMembers: pools.some(({ remote }) => remote === true),

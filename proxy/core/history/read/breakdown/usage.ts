@@ -3,6 +3,7 @@
 import { compareInstances } from '#core/domain/instances/instance.ts';
 import { cpuLimitOf, memoryLimitOf } from '#core/domain/resources/instance-limits.ts';
 import { type ChartPeaks, mostNotable } from '#core/domain/resources/notable.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { PoolsFact } from '#core/history/stored/member.ts';
 import {
   BreakdownChart,
@@ -22,6 +23,8 @@ import {
 } from './sources.ts';
 import { goneOf, rootPoolOf } from './stays.ts';
 
+/** Longer steps would flatten a nightly job. */
+const STEPS_MS = { hour: MINUTE_MS, day: 10 * MINUTE_MS, week: 30 * MINUTE_MS, month: 2 * HOUR_MS };
 const CHARTS = BreakdownChart.options;
 const SHARES = CHARTS.flatMap((chart) => CHART_SERIES[chart]);
 /** A memory limit in percent is known only from the total. */
@@ -80,6 +83,7 @@ export async function readUsageBreakdown(
   pools: NonNullable<PoolsFact['value']>,
 ): Promise<UsageBreakdown> {
   const sources = await readSources(deps, query, {
+    stepsMs: STEPS_MS,
     series: SERIES,
     metrics: ['memoryUsed', 'answered'],
     ofAllMembers: false,

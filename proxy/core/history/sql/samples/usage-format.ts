@@ -54,7 +54,7 @@ export type UsageTrack = InstanceRef & {
 
 export const MEMORY = CORE_SERIES.memoryBytes.stored;
 /** The first stream has these columns by position. */
-const POSITIONAL: readonly string[] = [
+export const POSITIONAL: readonly string[] = [
   CORE_SERIES.cpuCores.stored.name,
   MEMORY.name,
   CORE_SERIES.memoryTotalBytes.stored.name,
@@ -118,11 +118,20 @@ export function packUsage(tracks: readonly UsageTrack[]): Uint8Array {
   return Buffer.concat(streams.slice(0, last + 1).map((each) => deflateRawSync(each.join('\n'))));
 }
 
-/** Returns the lines of the first stream, and the bytes after it. */
-function inflateLines(data: Uint8Array): { lines: string[]; rest: Uint8Array } {
-  const inflated: unknown = inflateRawSync(data, { maxOutputLength: MAX_INFLATED_BYTES, info: true });
+/** Returns the contents of the first stream, and the bytes after it. */
+export function inflateFirst(data: Uint8Array, chunkSize?: number): { buffer: Buffer; rest: Uint8Array } {
+  const inflated: unknown = inflateRawSync(data, {
+    maxOutputLength: MAX_INFLATED_BYTES,
+    info: true,
+    chunkSize,
+  });
   const { buffer, engine } = z.parse(Inflated, inflated);
-  return { lines: buffer.toString('utf8').split('\n'), rest: data.subarray(engine.bytesWritten) };
+  return { buffer, rest: data.subarray(engine.bytesWritten) };
+}
+
+function inflateLines(data: Uint8Array): { lines: string[]; rest: Uint8Array } {
+  const { buffer, rest } = inflateFirst(data);
+  return { lines: buffer.toString('utf8').split('\n'), rest };
 }
 
 /** Returns all tracks, or only those of one instance or member. Returns null if the row cannot be read. */
@@ -159,19 +168,4 @@ export function unpackUsage(
   } catch {
     return null;
   }
-}
-
-export type ScannedTrack = InstanceRef & { member: string; columns: UsageColumn[] };
-
-/** Returns the columns with these stored names, for the tracks of `members` or for all. Null if the row cannot be read. */
-export function scanUsage(
-  data: Uint8Array,
-  names: readonly string[],
-  members: readonly string[] | undefined,
-): ScannedTrack[] | null {
-  const parts = (members ?? [undefined]).map((member) => unpackUsage(data, { member }));
-  if (parts.includes(null)) return null;
-  return parts
-    .flatMap((tracks) => tracks ?? [])
-    .map((track) => ({ ...track, columns: names.map((name) => columnOf(track, name)) }));
 }

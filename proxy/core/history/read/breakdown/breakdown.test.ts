@@ -1,0 +1,276 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { type Metric, toStoredValue } from '#core/domain/resources/metrics.ts';
+import { instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { instanceKind } from '#core/history/facts.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import type { Batch, Fact, Sample, UsageSample } from '#core/history/store.ts';
+import {
+  DAY,
+  DAY_0,
+  HOUR,
+  MIB,
+  MINUTE,
+  batch,
+  change,
+  fact,
+  sample,
+  usageSample,
+} from '#core/history/testing/batches.ts';
+import { type TestPool, memberFacts } from '#core/history/testing/member-facts.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
+import { StorageBreakdown, UsageBreakdown } from '#core/wire/breakdown.ts';
+import type { SeriesRange } from '#core/wire/series.ts';
+import { createHistoryReader } from '../reader.ts';
+import { unwrap } from '../store-reads.ts';
+
+/** Minutes count from the start of the hour that the tests read. */
+const at = (minute: number): number => DAY_0 + minute * MINUTE;
+const END_MS = at(60) - 1;
+const START_MS = DAY_0 - 8 * DAY;
+const minutes = (from: number, to: number): number[] =>
+  Array.from({ length: to - from }, (_, index) => from + index);
+
+const placed = (
+  name: string,
+  fromMs = START_MS,
+  more: Parameters<typeof instance>[2] = {},
+  member = 'node-1',
+): Fact =>
+  fact(
+    `default/${name}`,
+    fromMs,
+    instance(name, member, { createdAtMs: START_MS, placement: { rootPool: 'tank' }, ...more }),
+    instanceKind(member),
+  );
+const removed = (name: string, atMs: number): Fact =>
+  fact(`default/${name}`, atMs, null, instanceKind('node-1'));
+const ran = (name: string, from: number, to: number, more: Partial<UsageSample> = {}): UsageSample[] =>
+  minutes(from, to).map((minute) => usageSample(at(minute), { name, cpuCores: 1, ...more }));
+const held = (name: string, from: number, to: number, mib: number, member = 'node-1'): UsageSample[] =>
+  ran(name, from, to, {
+    member,
+    cpuCores: null,
+    memoryBytes: null,
+    memoryTotalBytes: null,
+    sizeBytes: mib * MIB,
+  });
+const measured = (metric: Metric, value: number): Sample[] => {
+  const sum = toStoredValue(metric, value);
+  return minutes(0, 60).map((minute) => sample(at(minute), { metric, sum, min: sum, max: sum }));
+};
+
+async function historyWith({ facts = [], ...records }: Partial<Batch>, pool: Partial<TestPool> = {}) {
+  const store = await unwrap(openSqlite(':memory:'));
+  onTestFinished(() => store.close());
+  const pools = [{ name: 'tank', driver: 'zfs', remote: false, ...pool }];
+  const members = ['node-1', 'node-2'].flatMap((name) => memberFacts(name, START_MS, pools));
+  await unwrap(store.write(batch(1, END_MS, { facts: [...members, ...facts], ...records })));
+  const reader = createHistoryReader({
+    store,
+    cluster: 'prod',
+    empty: () => snapshotOf(),
+    runningOperations: () => [],
+    onUnreadable: (rows) => expect(rows).toEqual([]),
+    now: () => END_MS,
+  });
+  return {
+    reader,
+    async age(byMs: number) {
+      while (await unwrap(store.upkeep(DEFAULT_RETENTION, END_MS + byMs)));
+    },
+    usage: async (range: SeriesRange = 'hour', member = 'node-1') =>
+      UsageBreakdown.parse(await unwrap(reader.usageBreakdown({ member, range, atMs: END_MS }))),
+    pool: async () =>
+      StorageBreakdown.parse(
+        await unwrap(reader.storageBreakdown({ member: 'node-1', range: 'hour', atMs: END_MS })),
+      ).pools[0],
+  };
+}
+
+describe('usage by instance', () => {
+  it.each([
+    ['alone', [], []],
+    ['beside another instance', [placed('db')], ran('db', 0, 60)],
+  ])('counts a job of one minute as a minute in an hourly mean, %s', async (_title, facts, usage) => {
+    const history = await historyWith({
+      facts: [...facts, placed('job', at(7)), removed('job', at(8))],
+      usage: [...usage, ...ran('job', 7, 8, { cpuCores: 6 })],
+    });
+    await history.age(32 * DAY);
+    const { stepMs, instances } = await history.usage();
+    expect(stepMs).toBe(HOUR);
+    expect(instances.find(({ name }) => name === 'job')).toMatchObject({
+      gone: 'deleted',
+      usage: { cpuCores: [0.1] },
+    });
+  });
+
+  it('has gaps without data, and does not dilute a partly recorded step', async () => {
+    const usage = [...ran('db', 40, 41, { cpuCores: null }), ...ran('db', 41, 43)];
+    const { recorded, instances } = await (
+      await historyWith({ facts: [placed('db')], usage, samples: measured('answered', 1) })
+    ).usage('day');
+    expect(recorded.slice(-3)).toEqual([false, true, false]);
+    expect(instances[0]?.usage.cpuCores?.slice(-3)).toEqual([null, 1, null]);
+  });
+
+  it('has no gap while a responding member runs nothing', async () => {
+    const history = await historyWith({ samples: measured('answered', 1) });
+    expect((await history.usage()).recorded).not.toContain(false);
+  });
+
+  it('counts a moved instance for the member on which it ran', async () => {
+    const history = await historyWith({
+      facts: [placed('db'), removed('db', at(30)), placed('db', at(30), {}, 'node-2')],
+      usage: [...ran('db', 0, 30), ...ran('db', 30, 60, { member: 'node-2' })],
+    });
+    const [[before], [after]] = [
+      (await history.usage()).instances,
+      (await history.usage('hour', 'node-2')).instances,
+    ];
+    expect([before?.gone, before?.usage.cpuCores?.slice(29, 31)]).toEqual(['moved', [1, null]]);
+    expect([after?.gone, after?.usage.cpuCores?.slice(29, 31)]).toEqual([undefined, [null, 1]]);
+  });
+
+  it('joins the names of an instance, but not a later namesake', async () => {
+    const formerly = { project: 'default', name: 'old', atMs: at(20) };
+    const history = await historyWith({
+      facts: [
+        placed('old'),
+        removed('old', at(20)),
+        placed('new', at(20), { formerly }),
+        placed('old', at(50)),
+      ],
+      usage: [...ran('old', 0, 20), ...ran('new', 20, 60), ...ran('old', 50, 60)],
+    });
+    const { instances } = await history.usage();
+    expect(instances.map(({ name, usage }) => [name, usage.cpuCores?.filter(Boolean).length])).toEqual([
+      ['new', 60],
+      ['old', 10],
+    ]);
+  });
+
+  it('keeps the past of a renamed member', async () => {
+    const history = await historyWith({
+      changes: [change(1, at(30), { kind: 'member-renamed', before: 'former', after: 'node-1' })],
+      facts: [
+        placed('db', START_MS, {}, 'former'),
+        fact('default/db', at(30), null, instanceKind('former')),
+        placed('db', at(30)),
+      ],
+      usage: [...ran('db', 0, 30, { member: 'former' }), ...ran('db', 30, 60)],
+    });
+    expect((await history.usage()).instances).toMatchObject([
+      { usage: { cpuCores: minutes(0, 60).map(() => 1) } },
+    ]);
+  });
+
+  it('names a nightly backup in a week, and sums the others', async () => {
+    const steady = minutes(0, 8).map((index) => `web-${index}`);
+    const history = await historyWith({
+      facts: [...steady, 'backup'].map((name) => placed(name)),
+      usage: [
+        ...steady.flatMap((name) => ran(name, -120, 60, { sentBytesPerSecond: MIB })),
+        ...ran('backup', 0, 10, { cpuCores: 0.1, memoryBytes: MIB, sentBytesPerSecond: 20 * MIB }),
+      ],
+    });
+    const { instances, others } = await history.usage('week');
+    expect(instances[0]?.name).toBe('backup');
+    expect([others.count, others.usage.cpuCores?.at(-1)]).toEqual([3, 3]);
+  });
+
+  it.each([
+    ['zfs', 1],
+    ['dir', 0],
+  ])('reports unmeasured disk I/O on %s', async (driver, onZfs) => {
+    const history = await historyWith(
+      { facts: [placed('db', START_MS, { type: 'container' })], usage: ran('db', 0, 60) },
+      { driver },
+    );
+    const { instances, unmeasured } = await history.usage();
+    expect(instances[0]?.usage).not.toHaveProperty('readBytesPerSecond');
+    expect(unmeasured).toContainEqual({
+      chart: 'disk',
+      count: 1,
+      onZfs,
+      instances: [{ project: 'default', name: 'db' }],
+    });
+  });
+
+  it.each([
+    [150, 50],
+    [90, 0],
+  ])('leaves of %i MiB of used memory %i unaccounted', async (used, rest) => {
+    const history = await historyWith({
+      facts: [placed('db')],
+      usage: ran('db', 0, 60),
+      samples: measured('memoryUsed', used * MIB),
+    });
+    expect((await history.usage()).unaccountedMemoryBytes.at(-1)).toBe(rest * MIB);
+  });
+
+  it('stops when the client has left', async () => {
+    const { reader } = await historyWith({});
+    const query = { member: 'node-1', range: 'month', atMs: END_MS, signal: AbortSignal.abort() } as const;
+    expect(await reader.usageBreakdown(query)).toMatchObject({ ok: false, error: { kind: 'closed' } });
+  });
+});
+
+describe('storage by instance', () => {
+  const samples = measured('pool:tank', 1000 * MIB);
+
+  it('counts the whole size as growth only for a new instance', async () => {
+    const history = await historyWith({
+      facts: [
+        placed('stopped', START_MS, { status: 'Stopped' }),
+        placed('new', at(30), { createdAtMs: at(30) }),
+        placed('late'),
+      ],
+      usage: [
+        ...held('stopped', 0, 60, 300),
+        ...held('new', 30, 60, 200),
+        ...held('late', 40, 50, 100),
+        ...held('late', 50, 60, 110),
+      ],
+      samples,
+    });
+    const pool = await history.pool();
+    expect(
+      Object.fromEntries(pool?.instances.map(({ name, growthBytes }) => [name, growthBytes]) ?? []),
+    ).toEqual({ stopped: 0, new: 200 * MIB, late: 10 * MIB });
+    expect(pool?.rest).toMatchObject({ sizeBytes: 390 * MIB, growthBytes: -210 * MIB });
+  });
+
+  it('frees the space of a deleted instance', async () => {
+    const history = await historyWith({
+      facts: [placed('db'), removed('db', at(30))],
+      usage: held('db', 0, 30, 100),
+      samples,
+    });
+    expect((await history.pool())?.instances).toMatchObject([
+      { gone: 'deleted', sizeBytes: 0, growthBytes: -100 * MIB },
+    ]);
+  });
+
+  it.each([
+    [true, ['node-1', 'node-2']],
+    [false, ['node-1']],
+  ])('lists, if remote is %s, the instances of %j', async (remote, members) => {
+    const facts = [
+      placed('a'),
+      placed('b', START_MS, {}, 'node-2'),
+      placed('c', START_MS, { placement: { rootPool: 'other' } }),
+    ];
+    const usage = [...held('a', 0, 60, 2), ...held('b', 0, 60, 1, 'node-2'), ...held('c', 0, 60, 1)];
+    const pool = await (await historyWith({ facts, usage, samples }, { remote })).pool();
+    expect(pool?.instances.map(({ member }) => member)).toEqual(members);
+  });
+
+  it.each([
+    ['exceed the used space', held('db', 0, 60, 1001), 0],
+    ['are unknown', ran('db', 0, 60), 1],
+  ])('has a line but no rest if the sizes %s', async (_title, usage, unsized) => {
+    const pool = await (await historyWith({ facts: [placed('db')], usage, samples })).pool();
+    expect([pool?.rest, pool?.unsized, pool?.usedBytes.at(-1)]).toEqual([null, unsized, 1000 * MIB]);
+  });
+});
