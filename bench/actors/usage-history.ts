@@ -15,9 +15,9 @@ import { batch, fact, sample, usageSample } from '#core/history/testing/batches.
 import { memberFacts } from '#core/history/testing/member-facts.ts';
 import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import { createPastFigures } from '#features/demo/usage-figures.ts';
 import { seededUsage } from '#sim/instances/usage.ts';
 import type { Sim } from '#sim/sim.ts';
-import { createPastFigures } from '../../proxy/features/demo/usage-figures.ts';
 import { CLUSTER_KEY as cluster } from './rollcall.ts';
 import { CI_PROJECT, SITE_MEMBER, SITE_RACK } from './simulated-site.ts';
 

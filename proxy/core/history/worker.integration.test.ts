@@ -35,14 +35,6 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
         changes: [change(7, DAY_0), change(8, DAY_0)],
         occurrences: [operationEnded(DAY_0 + 2, DAY_0), lifecycle(DAY_0, 'web-1')],
         samples: [sample(DAY_0), sample(DAY_0, { member: 'node-2' })],
-        usageMeans: (store) =>
-          store.usageMeans({
-            cluster: 'prod',
-            fromMs: 0,
-            toMs: 60_000,
-            stepMs: 60_000,
-            series: ['cpuCores'],
-          }),
         usage: [usageSample(DAY_0)],
       }),
     ),
@@ -58,6 +50,14 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   samples: (store) => store.samples({ ...DURING, stepMs: HOUR }),
   sampleSteps: (store) => store.sampleSteps({ ...DURING, stepMs: HOUR }),
   samplesAt: (store) => store.samplesAt('prod', DAY_0, HOUR, 'node-2'),
+  usageMeans: (store) =>
+    store.usageMeans({
+      cluster: 'prod',
+      fromMs: DAY_0,
+      toMs: DAY_0 + 60_000,
+      stepMs: 60_000,
+      series: ['cpuCores'],
+    }),
   usage: (store) => store.usage(DURING),
   addNote: (store) => store.addNote('prod', { ...NOTE, createdAtMs: DAY_0 }),
   reviseNote: (store) => store.reviseNote('prod', 1, 1, { ...NOTE, deleted: true }),
