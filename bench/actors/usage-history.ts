@@ -37,12 +37,10 @@ function instanceFact(
   atMs: number,
   status = 'Running',
 ): Fact {
-  const value = instanceOf(name, member, {
-    project,
-    status,
-    createdAtMs: atMs,
+  const value = {
+    ...instanceOf(name, member, { project, status, createdAtMs: atMs }),
     placement: { rootPool: POOL },
-  });
+  };
   return fact(instanceName(value), atMs, value, instanceKind(member));
 }
 

@@ -33,13 +33,13 @@ const minutes = (from: number, to: number): number[] =>
 const placed = (
   name: string,
   fromMs = START_MS,
-  more: Parameters<typeof instance>[2] = {},
+  { rootPool = 'tank', ...more }: Parameters<typeof instance>[2] & { rootPool?: string } = {},
   member = 'node-1',
 ): Fact =>
   fact(
     `default/${name}`,
     fromMs,
-    instance(name, member, { createdAtMs: START_MS, placement: { rootPool: 'tank' }, ...more }),
+    { ...instance(name, member, { createdAtMs: START_MS, ...more }), placement: { rootPool } },
     instanceKind(member),
   );
 const removed = (name: string, atMs: number): Fact =>
@@ -259,7 +259,7 @@ describe('storage by instance', () => {
     const facts = [
       placed('a'),
       placed('b', START_MS, {}, 'node-2'),
-      placed('c', START_MS, { placement: { rootPool: 'other' } }),
+      placed('c', START_MS, { rootPool: 'other' }),
     ];
     const usage = [...held('a', 0, 60, 2), ...held('b', 0, 60, 1, 'node-2'), ...held('c', 0, 60, 1)];
     const pool = await (await historyWith({ facts, usage, samples }, { remote })).pool();
