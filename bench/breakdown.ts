@@ -17,7 +17,7 @@ const CASES = [
   { title: 'usage', path: `${SITE_MEMBER}/usage`, maxCpuS: { day: 0.3, month: 3 } },
   { title: 'a local pool', path: `${SITE_MEMBER}/storage`, maxCpuS: { day: 0.3, month: 3 } },
   // It has the instances of all 24 members. These are the measured times, with 15% headroom.
-  { title: 'a shared pool', path: `${SHARING_MEMBER}/storage`, maxCpuS: { day: 0.4, month: 5.7 } },
+  { title: 'a shared pool', path: `${SHARING_MEMBER}/storage`, maxCpuS: { day: 0.48, month: 7.4 } },
 ] as const;
 const MAX_WAIT_S = 0.2;
 const PROBE_INTERVAL_MS = 100;

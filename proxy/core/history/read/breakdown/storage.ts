@@ -1,5 +1,6 @@
 /** Divides the used space of a member's pools among the instances that hold it. */
 
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { compareInstances } from '#core/domain/instances/instance.ts';
 import { parseByteSize } from '#core/domain/resources/byte-size.ts';
 import { poolMetric } from '#core/domain/resources/metrics.ts';
@@ -18,6 +19,8 @@ type Pool = NonNullable<PoolsFact['value']>[number];
 const STEPS_MS = { hour: MINUTE_MS, day: 30 * MINUTE_MS, week: 2 * HOUR_MS, month: 6 * HOUR_MS };
 /** Sizes are read less often than their pool, so they can exceed it for a moment after files are deleted. */
 const MAX_EXCEEDING_SHARE = 0.05;
+/** Other requests are served in between. */
+const INSTANCES_PER_TURN = 100;
 
 type Holder = {
   key: string;
@@ -104,12 +107,17 @@ function restOf(usedBytes: Column, held: Column, holders: readonly Holder[]): Ho
   };
 }
 
-function poolBreakdownOf(sources: BreakdownSources, member: string, pool: Pool): PoolBreakdown {
+async function poolBreakdownOf(
+  sources: BreakdownSources,
+  member: string,
+  pool: Pool,
+): Promise<PoolBreakdown> {
   const { stays, atMs } = sources;
   const isShared = pool.remote === true;
   const holders: Holder[] = [];
   let unsized = 0;
-  for (const [key, all] of stays.byInstance) {
+  for (const [index, [key, all]] of [...stays.byInstance].entries()) {
+    if (index % INSTANCES_PER_TURN === 0) await nextTurn();
     const own = all.filter(
       (stay) => rootPoolOf(stay.instance) === pool.name && (isShared || stay.member === member),
     );
@@ -178,6 +186,6 @@ export async function readStorageBreakdown(
     nowMs: query.atMs,
     fromMs,
     stepMs,
-    pools: pools.map((pool) => poolBreakdownOf(sources, query.member, pool)),
+    pools: await Promise.all(pools.map((pool) => poolBreakdownOf(sources, query.member, pool))),
   };
 }
