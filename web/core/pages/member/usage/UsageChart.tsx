@@ -8,11 +8,11 @@ import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { sumColumns } from '#web/lib/stack.ts';
 import { formatBytes, formatCount } from '#web/lib/text/units.ts';
-import { formatClock } from '#web/lib/time/instant.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useMember } from '../member-context.tsx';
 import { describeUnmeasured } from './describe-unmeasured.ts';
-import { type UsageRows, areasOf, peakOf } from './usage-rows.ts';
+import { formatStepTime } from './step-time.ts';
+import { type UsageRows, areasOf, largestIn, peakOf } from './usage-rows.ts';
 
 const CHARTS = {
   cpu: { title: 'CPU', unit: 'cores' },
@@ -28,8 +28,8 @@ function noteOf(chart: BreakdownChart, { cpuThreads, memory }: Member['vitals'])
   switch (chart) {
     case 'cpu':
       return cpuThreads && cpuThreads > 1
-        ? `${formatCount(cpuThreads)} threads; 100% is one`
-        : '100% is one thread';
+        ? `instances only; 100% is one of ${formatCount(cpuThreads)} threads`
+        : 'instances only; 100% is one thread';
     case 'memory':
       return memory ? formatBytes(memory.totalBytes) : '';
     case 'network':
@@ -63,10 +63,7 @@ export function UsageChart({
     return { areas: layers, peak: peakOf(sumColumns(layers.map(({ values }) => values))) };
   }, [rows, chart]);
   const capacity = chart === 'memory' ? (member.vitals.memory?.totalBytes ?? 0) : 0;
-  const at = cursor.at ?? peak.at;
-  const named = rows.filter(({ kind }) => kind === 'instance');
-  const most = peakOf(named.map((row) => areas.find(({ key }) => key === row.key)?.values[at] ?? null));
-  const largest = most.value > 0 ? named[most.at] : undefined;
+  const largest = largestIn(rows, chart, cursor.at);
   const awaitsRate = areas.length === 0 && chart !== 'memory' && recorded.filter(Boolean).length === 1;
   const whyEmpty = awaitsRate
     ? 'Too little history. A rate takes two readings, which are a minute apart.'
@@ -81,20 +78,19 @@ export function UsageChart({
         whyEmpty && <p className="text-soft">{whyEmpty}</p>
       ) : (
         <>
-          {/* On a phone, the table is out of view. */}
-          <p aria-hidden="true" className="flex h-5 items-center gap-1.5 text-sm whitespace-nowrap md:hidden">
-            <span className="text-faint">
-              {cursor.at === null
-                ? 'Most at the peak:'
-                : `Most at ${formatClock(timesMs[at] ?? nowMs, zone).slice(0, 5)}:`}
-            </span>
+          {/* On a phone or a laptop, the table is out of view. */}
+          <p aria-hidden="true" className="flex h-5 items-center gap-1.5 text-sm whitespace-nowrap">
+            <span className="text-faint">{cursor.at === null ? 'Highest:' : 'Most:'}</span>
             {largest === undefined ? (
               '–'
             ) : (
               <>
-                <Swatch color={largest.color} />
-                <UntrustedText text={largest.label} className="one-line" />
-                {axis.format(most.value)}
+                <Swatch color={largest.row.color} />
+                <UntrustedText text={largest.row.label} className="one-line font-semibold" />
+                {axis.format(largest.value)}
+                <span className="text-faint">
+                  {formatStepTime(timesMs[largest.at] ?? nowMs, zone, nowMs)}
+                </span>
               </>
             )}
           </p>

@@ -1,11 +1,12 @@
 import { useMemo } from 'react';
 import { USAGE_SERIES } from '~wire/usage-series.ts';
+import { axisOf } from '#web/core/components/charts/usage-axis.ts';
 import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { formatUsage } from '#web/lib/text/usage-units.ts';
-import { formatClock, formatDay } from '#web/lib/time/instant.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { useMember } from '../member-context.tsx';
+import { formatStepTime } from './step-time.ts';
 import { type ShareSeries, type UsageRow, type UsageRows, burstsOf, meanOf, peakOf } from './usage-rows.ts';
 import { UsageRowName } from './UsageRowName.tsx';
 
@@ -60,11 +61,6 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
     const values = at === null ? means : rows.map((row) => row.usage[name]?.[at] ?? null);
     return { name, head, values, bursts, highest, largest: at === null ? highest : largestOf(rows, values) };
   });
-  const timeOf = (step: number): string => {
-    const timeMs = timesMs[step] ?? nowMs;
-    const day = formatDay(timeMs, zone, nowMs)?.replace(/ \d+$/, ',') ?? 'at';
-    return `${day} ${formatClock(timeMs, zone).slice(0, 5)}`.replaceAll(' ', '\u00A0');
-  };
   return (
     <table aria-label="Usage by instance" className="w-full table-fixed text-left max-md:block">
       <thead className="border-b border-line text-sm text-faint max-md:sr-only">
@@ -95,7 +91,9 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
               const [value = null, limit, burst] = [values[index], limitOf(row, name), bursts.get(row.key)];
               const format = (amount: number): string => formatUsage(USAGE_SERIES[name].unit, amount);
               const emphasize = (amount: number, top: number, color: string) =>
-                row.kind === 'instance' && amount === top && amount > 0 ? (
+                row.kind === 'instance' &&
+                amount === top &&
+                amount >= axisOf(USAGE_SERIES[name].unit).atLeast ? (
                   <strong className={`font-bold ${color}`}>{format(amount)}</strong>
                 ) : (
                   format(amount)
@@ -120,7 +118,7 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
                     >
                       <span>
                         peak {emphasize(burst.value, highest, at === null ? 'text-ink' : '')}{' '}
-                        {timeOf(burst.at)}
+                        {formatStepTime(timesMs[burst.at] ?? nowMs, zone, nowMs)}
                       </span>
                     </Button>
                   )}

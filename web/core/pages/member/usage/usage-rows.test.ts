@@ -8,6 +8,7 @@ import {
   assignSlots,
   burstsOf,
   instanceKeys,
+  largestIn,
   linkStepOf,
   meanOf,
   usageRows,
@@ -91,4 +92,16 @@ it.each([
   expect(
     describeUnmeasured({ chart: 'disk', count, onZfs, instances: [{ project: 'shop', name: 'db' }] }),
   ).toBe(text);
+});
+
+it("names a chart's highest instance, also if the total peaks at another time", () => {
+  const { rows } = rowsOf(
+    [named('db', { memoryBytes: [2, 2, 2, 2] }), named('leak', { memoryBytes: [1, 1, 9, 1] })],
+    {
+      unaccountedMemoryBytes: [90, 10, 10, 10],
+    },
+  );
+  expect(largestIn(rows, 'memory', null)).toMatchObject({ row: { label: 'leak' }, value: 9, at: 2 });
+  expect(largestIn(rows, 'memory', 0)?.row.label).toBe('db');
+  expect(largestIn(rows, 'cpu', null)).toBeUndefined();
 });

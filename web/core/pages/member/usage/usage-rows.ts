@@ -109,6 +109,23 @@ export function peakOf(values: readonly (number | null)[]): Peak {
   return { value, at: values.indexOf(value) };
 }
 
+/** Returns the instance with the highest value of a chart, at one step or in the whole range. */
+export function largestIn(
+  rows: readonly UsageRow[],
+  chart: BreakdownChart,
+  at: number | null,
+): (Peak & { row: UsageRow }) | undefined {
+  const peaks = rows
+    .filter(({ kind }) => kind === 'instance')
+    .flatMap((row) =>
+      areasOf([row], chart).map(({ values }) => ({
+        row,
+        ...(at === null ? peakOf(values) : { at, value: values[at] ?? 0 }),
+      })),
+    );
+  return peaks.filter(({ value }) => value > 0).toSorted((a, b) => b.value - a.value)[0];
+}
+
 /** Returns, by row key, the large peaks that the mean of the range hides. */
 export function burstsOf({ rows, recorded }: UsageRows, name: ShareSeries): Map<string, Peak> {
   const peaks = rows
