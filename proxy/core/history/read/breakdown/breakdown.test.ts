@@ -80,10 +80,9 @@ async function historyWith({ facts = [], ...records }: Partial<Batch>, pool: Par
     },
     usage: async (range: SeriesRange = 'hour', member = 'node-1') =>
       UsageBreakdown.parse(await unwrap(reader.usageBreakdown({ member, range, atMs: END_MS }))),
-    pool: async () =>
-      StorageBreakdown.parse(
-        await unwrap(reader.storageBreakdown({ member: 'node-1', range: 'hour', atMs: END_MS })),
-      ).pools[0],
+    pool: async (range: SeriesRange = 'hour') =>
+      StorageBreakdown.parse(await unwrap(reader.storageBreakdown({ member: 'node-1', range, atMs: END_MS })))
+        .pools[0],
   };
 }
 
@@ -239,6 +238,12 @@ describe('storage by instance', () => {
       Object.fromEntries(pool?.instances.map(({ name, growthBytes }) => [name, growthBytes]) ?? []),
     ).toEqual({ stopped: 0, new: 200 * MIB, late: 10 * MIB });
     expect(pool?.rest).toMatchObject({ sizeBytes: 390 * MIB, growthBytes: -210 * MIB });
+  });
+
+  it('continues with the last size, and not with the mean of its step', async () => {
+    const usage = [...held('log', 0, 20, 100), ...held('log', 20, 30, 700)];
+    const pool = await (await historyWith({ facts: [placed('log')], usage, samples })).pool('day');
+    expect([pool?.instances[0]?.sizeBytes, pool?.rest?.sizeBytes]).toEqual([700 * MIB, 300 * MIB]);
   });
 
   it('frees the space of a deleted instance', async () => {

@@ -53,7 +53,7 @@ function holderOf(sources: BreakdownSources, key: string, own: readonly Stay[]):
   let size: number | undefined;
   for (const [step, presentMs] of present) {
     // A disk keeps its space while nobody reads its size.
-    size = read.get(step) ?? size;
+    size = step > newest.step ? (newest.slice.lastSizeBytes ?? size) : (read.get(step) ?? size);
     const ms = watchedMs[step] ?? 0;
     if (size !== undefined && (ms > 0 || read.has(step))) sizes.set(step, size * Math.min(1, presentMs / ms));
   }
