@@ -15,9 +15,9 @@ export const Tab = ({ to, isCurrent, count, children }: TabProps) => (
     to={to}
     preventScrollReset
     aria-current={isCurrent ? 'page' : undefined}
-    className="-mb-px rounded-t-sm border-b-2 border-transparent px-3 py-2 text-soft hover:bg-hover hover:text-ink max-sm:grow max-sm:px-0.5 max-sm:text-center aria-[current]:border-accent aria-[current]:font-semibold aria-[current]:text-ink"
+    className="-mb-px rounded-t-sm border-b-2 border-transparent px-3 py-2 text-soft hover:bg-hover hover:text-ink max-sm:grow max-sm:px-1 max-sm:text-center aria-[current]:border-accent aria-[current]:font-semibold aria-[current]:text-ink"
   >
     {children}
-    {count !== undefined && <span className="ml-1.5 font-normal text-faint max-sm:sr-only">{count}</span>}
+    {count !== undefined && <span className="ml-1.5 font-normal text-faint">{count}</span>}
   </Link>
 );
