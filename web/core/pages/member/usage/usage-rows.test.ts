@@ -57,6 +57,13 @@ describe('the rows of a member’s usage', () => {
     expect(rows.map((row) => meanOf(row, 'memoryBytes', recorded))).toEqual([3, null, 3]);
   });
 
+  it('leave a rate out of a mean while it was not measured', () => {
+    const { rows, recorded } = rowsOf([
+      named('a', { memoryBytes: [1, 1, 1, null], sentBytesPerSecond: [null, null, 8, null] }),
+    ]);
+    expect(rows.map((row) => meanOf(row, 'sentBytesPerSecond', recorded))).toEqual([4]);
+  });
+
   it('show the peak of a large burst, but not of a steady load or a small burst', () => {
     const usage = rowsOf([
       named('steady', { cpuCores: [4, 5, 4, 4] }),

@@ -94,9 +94,11 @@ export const areasOf = (rows: readonly UsageRow[], chart: BreakdownChart): Chart
     return columns.length === 0 ? [] : { key, color, values: sumColumns(columns) };
   });
 
-/** An instance adds nothing while it does not run. The host always runs, so its missing values are unknown. */
+/** An instance adds nothing while it does not run. While it runs, as the host always does, a missing value is unknown. */
 function samplesOf({ kind, usage }: UsageRow, name: ShareSeries, recorded: readonly boolean[]): number[] {
-  return (usage[name] ?? []).flatMap((value, at) => value ?? (recorded[at] && kind !== 'rest' ? 0 : []));
+  const runs = (at: number): boolean =>
+    kind === 'rest' || SERIES.some((each) => (usage[each]?.[at] ?? null) !== null);
+  return (usage[name] ?? []).flatMap((value, at) => value ?? (recorded[at] && !runs(at) ? 0 : []));
 }
 
 export function meanOf(row: UsageRow, name: ShareSeries, recorded: readonly boolean[]): number | null {
