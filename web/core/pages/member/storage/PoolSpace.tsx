@@ -28,13 +28,12 @@ export function PoolSpace({ pool, timesMs, range, cursor, unsizedNote }: PoolSpa
   const { nowMs } = useMember();
   const zone = useZone();
   const [highlighted, setHighlighted] = useState<string | null>(null);
-  const { name, rows, areas, lines, hasValues, sizedSinceMs } = pool;
+  const { name, rows, areas, lines, hasValues, isPartlySized } = pool;
   const timeMs = cursor.at === null ? undefined : timesMs[cursor.at];
   const used = valueAt(lines[0].values, cursor.at);
-  const growthHead =
-    sizedSinceMs === null
-      ? `Growth in ${RANGE_CHOICES.find(({ value }) => value === range)?.text}`
-      : `Growth since ${formatInstant(sizedSinceMs, zone, nowMs)}`;
+  const growthHead = isPartlySized
+    ? 'Recorded growth'
+    : `Growth in ${RANGE_CHOICES.find(({ value }) => value === range)?.text}`;
   const note = describeLimits(pool, Boolean(unsizedNote));
   return (
     <>

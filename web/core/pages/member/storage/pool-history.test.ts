@@ -80,11 +80,9 @@ describe('the history of a pool', () => {
     expect(historyOf({ instances: [instance('db', holding([9, 9, 9, 4], -5))] }).grewMost).toBeNull();
   });
 
-  it('says since when there are sizes only if they cover part of the range', () => {
-    expect(historyOf({}).sizedSinceMs).toBeNull();
-    expect(historyOf({ instances: [instance('db', holding([null, null, 9, 9]))] }).sizedSinceMs).toBe(
-      2 * STEP_MS,
-    );
+  it('says if the sizes cover only part of the range', () => {
+    expect(historyOf({}).isPartlySized).toBe(false);
+    expect(historyOf({ instances: [instance('db', holding([null, null, 9, 9]))] }).isPartlySized).toBe(true);
   });
 
   it('keeps the color of an instance that outgrows another', () => {

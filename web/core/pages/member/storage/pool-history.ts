@@ -30,8 +30,8 @@ export type PoolHistory = {
   unsized: number;
   /** The key of the instance that grew most, if any grew. */
   grewMost: string | null;
-  /** When the sizes begin, if that is after the start of the range. */
-  sizedSinceMs: number | null;
+  /** True if the sizes begin after the start of the range. */
+  isPartlySized: boolean;
 };
 
 export type StorageHistory = { timesMs: number[]; stepMs: number; pools: PoolHistory[] };
@@ -113,7 +113,7 @@ export function storageHistoryOf(breakdown: StorageBreakdown, everyMs: number): 
       atLeast: totalBytes !== null && peak >= totalBytes / 2 ? totalBytes : 1024,
       grewMost: most > 0 ? (rows[growths.indexOf(most)]?.key ?? null) : null,
       // The first step of a range is incomplete, and may have no reading.
-      sizedSinceMs: firstSized > 1 ? fromMs + firstSized * stepMs : null,
+      isPartlySized: firstSized > 1,
     };
   });
   return { timesMs, stepMs, pools };
