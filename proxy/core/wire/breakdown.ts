@@ -48,6 +48,7 @@ export const UsageBreakdown = z.object({
   instances: z.array(
     z.extend(NamedInstance, {
       usage: UsageShare,
+      /** Each limit is set only if it applied whenever the instance was on the member during the range. */
       cpuLimitCores: z.exactOptional(z.number()),
       memoryLimitBytes: z.exactOptional(z.number()),
       isOnZfs: z.exactOptional(z.literal(true)),

@@ -323,13 +323,17 @@ export function createHistoryReader({
         ),
       ),
     storageBreakdown: (query) =>
-      readMember(query.member, query.atMs, ['pools'], ({ pools }, _, unreadable) =>
-        readStorageBreakdown(
+      readMember(query.member, query.atMs, ['pools'], async ({ pools }, past, unreadable) => {
+        const readings = await readingsAt(past.atMs, query.member);
+        return readStorageBreakdown(
           { store, cluster, trailingGap, unreadable },
           query,
-          pools.get(query.member)?.value ?? [],
-        ),
-      ),
+          (pools.get(query.member)?.value ?? []).map((pool) => ({
+            ...pool,
+            usedBytes: readings.pool(query.member, pool.name),
+          })),
+        );
+      }),
     trends: (members, atMs, name) =>
       read(async (unreadable) => {
         const range = await unwrap(store.sampleSteps(trendRange(atMs, name)));

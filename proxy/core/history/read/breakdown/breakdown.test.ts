@@ -208,6 +208,17 @@ describe('usage by instance', () => {
     expect((await history.usage()).unaccountedMemoryBytes.at(-1)).toBe(rest * MIB);
   });
 
+  it('omits a limit that changed during the range', async () => {
+    const limited = (fromMs: number, cpu: string) =>
+      placed('db', fromMs, { limits: { cpu, memory: '1GiB' } });
+    const history = await historyWith({
+      facts: [limited(START_MS, '8'), limited(at(30), '2')],
+      usage: ran('db', 0, 60),
+    });
+    const [db] = (await history.usage()).instances;
+    expect([db?.cpuLimitCores, db?.memoryLimitBytes]).toEqual([undefined, 1024 * MIB]);
+  });
+
   it('stops when the client has left', async () => {
     const { reader } = await historyWith({});
     const query = { member: 'node-1', range: 'month', atMs: END_MS, signal: AbortSignal.abort() } as const;
@@ -244,6 +255,13 @@ describe('storage by instance', () => {
     const usage = [...held('log', 0, 20, 100), ...held('log', 20, 30, 700)];
     const pool = await (await historyWith({ facts: [placed('log')], usage, samples })).pool('day');
     expect([pool?.instances[0]?.sizeBytes, pool?.rest?.sizeBytes]).toEqual([700 * MIB, 300 * MIB]);
+  });
+
+  it("subtracts the latest sizes from the pool's latest usage", async () => {
+    const usage = [...held('log', 0, 55, 100), ...held('log', 55, 60, 700)];
+    const filling = [...samples.slice(0, 55), ...measured('pool:tank', 1900 * MIB).slice(55)];
+    const pool = await (await historyWith({ facts: [placed('log')], usage, samples: filling })).pool('day');
+    expect(pool?.rest).toMatchObject({ sizeBytes: 1200 * MIB, growthBytes: 300 * MIB });
   });
 
   it('frees the space of a deleted instance', async () => {

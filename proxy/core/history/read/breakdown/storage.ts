@@ -13,7 +13,8 @@ import { type Column, addAt, durationsOf, filled, rounded } from './axis.ts';
 import { type BreakdownDeps, type BreakdownQuery, type BreakdownSources, readSources } from './sources.ts';
 import { type Stay, goneOf, rootPoolOf } from './stays.ts';
 
-type Pool = NonNullable<PoolsFact['value']>[number];
+/** `usedBytes` is the latest reading, which is null if there is no recent one. */
+type Pool = NonNullable<PoolsFact['value']>[number] & { usedBytes: number | null };
 
 /** Sizes change slowly, and a shared pool has those of the whole cluster. */
 const STEPS_MS = { hour: MINUTE_MS, day: 30 * MINUTE_MS, week: 2 * HOUR_MS, month: 6 * HOUR_MS };
@@ -83,7 +84,7 @@ function sumOf({ steps }: BreakdownSources, holders: readonly Holder[]): Holding
   };
 }
 
-function restOf(usedBytes: Column, held: Column, holders: readonly Holder[]): Holding | null {
+function restOf(pool: Pool, usedBytes: Column, held: Column, holders: readonly Holder[]): Holding | null {
   // Before the first size of an instance that was already there, nobody knows what the instances held.
   const knownSteps = holders.flatMap(({ firstKnown }) => firstKnown?.step ?? []);
   const fromStep = knownSteps.length === 0 ? 0 : knownSteps.reduce((a, b) => Math.min(a, b));
@@ -91,7 +92,10 @@ function restOf(usedBytes: Column, held: Column, holders: readonly Holder[]): Ho
     used === null || (step < fromStep && held[step] === null) ? null : used - (held[step] ?? 0),
   );
   const known = rests.filter((bytes) => bytes !== null);
-  const sizeBytes = known.at(-1);
+  // The sizes of the instances are their latest, so the mean of the last step would not add up with them.
+  const heldBytes = holders.reduce((sum, holder) => sum + holder.sizeBytes, 0);
+  const latest = pool.usedBytes === null ? null : Math.round(pool.usedBytes - heldBytes);
+  const sizeBytes = latest !== null && latest >= 0 ? latest : known.at(-1);
   if (holders.length === 0 || sizeBytes === undefined || sizeBytes < 0) return null;
   if (known.filter((bytes) => bytes < 0).length > MAX_EXCEEDING_SHARE * known.length) return null;
   // The rest does not shrink when an instance's size becomes known.
@@ -166,7 +170,7 @@ async function poolBreakdownOf(
     }),
     others: { ...sumOf(sources, others), count: others.length },
     unsized,
-    rest: restOf(usedBytes, held, holders),
+    rest: restOf(pool, usedBytes, held, holders),
   };
 }
 

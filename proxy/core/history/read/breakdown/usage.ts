@@ -37,6 +37,10 @@ const ranMsOf = ({ slice, index }: Reading): number => slice.runningMs[index] ??
 const meanOf = ({ slice, index }: Reading, name: (typeof SERIES)[number]): number | null =>
   slice.means[SERIES.indexOf(name)]?.[index] ?? null;
 
+/** A limit that changed during the range would be wrong beside part of the usage. */
+const unchanged = (limits: readonly (number | null)[]): number | null =>
+  new Set(limits).size === 1 ? (limits[0] ?? null) : null;
+
 function sumsByStep(
   readings: readonly Reading[],
   valueOf: (reading: Reading) => number | null,
@@ -142,8 +146,11 @@ export async function readUsageBreakdown(
     const totalBytes = user.readings
       .map((each) => meanOf(each, 'memoryTotalBytes'))
       .findLast((each) => each !== null);
-    const cpuLimitCores = last ? cpuLimitOf(last.instance) : null;
-    const memoryLimitBytes = last ? memoryLimitOf(last.instance, totalBytes ?? null) : null;
+    const own = stays.byInstance.get(user.key) ?? [];
+    const cpuLimitCores = unchanged(own.map(({ instance }) => cpuLimitOf(instance)));
+    const memoryLimitBytes = unchanged(
+      own.map(({ instance }) => memoryLimitOf(instance, totalBytes ?? null)),
+    );
     return {
       ...user.ref,
       ...(last && { type: last.instance.type }),
