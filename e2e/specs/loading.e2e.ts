@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import type { Page, Request } from '@playwright/test';
 import { awaitKeyboard, expect, test } from '../fixtures.ts';
 
-/** A regression guard, about 15% above the size in docs/performance.md. */
+/** A regression guard, slightly above the size in docs/performance.md. */
 const MAX_OVERVIEW_KB = 235;
 
 /** With two round trips of 300 ms, this loads in less than 3 s at 50 kB/s. */

@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import { InstanceRef } from './instance-problem.ts';
-import { figureSeriesSchema } from './usage-series.ts';
+import { figureSeriesSchema } from './usage-series-schema.ts';
 
 /** Index `i` covers the interval that starts at `fromMs + i * stepMs`. */
 const Column = z.array(z.nullable(z.number()));

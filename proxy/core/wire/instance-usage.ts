@@ -3,7 +3,7 @@
 import * as z from 'zod/mini';
 import { InstanceRef } from './instance-problem.ts';
 import { PartState } from './snapshot.ts';
-import { figureSeriesSchema } from './usage-series.ts';
+import { figureSeriesSchema } from './usage-series-schema.ts';
 
 const Figures = figureSeriesSchema(z.number());
 

@@ -1,7 +1,5 @@
 /** The series of an instance's usage. The parser, the rates, the API, the store, the columns and the charts follow it. */
 
-import * as z from 'zod/mini';
-
 export type UsageUnit = 'cores' | 'bytes' | 'bytesPerSecond' | 'count';
 
 /** A family of `/1.0/metrics`, without the product's prefix. */
@@ -167,10 +165,3 @@ export function byFigureSeries<Value>(
   }
   return values;
 }
-
-/** Returns a schema with an optional field for each series. */
-export const figureSeriesSchema = <Field extends z.ZodMiniType>(field: Field) =>
-  z.object(
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- every name gets a field
-    byFigureSeries(() => z.exactOptional(field)) as Record<FigureSeriesName, z.ZodMiniExactOptional<Field>>,
-  );
