@@ -310,6 +310,7 @@ export function registerFieldDescriptions(): void {
     last: 'The last figure before an outage. If the member stayed up, it can be from just after the onset.',
     basis: 'Set if the figures are the peaks or the means of longer steps instead of single readings.',
     atMs: "A time for a link to the instance's page, at most the onset of the problem.",
+    member: 'Set for a pool: the member that hosted the instance at its `last` figure.',
   });
   describeFields(Trends, {
     stepMs:

@@ -21,6 +21,7 @@ export const TopInstance = z.extend(InstanceRef, {
   last: z.number(),
   basis: z.exactOptional(FigureBasis),
   atMs: z.number(),
+  member: z.exactOptional(z.string()),
 });
 export type TopInstance = z.infer<typeof TopInstance>;
 

@@ -7,7 +7,9 @@ import { Scenario, channel } from '#testing/incident-scenario.ts';
 function lowMemory(memberCount: number, channels = [channel('slack')]) {
   const cluster = new Scenario({ channels }, memberCount);
   const gib: Record<string, number> = { 'lab/indexer': 30, 'shop/db': 29 };
+  const unmeasured: string[] = [];
   cluster.overrides.usesOf = () => ({
+    unmeasured,
     whole: { amount: 63 * GIB },
     instances: Object.entries(gib).map(([name, each]) => ({
       name,
@@ -22,7 +24,7 @@ function lowMemory(memberCount: number, channels = [channel('slack')]) {
       cluster.memberOverrides['node-1'] = { vitals: vitals({ memory, resourcesAtMs: cluster.nowMs }) };
       return cluster.run(1);
     });
-  return { cluster, gib, run };
+  return { cluster, gib, unmeasured, run };
 }
 
 it.each([
@@ -58,4 +60,27 @@ it("does not name the instance to another project's channel", () => {
   const messages = [...first, ...run(60)];
   expect(messages).not.toEqual([]);
   expect(JSON.stringify(messages)).not.toContain('indexer');
+});
+
+it.each(['lab/indexer', 'shop/db'])(
+  'keeps the name after a start while %s has no figure, but not for long',
+  (name) => {
+    const { cluster, gib, unmeasured, run } = lowMemory(3);
+    const named = () => cluster.snapshot().problems?.[0]?.params.topInstance;
+    run(5);
+    cluster.overrides.watchedSinceMs = cluster.nowMs;
+    delete gib[name];
+    unmeasured.push(name);
+    run(70);
+    expect(named()).toBe('lab/indexer');
+    run(60);
+    expect(named()).toBeUndefined();
+  },
+);
+
+it('names the largest instance if one without a figure must be smaller', () => {
+  const { cluster, unmeasured, run } = lowMemory(3);
+  unmeasured.push('shop/cache');
+  run(5);
+  expect(cluster.snapshot().problems).toMatchObject([{ params: { topInstance: 'lab/indexer' } }]);
 });

@@ -124,7 +124,7 @@ export type ClusterPolling = {
 export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const { cluster, client, costly, endpoints, details, clock, random, spacing = createSpacing(clock) } = deps;
   const now = clock.nowMs;
-  const growth = trackGrowth({ usage: details.usage, listed: details.instances.list });
+  const growth = trackGrowth({ usage: details.usage, listed: details.instances.annotated });
   const controller = new AbortController();
   const { signal } = controller;
   const current = createCurrentSnapshot(deps.first);

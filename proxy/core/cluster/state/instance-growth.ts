@@ -1,6 +1,7 @@
 /** Remembers what the instances used a while ago, so that a problem can name the one that grew. */
 
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { UNKNOWN } from '#core/domain/instances/instance.ts';
 import type { InstanceUse, UsesOf } from '#core/domain/resources/named-user.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
@@ -15,8 +16,10 @@ type Field = 'memoryBytes' | 'sizeBytes';
 /** Growth is measured over one to two of these, or since Rollcall started. Disks fill more slowly than memory. */
 const PERIODS_MS: Readonly<Record<Field, number>> = { memoryBytes: HOUR_MS, sizeBytes: 12 * HOUR_MS };
 
-/** By qualified name. Null is unknown, and an instance that is missing used nothing. */
-type Amounts = Map<string, number | null>;
+/** `name` is qualified, and a null `amount` is unknown. A metrics certificate can see instances that are not listed. */
+type User = { name: string; amount: number | null; instance: MonitoredInstance | undefined };
+/** By qualified name, and by UUID. */
+type Amounts = Map<string, { amount: number | null; uuid: string | undefined }>;
 type Baseline = { atMs: number; amounts: Amounts; vitals: MemberMetrics };
 type Baselines = { older: Baseline; newer: Baseline; readAtMs: number };
 
@@ -30,6 +33,46 @@ const usedOf = (vitals: MemberMetrics, { kind, name }: ProblemSubject): number |
     ? poolSpacesOf(vitals).find((pool) => pool.name === name)?.usedBytes
     : (vitals.memory?.usedBytes ?? undefined);
 
+const uuidKey = (uuid: string): string => `uuid:${uuid}`;
+
+function amountsOf(users: readonly User[]): Amounts {
+  const amounts: Amounts = new Map();
+  for (const { name, amount, instance } of users) {
+    const entry = { amount, uuid: instance?.uuid };
+    amounts.set(name, entry);
+    if (entry.uuid !== undefined) amounts.set(uuidKey(entry.uuid), entry);
+  }
+  return amounts;
+}
+
+/** Follows a rename. The name comes before the UUID, because an imported backup can share that with its original. */
+function entryOf({ amounts, atMs }: Baseline, { name, instance }: User): ReturnType<Amounts['get']> {
+  const { uuid, formerly } = instance ?? {};
+  const named = amounts.get(formerly && formerly.atMs > atMs ? qualifiedName(formerly) : name);
+  if (uuid === undefined || named?.uuid === uuid) return named;
+  return amounts.get(uuidKey(uuid)) ?? (named?.uuid === undefined ? named : undefined);
+}
+
+/** Returns what an instance used at a baseline, or null if that is unknown. `all` are those of every member. */
+function earlierUseOf(
+  user: User,
+  subject: ProblemSubject,
+  own: Baseline,
+  all: readonly Baseline[],
+): { amount: number | null; atMs: number } {
+  for (const baseline of [own, ...all]) {
+    const entry = entryOf(baseline, user);
+    if (entry === undefined) continue;
+    // An instance keeps its place in a shared pool when it moves. On a member, it adds all that it uses.
+    return baseline === own || subject.member === null
+      ? { amount: entry.amount, atMs: baseline.atMs }
+      : { amount: 0, atMs: own.atMs };
+  }
+  const beganAtMs = subject.kind === 'pool' ? user.instance?.createdAtMs : user.instance?.lastUsedAtMs;
+  const isNew = typeof beganAtMs === 'number' && beganAtMs > own.atMs;
+  return { amount: isNew ? 0 : null, atMs: own.atMs };
+}
+
 /** Call the returned function with the members of every snapshot. */
 export function trackGrowth({
   usage,
@@ -37,25 +80,34 @@ export function trackGrowth({
 }: GrowthSources): (members: readonly Member[], nowMs: number) => UsesOf {
   const baselines: Record<Field, Map<string, Baselines>> = { memoryBytes: new Map(), sizeBytes: new Map() };
 
-  function amountsOn(member: string, field: Field, nowMs: number): Amounts {
-    const users = (listed() ?? []).filter(
-      ({ location, status }) => location === member && (field === 'sizeBytes' || WITH_PROCESSES.has(status)),
-    );
-    const amounts: Amounts = new Map(users.map((each) => [qualifiedName(each), null]));
-    for (const each of [...usage.readings([member], nowMs), ...usage.stopped([member], nowMs)])
-      amounts.set(qualifiedName(each), each[field] ?? null);
-    return amounts;
+  function usersOn(member: string, field: Field, nowMs: number): User[] {
+    const users = new Map<string, User>();
+    for (const instance of listed() ?? []) {
+      const { location, status } = instance;
+      if (location !== member) continue;
+      const name = qualifiedName(instance);
+      if (field === 'sizeBytes' || WITH_PROCESSES.has(status) || status === UNKNOWN)
+        users.set(name, { name, amount: null, instance });
+    }
+    for (const each of [...usage.readings([member], nowMs), ...usage.stopped([member], nowMs)]) {
+      const [name, amount] = [qualifiedName(each), each[field] ?? null];
+      if (amount !== null) users.set(name, { name, amount, instance: users.get(name)?.instance });
+    }
+    return [...users.values()];
   }
 
   function observe({ server_name: member, vitals }: Member, field: Field, nowMs: number): void {
     const [readAtMs, known] = [usage.counters(member, nowMs)?.atMs, baselines[field].get(member)];
     if (readAtMs === undefined || readAtMs === known?.readAtMs) return;
-    const current = { atMs: readAtMs, amounts: amountsOn(member, field, nowMs), vitals };
+    const users = usersOn(member, field, nowMs);
+    const current = { atMs: readAtMs, amounts: amountsOf(users), vitals };
     const { older, newer } = known ?? { older: current, newer: current };
     // A size is first known some time after the instance is listed, which is no growth.
-    for (const { amounts } of [older, newer])
-      for (const [name, amount] of amounts)
-        if (amount === null) amounts.set(name, current.amounts.get(name) ?? null);
+    for (const baseline of [older, newer])
+      for (const user of users) {
+        const entry = entryOf(baseline, user);
+        if (entry?.amount === null) entry.amount = user.amount;
+      }
     const isDue = readAtMs - newer.atMs >= PERIODS_MS[field];
     baselines[field].set(member, { older: isDue ? newer : older, newer: isDue ? current : newer, readAtMs });
   }
@@ -68,27 +120,33 @@ export function trackGrowth({
       return isRead && known ? { name, vitals, ...known } : [];
     });
     const reporter = hosts.find(({ vitals }) => usedOf(vitals, subject) !== undefined);
-    if (reporter === undefined) return null;
-    const inPool =
-      subject.kind === 'pool'
-        ? new Set(
-            listed()?.flatMap((each) =>
-              each.placement?.rootPool === subject.name ? qualifiedName(each) : [],
-            ),
-          )
-        : null;
-    const instances = hosts.flatMap(({ name: member, readAtMs, older: own }) =>
-      [...amountsOn(member, field, nowMs)].flatMap(([name, amount]): InstanceUse[] => {
-        if (amount === null || inPool?.has(name) === false) return [];
-        // An instance keeps its place in a shared pool when it moves.
-        const baseline = hosts.find(({ older }) => older.amounts.has(name))?.older ?? own;
-        const before = baseline.amounts.get(name);
-        const growth = before === null ? undefined : amount - (before ?? 0);
-        return [{ name, amount, growth, atMs: readAtMs, overMs: readAtMs - baseline.atMs }];
-      }),
-    );
+    // Only the list tells which instances are in a pool.
+    if (reporter === undefined || (subject.kind === 'pool' && listed() === null)) return null;
+    const all = [...baselines[field].values()].map(({ older }) => older);
+    const instances: InstanceUse[] = [];
+    const unmeasured: string[] = [];
+    for (const member of subject.member === null
+      ? members.map((each) => each.server_name)
+      : [subject.member]) {
+      const host = hosts.find(({ name }) => name === member);
+      for (const user of usersOn(member, field, nowMs)) {
+        const { name, amount, instance } = user;
+        if (subject.kind === 'pool' && instance?.placement?.rootPool !== subject.name) {
+          if (instance !== undefined && instance.placement === undefined) unmeasured.push(name);
+        } else if (amount === null || host === undefined) unmeasured.push(name);
+        else {
+          const earlier = earlierUseOf(user, subject, host.older, all);
+          const growth = earlier.amount === null ? undefined : amount - earlier.amount;
+          instances.push({ name, amount, growth, atMs: host.readAtMs, overMs: host.readAtMs - earlier.atMs });
+        }
+      }
+    }
     const [amount = 0, before] = [usedOf(reporter.vitals, subject), usedOf(reporter.older.vitals, subject)];
-    return { whole: { amount, growth: before === undefined ? undefined : amount - before }, instances };
+    return {
+      whole: { amount, growth: before === undefined ? undefined : amount - before },
+      instances,
+      unmeasured,
+    };
   }
 
   return (members, nowMs) => {

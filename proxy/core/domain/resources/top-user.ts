@@ -16,13 +16,18 @@ export const highest = <T>(items: readonly T[], valueOf: (item: T) => number): T
     undefined,
   );
 
+/** Whether the part of the whole that no user accounts for leaves room for one that is larger than `amount`. */
+export const hasRoomForLarger = (amount: number, users: readonly Use[], whole?: Use): boolean =>
+  whole === undefined || users.reduce((rest, each) => rest - each.amount, whole.amount) > amount;
+
 /**
  * Returns the user that grew most and the largest one, each only if it accounts for a substantial part. `whole` is the
- * figure that they are named beside. It defaults to their sum.
+ * figure that they are named beside. It defaults to their sum. `hasUnmeasured` says that there are users without a figure.
  */
 export function topUsers<T extends Use>(
   users: readonly T[],
   whole?: Use,
+  hasUnmeasured = false,
 ): Record<'grown' | 'largest', T | undefined> {
   const sum = users.reduce((all, { amount }) => all + amount, 0);
   const total = Math.max(sum, whole?.amount ?? 0);
@@ -35,8 +40,10 @@ export function topUsers<T extends Use>(
     highest(users, ({ growth = 0 }) => growth),
     highest(users, ({ amount }) => amount),
   ];
+  const isUncertain = hasUnmeasured && hasRoomForLarger(largest?.amount ?? 0, users, whole);
   return {
     grown: (grown?.growth ?? 0) >= minGrowth ? grown : undefined,
-    largest: total > 0 && (largest?.amount ?? 0) >= SUBSTANTIAL_SHARE * total ? largest : undefined,
+    largest:
+      !isUncertain && total > 0 && (largest?.amount ?? 0) >= SUBSTANTIAL_SHARE * total ? largest : undefined,
   };
 }

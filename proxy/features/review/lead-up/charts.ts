@@ -1,7 +1,7 @@
 /** Chooses and reads the charts of an incident's subjects. */
 
 import type { Cluster } from '#core/cluster/cluster.ts';
-import { instanceId, instanceLabel } from '#core/domain/instances/instance.ts';
+import { instanceLabel } from '#core/domain/instances/instance.ts';
 import { type Metric, poolMetric } from '#core/domain/resources/metrics.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import type { Use } from '#core/domain/resources/top-user.ts';
@@ -18,10 +18,10 @@ import type {
   LeadUpResponse,
   TopInstance,
 } from '#core/wire/lead-up.ts';
-import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { ClusterSnapshot, PartState } from '#core/wire/snapshot.ts';
 import { type Capacity, readCapacity } from './capacity.ts';
 import { readFigures } from './figures.ts';
+import { hostedInstances } from './hosted-instances.ts';
 import { type IoFigure, ioColumnOf, sharpRiseOf } from './io.ts';
 import { type HostedUsage, READING_LAG_MS, topByCpu, topByMemory, topBySize } from './top-instances.ts';
 import { type Track, hasAllPeaks, readInstanceTrack, readMemberTrack } from './tracks.ts';
@@ -271,32 +271,32 @@ function wholeOf(
 
 async function readTopInstance(
   { metric }: ChartKind,
-  { name, member }: ProblemSubject,
+  subject: ProblemSubject,
   usage: Omit<HostedUsage, 'points'>,
   { cluster: { history }, snapshot, usageOn }: LeadUpContext,
 ): Promise<TopInstance | undefined> {
   if (metric === 'latency') return undefined;
-  const { lead } = usage;
+  const [{ lead }, { member }] = [usage, subject];
   const hosts = member === null ? snapshot.members.map(({ server_name }) => server_name) : [member];
   const points = (await Promise.all(hosts.map((host) => usageOn(host, lead)))).flat();
-  if (metric !== 'pool') return (metric === 'load' ? topByCpu : topByMemory)({ ...usage, points });
-  const sized = points.filter(({ sizeBytes }) => sizeBytes !== undefined);
-  if (sized.length === 0) return undefined;
-  const startMs = sized.reduce(
+  if (metric === 'load') return topByCpu({ ...usage, points });
+  const measured = points.filter((point) =>
+    metric === 'pool' ? point.sizeBytes !== undefined : point.memoryBytes !== null,
+  );
+  if (measured.length === 0) return undefined;
+  const startMs = measured.reduce(
     (min, { atMs, stepMs }) => Math.min(min, Math.max(lead.fromMs, atMs + stepMs)),
     lead.toMs,
   );
   const [first, last] = await Promise.all([
-    unwrap(member === null ? history.allInstances(startMs) : history.instances(member, startMs)),
+    unwrap(history.placement(startMs)),
     unwrap(history.placement(lead.toMs)),
   ]);
-  const earlier = first?.value && new Set(first.value.map(instanceId));
-  const listed: readonly MonitoredInstance[] = last.instances.value ?? [];
-  const inPool = new Set(listed.filter(({ placement }) => placement?.rootPool === name).map(instanceId));
-  return topBySize(
-    { ...usage, points: sized.filter((point) => inPool.has(instanceId(point))) },
-    (point) => earlier?.has(instanceId(point)) ?? true,
-  );
+  const lists = { startMs, earlier: first.instances.value, listed: last.instances.value ?? [] };
+  return (metric === 'pool' ? topBySize : topByMemory)({
+    ...usage,
+    ...hostedInstances(subject, measured, lists),
+  });
 }
 
 /** Every member reports the same usage for a shared pool. */

@@ -23,6 +23,10 @@ export type HostedUsage = {
   lead: Range;
   problems: readonly Problem[];
   whole?: Use | undefined;
+  /** Whether the instance was there from the beginning, even if its first figure is later. */
+  existed?: (point: UsagePoint) => boolean;
+  /** Whether there is an instance without any figure. */
+  hasUnmeasured?: boolean;
 };
 
 type Figure = { point: UsagePoint; value: number };
@@ -114,8 +118,8 @@ export function topByMemory(usage: HostedUsage): TopInstance | undefined {
   );
   // A peak after the outage hides what the instance used just before it, which can have been as much.
   const [{ grown, largest }, atMost] = [
-    topUsers(coursesOf(known, onsetMs), usage.whole),
-    topUsers(coursesOf(all, onsetMs), usage.whole),
+    topUsers(coursesOf(known, onsetMs, usage.existed), usage.whole, usage.hasUnmeasured),
+    topUsers(coursesOf(all, onsetMs, usage.existed), usage.whole, usage.hasUnmeasured),
   ];
   if (grown !== undefined && isSameInstance(grown.last, atMost.grown?.last))
     return describe('grew-most', grown.isNew ? { last: grown.last } : grown, basis, onsetMs);
@@ -124,19 +128,24 @@ export function topByMemory(usage: HostedUsage): TopInstance | undefined {
   return undefined;
 }
 
-/** Like `topByMemory`, for root disks. A size can first be read long after the instance `existed`. */
-export function topBySize(
-  usage: HostedUsage,
-  existed: (point: UsagePoint) => boolean,
-): TopInstance | undefined {
+/** Like `topByMemory`, for root disks. */
+export function topBySize(usage: HostedUsage): TopInstance | undefined {
   const onsetMs = usage.lead.toMs;
   const figures = pointsOf(usage).flatMap((point) =>
     point.sizeBytes === undefined ? [] : { point, value: point.sizeBytes },
   );
-  const { grown, largest } = topUsers(coursesOf(figures, onsetMs, existed), usage.whole);
-  if (grown !== undefined)
-    return describe('grew-most', grown.isNew ? { last: grown.last } : grown, 'mean', onsetMs);
-  return largest && describe('largest', { last: largest.last }, 'mean', onsetMs);
+  const { grown, largest } = topUsers(
+    coursesOf(figures, onsetMs, usage.existed),
+    usage.whole,
+    usage.hasUnmeasured,
+  );
+  const top = grown ?? largest;
+  if (top === undefined) return undefined;
+  const shown = grown === undefined || grown.isNew ? { last: top.last } : grown;
+  return {
+    ...describe(grown ? 'grew-most' : 'largest', shown, 'mean', onsetMs),
+    member: top.last.point.member,
+  };
 }
 
 /** Returns the instance that used the most CPU at the onset. */

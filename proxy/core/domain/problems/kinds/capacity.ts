@@ -5,7 +5,12 @@ import { isReadingFresh } from '#core/domain/freshness.ts';
 import { isEvacuatedByOperator } from '#core/domain/maintenance/maintenance.ts';
 import { hasNoRoute } from '#core/domain/members/member-status.ts';
 import { isZfsCache } from '#core/domain/resources/member-memory.ts';
-import { describeNamedUsers, nameUser, namedUserOf } from '#core/domain/resources/named-user.ts';
+import {
+  describeNamedUsers,
+  lacksFigures,
+  nameUser,
+  namedUserOf,
+} from '#core/domain/resources/named-user.ts';
 import { EXT4_RESERVE, REPLICAS_NOTE, countsReplicas, poolSpacesOf } from '#core/domain/resources/pools.ts';
 import { hasOwnLimits, memoryLimits, poolLimits } from '#core/domain/resources/thresholds.ts';
 import { memoryShare, percentOf, share } from '#core/domain/resources/usage.ts';
@@ -41,8 +46,10 @@ function withNamedUser(code: ReasonCode, finding: Finding, { snapshot, nowMs }: 
   const recorded = openRecordsOf(code, finding.subject, snapshot)[0]?.params ?? {};
   const uses = snapshot.usesOf?.(finding.subject);
   // After a start of Rollcall, the member can be read before its instances.
-  const unread = nowMs - snapshot.watchedSinceMs < GRACE_MS.unread ? namedUserOf(recorded) : {};
-  return { ...finding, params: { ...finding.params, ...(uses ? nameUser(uses, recorded) : unread) } };
+  const isStarting = nowMs - snapshot.watchedSinceMs < GRACE_MS.unread;
+  const isKept = isStarting && (!uses || lacksFigures(uses, recorded));
+  const named = isKept ? namedUserOf(recorded) : uses && nameUser(uses, recorded);
+  return { ...finding, params: { ...finding.params, ...named } };
 }
 
 const detailOf = ({ problems }: ProblemGroup, note?: string): string | undefined =>

@@ -21,6 +21,8 @@ const NAME_REM = 8.5;
 const HIGH_SHARE = 0.9;
 /** A member's tab opens this long after the onset, because its instances can show a rise later than the member. */
 const AFTERMATH_MS = 15 * MINUTE_MS;
+/** It covers the aftermath. A longer range can reach hourly means, which would not show the figure in the text. */
+const TAB_RANGE = '1h';
 
 /** Without a line, returns the stroke of a limit. */
 function strokeOf(line?: PlotLine): SVGProps<SVGPathElement> {
@@ -118,10 +120,11 @@ export const MissingPlot = ({ title, reason }: { title: string; reason: string }
 
 type TopInstanceNoteProps = { cluster: string; top: TopInstance; subject: ProblemSubject; bounds: Bounds };
 
-function TopInstanceNote({ cluster, top, subject: { kind, member }, bounds }: TopInstanceNoteProps) {
+export function TopInstanceNote({ cluster, top, subject, bounds }: TopInstanceNoteProps) {
   const paths = pagePaths(useDisplay(), top.atMs);
   const path = paths.instance(cluster, top.project, top.name);
-  const tab = kind === 'pool' ? 'storage' : 'usage';
+  const tab = subject.kind === 'pool' ? 'storage' : 'usage';
+  const member = subject.member ?? top.member ?? null;
   return (
     <p className="col-start-2 -col-end-1 wrap-anywhere">
       {RANK_LABELS[top.rank]}:{' '}
@@ -135,7 +138,7 @@ function TopInstanceNote({ cluster, top, subject: { kind, member }, bounds }: To
           <TextLink
             to={paths
               .at(Math.min(bounds.toMs, top.atMs + AFTERMATH_MS))
-              .member(cluster, member, tab, null, top.atMs)}
+              .member(cluster, member, tab, TAB_RANGE, top.atMs)}
             className="whitespace-nowrap"
           >
             Show {tab}
