@@ -117,7 +117,7 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
               label={link}
               value={value}
               age={age}
-              period={!age && <BreakdownLink chart={key} />}
+              period={!age && key !== 'latency' && <BreakdownLink chart={key} />}
               detail={<UntrustedText text={detail} />}
             >
               {chart && (
@@ -137,7 +137,7 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
             at={crosshair}
             onMove={setCrosshair}
             nowMs={nowMs}
-            link={<BreakdownLink chart={full.key} />}
+            link={full.key !== 'latency' && <BreakdownLink chart={full.key} />}
             empty={<EmptyChart chart={full.key} />}
           />
         </div>
@@ -147,11 +147,10 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
 }
 
 /** Links to the tab that breaks a figure down by instance. */
-function BreakdownLink({ chart }: { chart: ChartKey }) {
+function BreakdownLink({ chart }: { chart: Exclude<ChartKey, 'latency'> }) {
   const { cluster, member } = useMember();
   const paths = usePaths();
   const { search } = useLocation();
-  if (chart === 'latency') return null;
   const tab = chart === 'storage' ? 'storage' : 'usage';
   return (
     <TextLink
