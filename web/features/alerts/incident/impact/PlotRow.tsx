@@ -128,7 +128,7 @@ export function TopInstanceNote({ cluster, top, subject, bounds }: TopInstanceNo
   return (
     <p className="col-start-2 -col-end-1 wrap-anywhere">
       {RANK_LABELS[top.rank]}:{' '}
-      <TextLink to={path}>
+      <TextLink look="inline" to={path}>
         <UntrustedText text={qualifiedName(top)} />
       </TextLink>
       , <span className="whitespace-nowrap">{formatTopFigures(top)}</span>
@@ -136,6 +136,7 @@ export function TopInstanceNote({ cluster, top, subject, bounds }: TopInstanceNo
         <>
           {' · '}
           <TextLink
+            look="inline"
             to={paths
               .at(Math.min(bounds.toMs, top.atMs + AFTERMATH_MS))
               .member(cluster, member, tab, TAB_RANGE, top.atMs)}
