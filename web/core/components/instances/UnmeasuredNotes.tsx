@@ -14,7 +14,7 @@ type UnmeasuredNotesProps = {
 
 const NOTE = 'border-t border-line px-5 py-1.5 text-sm text-soft';
 
-/** Says what the storage does not measure. It goes below the table, so that no row moves when it appears. */
+/** Lists the figures that the storage does not measure. Rendered below the table, so that no row moves when it appears. */
 export function UnmeasuredNotes({ rows, columns, unsizedPools }: UnmeasuredNotesProps) {
   const hidden = FIGURE_NAMES.filter(
     (figure) => !columns.includes(figure) && rows.some((row) => isHiddenByZfs(row, figure)),

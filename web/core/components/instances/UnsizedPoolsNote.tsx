@@ -9,7 +9,7 @@ const NAMES = new Intl.ListFormat('en-US');
 
 type UnsizedPoolsNoteProps = { pools: readonly UnsizedPool[] | undefined; className?: string | undefined };
 
-/** Says which pools report no sizes, and what would enable them. */
+/** Lists the pools that report no sizes, and how to enable sizes. */
 export function UnsizedPoolsNote({ pools = [], className }: UnsizedPoolsNoteProps) {
   const names = [...new Set(pools.map(({ name }) => name))];
   if (names.length === 0) return null;

@@ -19,7 +19,7 @@ export function useAffectedRows(
     () => (scope ? rowsInScope(all, findings, scope, earlier) : all),
     [all, findings, scope, earlier],
   );
-  // A list that has not loaded says nothing about the rows.
+  // The rows are unknown until the list has loaded.
   if (scope !== null && all.length > 0) {
     const ids = rows.map(instanceId);
     const isHeld = earlier?.size === ids.length && ids.every((id) => earlier.has(id));
