@@ -50,6 +50,11 @@ export const LifecycleEvent = z.object({
   requestorName: z.exactOptional(z.string()),
   /** Set for an edit of an instance or a profile, if Rollcall has readings from before and after it. */
   edit: z.exactOptional(Edit),
+  /**
+   * Set on an `instance-updated` that Rollcall adds for a difference without an event from the server. The edit was
+   * made between `sinceMs` and `atMs`, and its author is unknown.
+   */
+  sinceMs: z.exactOptional(z.number()),
   /** The old instance name. Set only on `instance-renamed` events. */
   previousName: z.exactOptional(z.string()),
   /** The member that hosts the instance after the move. Set only on `instance-migrated` events. */

@@ -14,7 +14,13 @@ export type Settings = Readonly<Record<string, Setting>>;
 export const settingIn = (settings: Settings, key: string): Setting | undefined =>
   Object.hasOwn(settings, key) ? settings[key] : undefined;
 
-/** Keys with values come first. A device that was added or removed stands for its options. */
+/** Devices, profiles and limits decide whether an instance can run, so a shortened list must keep them. */
+function rankOf(difference: Difference): number {
+  const isDecisive = /^(?:profiles$|limits\.|[^\s.]+ )/.test(difference.key);
+  return isDecisive ? 0 : hasValues(difference) ? 1 : 2;
+}
+
+/** The most important come first. A device that was added or removed stands for its options. */
 export function differencesOf(earlier: Settings, later: Settings): Difference[] {
   const isInBoth = (key: string): boolean => Object.hasOwn(earlier, key) && Object.hasOwn(later, key);
   const differences = Object.entries({ ...earlier, ...later }).flatMap(([key, setting]): Difference[] => {
@@ -25,7 +31,7 @@ export function differencesOf(earlier: Settings, later: Settings): Difference[] 
     return [{ key, kind, ...(setting.isShown && values) }];
   });
   return differences.toSorted(
-    (a, b) => Number(hasValues(b)) - Number(hasValues(a)) || Number(a.key > b.key) - Number(a.key < b.key),
+    (a, b) => rankOf(a) - rankOf(b) || Number(a.key > b.key) - Number(a.key < b.key),
   );
 }
 
@@ -58,12 +64,12 @@ export function netDifferences(oldestFirst: readonly Difference[]): Difference[]
   });
 }
 
-function describeDifference(difference: Difference): string {
+export function describeDifference(difference: Difference): string {
   const { key, kind, before = 'unset', after = 'unset' } = difference;
   return hasValues(difference) ? `${key} ${before} → ${after}` : `${key} ${kind}`;
 }
 
-const MAX_DESCRIBED = 5;
+export const MAX_DESCRIBED = 5;
 
 /** Returns a phrase such as `limits.memory 1GiB → 64MiB, disk data removed`. */
 function describeDifferences({ differences, omitted = 0 }: Edit): string {

@@ -26,6 +26,7 @@ export const StoredEvent = z.object({
   requestor: z.nullable(z.object({ username: z.string(), protocol: z.string(), address: z.string() })),
   requestorName: z.exactOptional(z.string()),
   edit: z.exactOptional(StoredEdit),
+  sinceMs: z.exactOptional(z.number()),
   previousName: z.exactOptional(z.string()),
   movedTo: z.exactOptional(z.string()),
   maintenanceOf: z.exactOptional(z.string()),
