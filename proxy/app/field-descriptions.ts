@@ -193,6 +193,8 @@ export function registerFieldDescriptions(): void {
   describeFields(LifecycleEvent, {
     edit: 'What an edit of an instance or a profile changed. Only harmless keys have `before` and `after`.',
     requestorName: "The name of the requestor's certificate or identity, if Rollcall could look it up.",
+    sinceMs:
+      'Set on an `instance-updated` that Rollcall adds for a difference without a known author. The edit was made between `sinceMs` and `atMs`.',
   });
   describeFields(Instance, {
     lastKnown: 'The last observed status and its time. Set only if `status` is `Unknown` and there is one.',

@@ -174,6 +174,12 @@ export type ListQuery = {
   cursor?: string | undefined;
 };
 
+export type OccurrenceQuery = ListQuery & {
+  kinds?: readonly OccurrenceKind[] | undefined;
+  /** Lists only the events and comparisons that have `evidence`. */
+  onlyEditRecords?: boolean;
+};
+
 /** Newest first. */
 export type Page<T> = { items: T[]; next: string | null };
 
@@ -294,9 +300,8 @@ export type HistoryStore = {
   changes(
     query: ListQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): StoreResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;
-  occurrences(
-    query: ListQuery & { kinds?: readonly OccurrenceKind[] | undefined },
-  ): StoreResult<Page<Occurrence> & ParsedRows<Occurrence>>;
+  /** Edits are listed as they were recorded. `readJoinedEvents` returns them as they are shown. */
+  occurrences(query: OccurrenceQuery): StoreResult<Page<Occurrence> & ParsedRows<Occurrence>>;
   /**
    * Accounts for every event that `occurrences` would list on all pages from `cursor` on. It lists all actions, and those of
    * the newest `limit` events that a summary names or folds. It counts the others.

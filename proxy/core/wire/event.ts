@@ -51,7 +51,7 @@ export const LifecycleEvent = z.object({
   /** Set for an edit of an instance or a profile, if Rollcall has readings from before and after it. */
   edit: z.exactOptional(Edit),
   /**
-   * Set on an `instance-updated` that Rollcall adds for a difference without an event from the server. The edit was
+   * Set on an `instance-updated` that Rollcall adds for a difference that no event is known to explain. The edit was
    * made between `sinceMs` and `atMs`, and its author is unknown.
    */
   sinceMs: z.exactOptional(z.number()),

@@ -47,6 +47,8 @@ const DiskDevice = z.object({
 });
 export type DiskDevice = z.infer<typeof DiskDevice>;
 
+const SavedValues = z.record(z.string(), z.nullable(z.string()));
+
 /**
  * An instance as proxies store and share it. `placement` is omitted if its devices were never read, or if an
  * older version of Rollcall recorded it.
@@ -60,6 +62,8 @@ export const MonitoredInstance = z.extend(Instance, {
   snapshotPolicy: z.exactOptional(SnapshotPolicy),
   /** `volatile.uuid`, which survives a rename and a move. */
   uuid: optionalText,
+  /** Set only on an instance from history, to find the edits that were made while Rollcall was stopped. */
+  settings: z.exactOptional(z.object({ own: SavedValues, inherited: SavedValues })),
   /** Keyed digests of the `user.*` keys with their values. History omits them. */
   userDigests: optionalText,
   /** The values of the keys in `visibleUserKeys`. History omits them. */
@@ -74,6 +78,7 @@ export const withoutPlacement = ({
   macs: _macs,
   snapshotPolicy: _snapshotPolicy,
   uuid: _uuid,
+  settings: _settings,
   userDigests: _userDigests,
   userConfig: _userConfig,
   ...instance

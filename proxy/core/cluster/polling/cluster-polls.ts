@@ -295,7 +295,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       if (action.startsWith('warning-')) polls.warnings.refreshSoon();
       if (action === 'config-updated') placementPoll.refreshNow();
       // A profile can change the options of many instances, including whether they are watched.
-      if (action === 'profile-updated') polls.instances.refreshSoon();
+      if (action === 'profile-updated' || action === 'profile-renamed') polls.instances.refreshSoon();
       if (CHANGES_PLACEMENT.test(action)) placementPoll.refreshSoon();
       if (MOVES_INSTANCES.test(action)) refreshInstancesNow();
       // Events cannot update a list that has not been loaded, and a list in flight may predate the event.

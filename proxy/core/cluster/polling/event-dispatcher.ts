@@ -50,9 +50,9 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
   const { listPoll, clusterPolls, memberPolls, trustWatch } = deps;
   const now = clock.nowMs;
 
-  const onLifecycleEvent = (event: LifecycleEvent): void => {
+  const onLifecycleEvent = (event: LifecycleEvent, receivedAtMs: number): void => {
     const { action } = event;
-    publisher.addEvent(event);
+    publisher.addEvent(event, receivedAtMs);
     deps.onLifecycleEvent?.(event);
     if (action.startsWith('cluster-')) {
       listPoll.invalidateDetails();
@@ -79,9 +79,10 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
     isFiltered: () => (snapshot().trust.grant?.kind ?? 'identity') === 'identity',
     onFrame(raw) {
       deps.onFrame(raw);
-      const frame = toEvent(raw, now());
+      const receivedAtMs = now();
+      const frame = toEvent(raw, receivedAtMs);
       if (frame === null) return;
-      if (frame.type === 'lifecycle') onLifecycleEvent(withLocation(frame.event, snapshot()));
+      if (frame.type === 'lifecycle') onLifecycleEvent(withLocation(frame.event, snapshot()), receivedAtMs);
       else onOperation(withLocation(frame.operation, snapshot()));
       publisher.publishWithin(PUBLISH_DELAY_MS.event);
     },

@@ -49,6 +49,7 @@ import type { RotatedCertificate } from './certificate-rotation.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
 import { checkDatabaseAccess } from './database-checks.ts';
 import { startEventDispatcher } from './event-dispatcher.ts';
+import { sentAtMsOf } from './event-time.ts';
 import { warnOfInvalidIgnores } from './ignore-warnings.ts';
 import { createInstanceMonitor } from './instance-monitor.ts';
 import { createMemberListPoll } from './member-list-poll.ts';
@@ -132,15 +133,15 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const failures = createPollFailures(now);
   const shared = { client, costly, failures, endpoints, details, current, snapshot, clock, random, signal };
   const userNames = createUserNames({
-    async fetch(fingerprint) {
+    async fetch(id) {
       const [origin] = candidates();
       if (origin === undefined) return err({ kind: 'refused', message: 'no member responds' });
       const hasIdentities = extensions()?.has(IDENTITIES_EXTENSION) === true;
-      return fetchUserName(client, origin, { fingerprint, hasIdentities }, { deadlineMs: LOOKUP_MS, signal });
+      return fetchUserName(client, origin, { id, hasIdentities }, { deadlineMs: LOOKUP_MS, signal });
     },
-    onNamed(fingerprint, name) {
-      operations.name(fingerprint, name);
-      instanceMonitor.states.nameActor(requestorLabel(fingerprint), name);
+    onNamed(id, name) {
+      operations.name(id, name);
+      instanceMonitor.states.nameActor(requestorLabel(id), name);
     },
     clock,
   });
@@ -242,8 +243,13 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     attribute: maintenance.attribute,
     withName: userNames.withName,
     withAuthor: (event) => withUser(withRequestor(event, indexOperations(operations.all()))),
-    onPublish(published, received) {
-      deps.publish(published, received);
+    awaitsName: userNames.isPending,
+    sentAtMs(event, receivedAtMs) {
+      const member = snapshot().members.find(({ server_name }) => server_name === event.location);
+      return sentAtMsOf(event, receivedAtMs, member && monitor.clockOf(member.url));
+    },
+    onPublish(published, received, comparisons) {
+      deps.publish(published, [...received, ...comparisons]);
       availabilityPoll.onPublish(published, received);
       clusterPolls.onPublish(published);
       checkAccess(published);

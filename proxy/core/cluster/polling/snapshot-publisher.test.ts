@@ -21,6 +21,8 @@ it.each([
     attribute: (event) => event,
     withName: (event) => event,
     withAuthor: (event) => event,
+    awaitsName: () => false,
+    sentAtMs: (_event, receivedAtMs) => receivedAtMs,
     onPublish() {
       publishedAtMs.push(timers.nowMs() - NOW_MS);
       busyMs += takesMs;

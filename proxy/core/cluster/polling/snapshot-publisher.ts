@@ -2,7 +2,8 @@
 
 import { MAX_EVENTS } from '#core/domain/activity/limits.ts';
 import { isFinal } from '#core/domain/activity/operation.ts';
-import { isEdit } from '#core/domain/edits/attribution.ts';
+import { PROFILE_RENAMED, isEdit } from '#core/domain/edits/edit-events.ts';
+import type { Comparison, EditRecord } from '#core/domain/edits/evidence.ts';
 import { staleAfterMs } from '#core/domain/freshness.ts';
 import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
 import { indexOperations, mayStop } from '#core/domain/instances/instance-requests.ts';
@@ -10,7 +11,7 @@ import { type Clock, isWithin } from '#core/util/clock.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { ClusterSnapshot, Member, Probe } from '#core/wire/snapshot.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
-import { createEditBuffer } from '../state/edit-buffer.ts';
+import { createEditRecorder } from '../state/edit-recorder.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createMoveBuffer } from '../state/move-buffer.ts';
 import { createProbeDelay } from './probe-delay.ts';
@@ -54,7 +55,15 @@ export type SnapshotPublisherDeps = {
   withName(event: LifecycleEvent): LifecycleEvent;
   /** Called once for each edit, oldest first. It also finds the user in the operation. */
   withAuthor(event: LifecycleEvent): LifecycleEvent;
-  onPublish(snapshot: ObservedSnapshot, events: readonly LifecycleEvent[]): void;
+  /** Whether the lookup of the user's name is under way. A stored event cannot get it afterward. */
+  awaitsName(event: LifecycleEvent): boolean;
+  /** Converts the time of an event to Rollcall's clock. */
+  sentAtMs(event: LifecycleEvent, receivedAtMs: number): number;
+  onPublish(
+    snapshot: ObservedSnapshot,
+    events: readonly LifecycleEvent[],
+    comparisons: readonly Comparison[],
+  ): void;
   clock: Clock;
   signal: AbortSignal;
 };
@@ -63,7 +72,7 @@ export type SnapshotPublisher = {
   /** Applies `step` to the unpublished snapshot and schedules a publish. */
   update(step: (before: ClusterSnapshot) => ClusterSnapshot, delayMs?: number): void;
   /** Queues an event for the next publish. */
-  addEvent(event: LifecycleEvent): void;
+  addEvent(event: LifecycleEvent, receivedAtMs?: number): void;
   /** Delays publishing a member's new probe state until the member list shows the cause of the change. */
   delayProbeChange(member: Member, before: Probe): void;
   publish(): void;
@@ -71,10 +80,12 @@ export type SnapshotPublisher = {
   publishWithin(ms: number): void;
   /** Publishes unless a snapshot has been published since the previous call. */
   publishIfIdle(): void;
-  /** Publishes the edits that are still waiting for a reading. Call it before the signal is aborted. */
+  /** Publishes what is known of edits. Call it before the signal is aborted. */
   flush(): void;
   stop(): void;
 };
+
+const changesSettings = (event: LifecycleEvent): boolean => isEdit(event) || event.action === PROFILE_RENAMED;
 
 export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPublisher {
   const { current, details, clock, signal } = deps;
@@ -83,8 +94,19 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
   const moves = createMoveBuffer(
     (instance) => !indexOperations(current.get().operations.filter(mayStop))(instance).every(isFinal),
   );
-  const edits = createEditBuffer(details.instances);
+  const edits = createEditRecorder({
+    instances: details.instances,
+    listeningSinceMs() {
+      const { status, observedAtMs } = current.get().rings.events;
+      return status === 'ok' ? observedAtMs : null;
+    },
+  });
   let pendingEvents: LifecycleEvent[] = [];
+  /** Unlike `pendingEvents`, these have no limit: the edit of a profile sends one for each of its instances. */
+  const pendingEdits: EditRecord[] = [];
+  let unnamedEdits: LifecycleEvent[] = [];
+  let comparisons: Comparison[] = [];
+  let isEnding = false;
   let cancelTimer = (): void => {};
   let dueAtMs = Number.POSITIVE_INFINITY;
   let hasPublished = false;
@@ -101,22 +123,24 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       deps.observe.reduce<ObservedSnapshot>((result, pass) => pass(result, pendingEvents), current.get()),
     );
     const snapshot = deps.conclude(probeDelay.apply(current.get()), pendingEvents);
-    const edited = edits.release(now(), deps.withAuthor);
+    const authored = [...unnamedEdits.map(deps.withName), ...pendingEdits.splice(0).map(deps.withAuthor)];
+    unnamedEdits = isEnding ? [] : authored.filter(deps.awaitsName);
+    const named = authored.filter((event) => isEnding || !deps.awaitsName(event));
     const events = moves.pass(
-      [...edited, ...pendingEvents.filter((event) => !isEdit(event))].map(deps.attribute),
+      [...named, ...pendingEvents.filter((event) => !changesSettings(event))].map(deps.attribute),
       details.instances.list(),
       now(),
       details.instances.readAtMs,
     );
     pendingEvents = [];
-    deps.onPublish(snapshot, events);
+    deps.onPublish(snapshot, events, [...comparisons.splice(0), ...edits.compare(now())]);
     details.record(snapshot);
     cooldown = {
       fromMs: now(),
       ms: Math.min(COOLDOWN_FACTOR * (now() - startedAtMs), PUBLISH_DELAY_MS.routine),
     };
 
-    if (!edits.isEmpty()) publishWithin(PUBLISH_DELAY_MS.probe);
+    if (unnamedEdits.length > 0) publishWithin(PUBLISH_DELAY_MS.probe);
 
     // Browsers detect a stale member list on their own. Publish a snapshot at the time the list becomes
     // stale, so that history matches what they show.
@@ -146,8 +170,9 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       if (after.parts.members !== before.parts.members) probeDelay.clear();
       publishWithin(Math.ceil((now() + delayMs) / GRID_MS) * GRID_MS - now());
     },
-    addEvent(event) {
-      if (isEdit(event)) edits.add(event, now());
+    addEvent(event, receivedAtMs = now()) {
+      if (changesSettings(event))
+        pendingEdits.push(edits.add(event, deps.sentAtMs(event, receivedAtMs), receivedAtMs));
       pendingEvents = [...pendingEvents, event].slice(-MAX_EVENTS);
     },
     delayProbeChange: (member, before) => probeDelay.add(member, before, current.get()),
@@ -158,8 +183,9 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       hasPublished = false;
     },
     flush() {
-      edits.close();
-      while (!edits.isEmpty() && !signal.aborted) publish();
+      isEnding = true;
+      comparisons = edits.compare(now());
+      if (pendingEdits.length + unnamedEdits.length + comparisons.length > 0) publish();
     },
     stop: () => cancelTimer(),
   };

@@ -45,3 +45,13 @@ it('looks up neither a member nor a user who has a name', async () => {
   await Promise.all([nameOf('cluster'), nameOf('oidc', 'ana@example.org')]);
   expect(fetch).not.toHaveBeenCalled();
 });
+
+it('looks up the UUID of a bearer identity, and reports the lookup until it ends', async () => {
+  const { names } = start(ok('terraform'));
+  const requestor = { username: '810b064c-38f2-4a2f-981a-550e032d1838', protocol: 'bearer', address: '' };
+  const event = lifecycle(1, { requestor });
+  names.withName(event);
+  expect(names.isPending(event)).toBe(true);
+  await expect.poll(() => names.isPending(event)).toBe(false);
+  expect(names.withName(event).requestorName).toBe('terraform');
+});

@@ -1,6 +1,6 @@
-/** Remembers the names of the users behind events and operations. Nothing waits for a lookup. */
+/** Remembers the names of the users behind events and operations. Detection never waits for a lookup. */
 
-import { isFingerprint } from '#core/domain/activity/operator.ts';
+import { isBearerId, isFingerprint } from '#core/domain/activity/operator.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import { type Clock, isWithin } from '#core/util/clock.ts';
 import type { Result } from '#core/util/result.ts';
@@ -17,8 +17,8 @@ type Lookup =
   | { state: 'done'; name: string | null };
 
 export type UserNamesDeps = {
-  fetch(fingerprint: string): Promise<Result<string | null, Failure>>;
-  onNamed(fingerprint: string, name: string): void;
+  fetch(id: string): Promise<Result<string | null, Failure>>;
+  onNamed(id: string, name: string): void;
   clock: Clock;
 };
 
@@ -26,21 +26,23 @@ export type UserNames = {
   /** Starts a lookup if the user is new. */
   nameOf(username: string): string | undefined;
   withName(event: LifecycleEvent): LifecycleEvent;
+  /** Whether the lookup of the event's user is under way. */
+  isPending(event: LifecycleEvent): boolean;
   onEvent(event: LifecycleEvent): void;
 };
 
 export function createUserNames({ fetch, onNamed, clock }: UserNamesDeps): UserNames {
   const lookups = new Map<string, Lookup>();
 
-  const lookUp = async (fingerprint: string): Promise<void> => {
+  const lookUp = async (id: string): Promise<void> => {
     if (lookups.size >= MAX_USERS) lookups.clear();
-    lookups.set(fingerprint, { state: 'pending' });
-    const result = await fetch(fingerprint);
+    lookups.set(id, { state: 'pending' });
+    const result = await fetch(id);
     lookups.set(
-      fingerprint,
+      id,
       result.ok ? { state: 'done', name: result.value } : { state: 'failed', atMs: clock.nowMs() },
     );
-    if (result.ok && result.value !== null) onNamed(fingerprint, result.value);
+    if (result.ok && result.value !== null) onNamed(id, result.value);
   };
 
   const nameOf = (username: string): string | undefined => {
@@ -48,7 +50,7 @@ export function createUserNames({ fetch, onNamed, clock }: UserNamesDeps): UserN
     if (lookup?.state === 'done') return lookup.name ?? undefined;
     const isDue =
       lookup === undefined || (lookup.state === 'failed' && !isWithin(clock, lookup.atMs, RETRY_MS));
-    if (isDue && isFingerprint(username)) void lookUp(username);
+    if (isDue && (isFingerprint(username) || isBearerId(username))) void lookUp(username);
     return undefined;
   };
 
@@ -60,6 +62,7 @@ export function createUserNames({ fetch, onNamed, clock }: UserNamesDeps): UserN
         requestor === null || requestor.protocol === 'cluster' ? undefined : nameOf(requestor.username);
       return name === undefined ? event : { ...event, requestorName: name };
     },
+    isPending: ({ requestor }) => requestor !== null && lookups.get(requestor.username)?.state === 'pending',
     onEvent({ action, subject }) {
       if (CHANGES_USER.test(action)) lookups.delete(subject);
     },

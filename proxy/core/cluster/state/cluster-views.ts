@@ -3,13 +3,14 @@
  */
 
 import { type TimedVerdict, timedVerdictOf } from '#core/domain/activity/diff.ts';
-import { MAX_CHANGES, MAX_EVENTS } from '#core/domain/activity/limits.ts';
+import { MAX_CHANGES } from '#core/domain/activity/limits.ts';
 import { deltaOf } from '#core/domain/delta.ts';
+import type { ObservedEvent } from '#core/domain/edits/evidence.ts';
 import { flappingOf } from '#core/domain/problems/flapping.ts';
 import type { ClusterView, Delta } from '#core/wire/delta.ts';
-import type { LifecycleEvent, RecordedEvent } from '#core/wire/event.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { judge } from '../conclude.ts';
+import { type RecentEvents, isRevised, withEvents } from './recent-events.ts';
 
 /**
  * Receives each new view and its delta. If `isContiguous` is false, the delta does not follow the previous
@@ -40,8 +41,11 @@ export type ClusterViews = {
   baseline(key: string): ClusterSnapshot;
   countMembers(): number;
   countClusters(): number;
-  /** Publishes a snapshot with the events received since the previous one, oldest first. */
-  publish(snapshot: ClusterSnapshot, events?: readonly LifecycleEvent[]): { view: ClusterView; delta: Delta };
+  /**
+   * Publishes a snapshot with the events received since the previous one, oldest first. The returned
+   * delta is for the history, and has these events as they were observed.
+   */
+  publish(snapshot: ClusterSnapshot, events?: readonly ObservedEvent[]): { view: ClusterView; delta: Delta };
   /** Ensures that new changes get higher IDs than those stored by other proxies. */
   numberFrom(lastChangeId: number): void;
   /** Replaces the stored timestamps with the corrected ones in `snapshot` after the system clock jumped. */
@@ -65,6 +69,7 @@ type ViewEntry = {
   /** The snapshot from which the problem tracker continues. It differs from the view's after a clock jump. */
   tracked: ClusterSnapshot;
   judged: TimedVerdict | null;
+  evidence: RecentEvents['evidence'];
 };
 
 /** New changes get IDs above `lastChangeId`. New events get IDs above the highest one loaded from history. */
@@ -90,10 +95,15 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
       view,
       tracked: snapshot,
       judged: judged ?? timedVerdictOf(snapshot),
+      evidence: [],
     };
   };
-  const notify: ViewListener = (...args) => {
-    for (const listener of listeners.keys()) listener(...args);
+  const notify = (before: ClusterView, view: ClusterView, delta: Delta, isContiguous: boolean): void => {
+    const { key } = view.snapshot.cluster;
+    for (const listener of listeners.keys()) listener(key, view, delta, isContiguous);
+    // A delta can only add events, so the whole view follows it.
+    if (isContiguous && isRevised(before.events, view.events))
+      for (const listener of listeners.keys()) listener(key, view, deltaOf(view, view), false);
   };
 
   return {
@@ -119,7 +129,7 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
       eventId = Math.max(eventId, view.events[0]?.id ?? 0);
       clusters.set(key, { ...known, view, shown: undefined, tracked: incoming.snapshot });
       const isContinuation = follows(before.changes, view.changes) && follows(before.events, view.events);
-      notify(key, view, deltaOf(before, view), isContinuation && known.shown === undefined);
+      notify(before, view, deltaOf(before, view), isContinuation && known.shown === undefined);
     },
     countMembers: () => [...sizes.values()].reduce((sum, size) => sum + size, 0),
     countClusters: () => sizes.size,
@@ -129,18 +139,19 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
     },
     publish(incoming, events = []) {
       const { key } = incoming.cluster;
-      const { view: before, shown, judged: was, tracked } = entryOf(key);
+      const { view: before, shown, judged: was, tracked, evidence } = entryOf(key);
       sizes.set(key, incoming.members.length);
       const judged = judge({ snapshot: before.snapshot, tracked, verdict: was }, incoming);
       const { snapshot, verdict: is } = judged;
       const found = judged.changes.map((change) => ({ ...change, id: ++changeId }));
-      const newEvents = events.map((event): RecordedEvent => ({ ...event, id: ++eventId }));
+      const newEvents = events.map((event) => ({ ...event, id: ++eventId }));
+      const recent = withEvents({ shown: before.events, evidence }, newEvents, snapshot.observedAtMs);
       const changes = newestFirst(found, before.changes, MAX_CHANGES);
       const view: ClusterView = {
         seq: before.seq + 1,
         snapshot,
         changes,
-        events: newestFirst(newEvents, before.events, MAX_EVENTS),
+        events: recent.shown,
         flapping: flappingOf(snapshot, changes, snapshot.observedAtMs),
       };
       const isWaiting = shown !== undefined && snapshot.parts.members.status === 'pending';
@@ -149,10 +160,11 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
         shown: isWaiting ? shown : undefined,
         tracked: snapshot,
         judged: is ?? was,
+        evidence: recent.evidence,
       });
       const delta = deltaOf(before, view);
-      if (!isWaiting) notify(key, view, delta, shown === undefined);
-      return { view, delta };
+      if (!isWaiting) notify(before, view, delta, shown === undefined);
+      return { view, delta: { ...delta, events: newEvents.toReversed() } };
     },
     numberFrom(last) {
       changeId = Math.max(changeId, last);

@@ -79,9 +79,11 @@ const shortName = (name: string): string => (isFingerprint(name) ? shortFingerpr
 
 export const hasNoEffect = ({ edit }: LifecycleEvent): boolean => edit?.differences.length === 0;
 
-/** Some servers also report an edit of a network that they reject, and Rollcall cannot read its values. */
+/** Servers also report an edit of a network or a profile that they reject. */
 const mayHaveNoEffect = (event: LifecycleEvent): boolean =>
-  hasNoEffect(event) || event.action === 'network-updated';
+  hasNoEffect(event) ||
+  event.action === 'network-updated' ||
+  (event.action === 'profile-updated' && event.edit === undefined);
 
 export function parseAction(event: LifecycleEvent): { verb: string; noun: string } | null {
   const [, type, verb] =

@@ -34,6 +34,10 @@ export function withOperator(
 
 export const isFingerprint = (name: string): boolean => /^[0-9a-f]{64}$/.test(name);
 
+/** LXD identifies the holder of a bearer token by the UUID of its identity. */
+export const isBearerId = (name: string): boolean =>
+  /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(name);
+
 /** The server identifies a TLS client only by the fingerprint of its certificate. */
 export const requestorLabel = (username: string, name?: string): string =>
   name ?? (isFingerprint(username) ? `certificate ${shortFingerprint(username)}` : username);

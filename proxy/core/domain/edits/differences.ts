@@ -4,28 +4,34 @@ import type { Difference, Edit } from '#core/wire/event.ts';
 import type { Instance } from '#core/wire/instance.ts';
 
 /**
- * One key of a reading. Unless `isShown`, `value` serves only for the comparison. `partOf` is the key of the device
- * to which an option belongs.
+ * One key of a reading: a configuration key, a device such as `disk data`, or an option such as `disk data path`. Unless
+ * `isShown`, `value` serves only for the comparison.
  */
-export type Setting = { value: string; isShown: boolean; isInherited?: boolean | undefined; partOf?: string };
+export type Setting = { value: string; isShown: boolean; isInherited?: boolean | undefined };
 export type Settings = Readonly<Record<string, Setting>>;
 
 /** A key from a cluster can be `constructor`. */
-export const settingIn = (settings: Settings, key: string): Setting | undefined =>
+const settingIn = (settings: Settings, key: string): Setting | undefined =>
   Object.hasOwn(settings, key) ? settings[key] : undefined;
+
+/** A configuration key has a dot in its first word, or no second one. */
+const isOfDevice = (key: string): boolean => /^[^\s.]+ /.test(key);
+/** Such a device only hides an inherited one. */
+const isMask = (key: string): boolean => key.startsWith('none ');
 
 /** Devices, profiles and limits decide whether an instance can run, so a shortened list must keep them. */
 function rankOf(difference: Difference): number {
-  const isDecisive = /^(?:profiles$|limits\.|[^\s.]+ )/.test(difference.key);
+  const isDecisive = isOfDevice(difference.key) || /^(?:profiles$|limits\.)/.test(difference.key);
   return isDecisive ? 0 : hasValues(difference) ? 1 : 2;
 }
 
 /** The most important come first. A device that was added or removed stands for its options. */
 export function differencesOf(earlier: Settings, later: Settings): Difference[] {
-  const isInBoth = (key: string): boolean => Object.hasOwn(earlier, key) && Object.hasOwn(later, key);
+  const isOfOneReading = (device: string): boolean =>
+    isOfDevice(device) && Object.hasOwn(earlier, device) !== Object.hasOwn(later, device);
   const differences = Object.entries({ ...earlier, ...later }).flatMap(([key, setting]): Difference[] => {
     const [before, after] = [settingIn(earlier, key)?.value, settingIn(later, key)?.value];
-    if (before === after || (setting.partOf !== undefined && !isInBoth(setting.partOf))) return [];
+    if (before === after || isMask(key) || isOfOneReading(key.replace(/ [^ ]+$/, ''))) return [];
     const kind = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
     const values = { ...(before !== undefined && { before }), ...(after !== undefined && { after }) };
     return [{ key, kind, ...(setting.isShown && values) }];
@@ -33,6 +39,26 @@ export function differencesOf(earlier: Settings, later: Settings): Difference[] 
   return differences.toSorted(
     (a, b) => rankOf(a) - rankOf(b) || Number(a.key > b.key) - Number(a.key < b.key),
   );
+}
+
+const withoutType = (key: string): string => `${key.slice(key.indexOf(' '))} `;
+
+/** Separates the differences that only the edit of a profile can have made. */
+export function differencesByOrigin(
+  earlier: Settings,
+  later: Settings,
+): Record<'own' | 'inherited', Difference[]> {
+  const all = differencesOf(earlier, later);
+  // With another list of profiles, the inherited keys change through the instance's own edit.
+  if (all.some(({ key }) => key === 'profiles')) return { own: all, inherited: [] };
+  const ownKeys = [earlier, later].flatMap((settings) =>
+    Object.keys(settings).filter((key) => settings[key]?.isInherited === false),
+  );
+  // An instance's device replaces the inherited one of that name, whatever its type.
+  const ownDevices = ownKeys.filter(isOfDevice).map(withoutType);
+  const isOwn = ({ key }: Difference): boolean =>
+    isOfDevice(key) ? ownDevices.some((name) => withoutType(key).startsWith(name)) : ownKeys.includes(key);
+  return { own: all.filter(isOwn), inherited: all.filter((each) => !isOwn(each)) };
 }
 
 const hasValues = ({ before, after }: Difference): boolean => (before ?? after) !== undefined;

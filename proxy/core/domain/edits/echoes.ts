@@ -3,22 +3,20 @@
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import { actorOf } from '../activity/operator.ts';
 import { jsonEqual } from '../members/same-listing.ts';
-import { MINUTE_MS } from '../time.ts';
-import { EVENT_LAG_MS, PROFILE_UPDATED } from './attribution.ts';
+import { EVENT_LAG_MS, PROFILE_EDIT_MS, PROFILE_UPDATED } from './edit-events.ts';
 
-/** The members apply a profile to one instance after another. */
-const PROFILE_EDIT_MS = 2 * MINUTE_MS;
 /** Before LXD 6 and Incus 7, each member sends these. */
 const FROM_EACH_MEMBER: ReadonlySet<string> = new Set(['network-updated', 'storage-pool-updated']);
 
 export function withoutEchoes<E extends LifecycleEvent>(events: readonly E[]): E[] {
   const profiles = events.filter(({ action }) => action === PROFILE_UPDATED);
   const repeatable = events.filter(({ action }) => FROM_EACH_MEMBER.has(action));
-  const isToldByProfile = ({ edit, atMs }: E): boolean =>
+  const isToldByProfile = ({ edit, atMs, sinceMs = atMs }: E): boolean =>
     edit?.inherited === true &&
     profiles.some(
       (profile) =>
-        Math.abs(profile.atMs - atMs) <= PROFILE_EDIT_MS &&
+        profile.atMs >= sinceMs - PROFILE_EDIT_MS &&
+        profile.atMs <= atMs + PROFILE_EDIT_MS &&
         edit.differences.every((own) => profile.edit?.differences.some((each) => jsonEqual(each, own))),
     );
   const isRepeated = (event: E): boolean => {

@@ -20,6 +20,7 @@ import { decodeFacts } from './decode.ts';
 import { downInstancesOf } from './down-instances.ts';
 import { type NamedPeriod, namedPeriods, readInstanceNames, readLastNames } from './instance-names.ts';
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
+import { readJoinedEvents } from './joined-events.ts';
 import { lastSeenAt } from './last-seen.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf, wasRunning } from './past-usage.ts';
 import { instancesAt } from './rehydrate.ts';
@@ -114,7 +115,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     const found: RecordedEvent[] = [];
     let cursor: string | undefined;
     for (let pages = 0; pages < EVENT_PAGES.max; pages += 1) {
-      const page = await unwrap(store.occurrences({ ...query, cursor }));
+      const page = await readJoinedEvents(store, { ...query, cursor });
       unreadable.push(...page.unreadable);
       for (const event of page.items.flatMap((item) => eventOf(item) ?? [])) {
         const subject = instanceOf(event);

@@ -32,6 +32,7 @@ import { readUsageBreakdown } from './breakdown/usage.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
 import { incidentsDuring } from './incidents.ts';
 import { createInstanceReader } from './instance-reader.ts';
+import { readJoinedEvents } from './joined-events.ts';
 import { lastSeenAt } from './last-seen.ts';
 import { readRenames, readFollowedSamples } from './member-names.ts';
 import { reconstructOperations } from './past-operations.ts';
@@ -135,6 +136,9 @@ export function createHistoryReader({
   const readingsAt = async (atMs: number, member?: string) =>
     readingsOf(await unwrap(store.samplesAt(cluster, atMs, MAX_SAMPLE_AGE_MS, member)));
 
+  const joinedEvents: HistoryStore['occurrences'] = (query) =>
+    catchStoreErrors(() => readJoinedEvents(store, query));
+
   const listsAt = async (
     atMs: number,
     unreadable: UnreadableRow[],
@@ -142,7 +146,7 @@ export function createHistoryReader({
     const query = { cluster, fromMs: 0, toMs: atMs + 1 };
     const [changes, events] = await Promise.all([
       itemsOf(store.changes({ ...query, limit: MAX_CHANGES }), unreadable),
-      itemsOf(store.occurrences({ ...query, kinds: ['lifecycle'], limit: MAX_EVENTS }), unreadable),
+      itemsOf(joinedEvents({ ...query, kinds: ['lifecycle'], limit: MAX_EVENTS }), unreadable),
     ]);
     const listed = events.flatMap(eventOf);
     return { changes, events: listed.map(await readStoredEdits(store, cluster, listed)) };
@@ -262,7 +266,7 @@ export function createHistoryReader({
     ...createInstanceReader({ store, cluster, read, trailingGap, now }),
     changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
     async occurrences({ withEdits = false, ...query }) {
-      const page = await reportUnreadable(store.occurrences({ cluster, ...query }));
+      const page = await reportUnreadable(joinedEvents({ cluster, ...query }));
       if (!page.ok || !withEdits) return page;
       return catchStoreErrors(async () => {
         const events = page.value.items.flatMap((each) => (each.kind === 'lifecycle' ? each.event : []));

@@ -1,18 +1,10 @@
-/**
- * Adds the changed limits to edits that were stored without their differences. Releases before 1.7 stored none, and
- * an instance can be read too late for its event.
- */
+/** Adds the changed limits to edits that releases before 1.7 stored, which have no differences. */
 
-import {
-  PROFILE_UPDATED,
-  type ReadingPair,
-  attributeEdits,
-  isEdit,
-  usesProfile,
-} from '#core/domain/edits/attribution.ts';
-import { storedSettingsOf } from '#core/domain/edits/differences.ts';
+import { differencesByOrigin, storedSettingsOf } from '#core/domain/edits/differences.ts';
+import { PROFILE_UPDATED, isEdit, usesProfile } from '#core/domain/edits/edit-events.ts';
+import { type Comparison, comparisonsOf, subjectIdOf } from '#core/domain/edits/evidence.ts';
+import { joinEdits } from '#core/domain/edits/join.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
-import { instanceId } from '#core/domain/instances/instance.ts';
 import { SECOND_MS } from '#core/domain/time.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import { instanceKind, instanceName } from '../facts.ts';
@@ -36,12 +28,15 @@ function burstsOf(events: readonly LifecycleEvent[]): LifecycleEvent[][] {
   return bursts;
 }
 
-async function readPairs(
+/** These releases did not record whether they had missed events. */
+const evidenceAt = (atMs: number): Comparison['evidence'] => ({ atMs, listeningSinceMs: 0 });
+
+async function readComparisons(
   store: HistoryStore,
   cluster: string,
   own: readonly LifecycleEvent[],
   profiles: readonly LifecycleEvent[],
-): Promise<ReadingPair[]> {
+): Promise<Comparison[]> {
   const [first, last] = [own[0], own.at(-1)];
   const ref = first && instanceOf(first);
   if (!ref || !last || first.location === null) return [];
@@ -52,16 +47,19 @@ async function readPairs(
     fromMs,
     instance: InstanceFact.safeParse(value).data,
   }));
-  return versions.flatMap(({ fromMs, instance }, index): ReadingPair[] => {
-    const previous = versions[index - 1]?.instance;
-    if (!instance || previous?.createdAtMs !== instance.createdAtMs) return [];
+  return versions.flatMap(({ fromMs, instance }, index): Comparison[] => {
+    const { instance: previous, fromMs: sinceMs = fromMs } = versions[index - 1] ?? {};
+    // An instance with settings was stored by a release that records its own comparisons.
+    if (!instance || instance.settings || previous?.createdAtMs !== instance.createdAtMs) return [];
     // The history does not say which keys are inherited.
     const isInherited = profiles.some((event) => usesProfile(instance, event));
-    const [earlier, later] = [
+    const differences = differencesByOrigin(
       storedSettingsOf(previous, isInherited),
       storedSettingsOf(instance, isInherited),
-    ];
-    return [{ instance, earlier, later, readAtMs: fromMs, seenAtMs: fromMs }];
+    );
+    const times = { sinceMs: sinceMs, atMs: fromMs, evidence: evidenceAt(fromMs) };
+    // Only some keys are stored, so equal readings do not show that nothing changed.
+    return comparisonsOf(instance, differences, times).filter(({ edit }) => edit !== undefined);
   });
 }
 
@@ -80,16 +78,16 @@ export async function readStoredEdits(
     const profiles = burst.filter(({ action }) => action === PROFILE_UPDATED);
     const byInstance = Map.groupBy(
       burst.filter((event) => !profiles.includes(event)),
-      ({ project, source }) => `${project} ${source}`,
+      subjectIdOf,
     );
     const wanted = [...byInstance.values()].slice(0, MAX_QUERIES - queries);
     queries += wanted.length;
-    const pairs = (await Promise.all(wanted.map((own) => readPairs(store, cluster, own, profiles)))).flat();
-    const instanceNamed = (id: string) => pairs.find(({ instance }) => instanceId(instance) === id)?.instance;
-    // Only some keys are stored, so equal readings do not show that nothing changed.
-    const received = burst.map((event) => ({ event, receivedAtMs: event.atMs, isRead: false }));
-    const attributed = attributeEdits(received, pairs, instanceNamed, false);
-    for (const [index, event] of burst.entries()) edits.set(event, attributed[index]?.edit);
+    const comparisons = await Promise.all(
+      wanted.map((own) => readComparisons(store, cluster, own, profiles)),
+    );
+    const records = new Map(burst.map((event) => [event, { ...event, evidence: evidenceAt(event.atMs) }]));
+    const joined = joinEdits([...records.values(), ...comparisons.flat()]);
+    for (const [event, record] of records) edits.set(event, joined.shown(record)?.edit);
   }
   return (event) => {
     const edit = edits.get(event);

@@ -9,8 +9,10 @@ import { NO_METRICS } from '#core/wire/member-metrics.ts';
 import type { ClusterSnapshot, Probe } from '#core/wire/snapshot.ts';
 import { VERDICT_LANE } from '../facts.ts';
 import { decodeFacts } from '../read/decode.ts';
+import { readJoinedEvents } from '../read/joined-events.ts';
 import { readingsOf } from '../read/readings.ts';
 import { snapshotAt } from '../read/rehydrate.ts';
+import { catchStoreErrors } from '../read/store-reads.ts';
 import type { HistoryStore, Sample } from '../store.ts';
 import { VerdictLane } from '../stored/lanes.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
@@ -56,7 +58,7 @@ export async function readSavedState(
   const [resumeState, changes, events] = await Promise.all([
     readResumeState(store, cluster),
     store.changes({ ...allTime, limit: MAX_CHANGES }),
-    store.occurrences({ ...allTime, kinds: ['lifecycle'], limit: MAX_EVENTS }),
+    catchStoreErrors(() => readJoinedEvents(store, { ...allTime, kinds: ['lifecycle'], limit: MAX_EVENTS })),
   ]);
   if (!resumeState.ok) return undefined;
   const lastMs = resumeState.value?.last.atMs ?? 0;

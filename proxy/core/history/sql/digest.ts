@@ -11,17 +11,21 @@ import type { Sql } from './tables.ts';
 type Condition = RawBuilder<SqlBool>;
 type Part = { rows: OccurrenceRow[]; counts: EventCount[] };
 
+/** Rollcall's own comparisons of readings are stored among the server's events, but do not count as events. */
+const IS_COMPARISON: Condition = sql`(kind = 'lifecycle' and body like '%"sinceMs":%')`;
+
 /**
  * SQLite and PostgreSQL share no JSON function, so this matches the serialized body. Text from a cluster
  * cannot imitate a key, because its quotes are escaped. LXD 5.0 ends a move by renaming a temporary copy.
  */
-const CATEGORY = sql<EventCategory>`case
+const CATEGORY = sql<EventCategory | 'comparison'>`case
   when kind = 'action' then 'action'
   when kind = 'warning' and body like '%"phase":"began"%' then 'warning-began'
   when kind = 'warning' then 'warning-ended'
   when kind = 'operation' and body like '%"status_code":401%' then 'operation-canceled'
   when kind = 'operation' and body like '%"status_code":4__%' then 'operation-failed'
   when kind = 'operation' then 'operation-ended'
+  when ${IS_COMPARISON} then 'comparison'
   when body like '%"action":"instance-migrated"%'
     or body like '%"previousName":"move-of-%'
     or body like '%"previousName":"lxd-move-of-%' then 'move'
@@ -45,7 +49,8 @@ const selectRows = (db: Sql, where: Condition[]): Promise<OccurrenceRow[]> =>
     .where((eb) => eb.and(where))
     .execute();
 
-async function digestNewest(db: Sql, where: Condition[]): Promise<Part> {
+async function digestNewest(db: Sql, range: Condition[]): Promise<Part> {
+  const where: Condition[] = [...range, sql`not ${IS_COMPARISON}`];
   const isNotable: Condition = sql`(${MAY_BE_NOTABLE} or ${MAY_BE_FREEZE})`;
   const isRoutine: Condition = sql`not ${isNotable}`;
   const notable = await selectRows(db, [...where, isNotable]);
@@ -80,7 +85,7 @@ async function digestOlder(db: Sql, where: Condition[]): Promise<Part> {
   const total = await counting.executeTakeFirstOrThrow();
   const groups = await counting
     .select([CATEGORY.as('category'), sql<number | null>`case when kind = 'action' then id end`.as('action')])
-    .where(sql<SqlBool>`((kind = 'operation' and since_ms is null) or ${MAY_BE_NOTABLE})`)
+    .where(sql<SqlBool>`((kind = 'operation' and since_ms is null) or ${MAY_BE_NOTABLE} or ${IS_COMPARISON})`)
     .groupBy(['category', 'action'])
     .execute();
   const rest = (field: 'count' | 'withSince'): number =>
@@ -89,7 +94,9 @@ async function digestOlder(db: Sql, where: Condition[]): Promise<Part> {
   for (const ids of slices(groups.flatMap(({ action }) => action ?? [])))
     rows.push(...(await selectRows(db, [sql`id in (${sql.join(ids)})`])));
   const counts: EventCount[] = [
-    ...groups.map(({ category, count }) => ({ category, count: Number(count) })),
+    ...groups.flatMap(({ category, count }) =>
+      category === 'comparison' ? [] : { category, count: Number(count) },
+    ),
     { category: 'operation-ended', count: rest('withSince') },
     { category: 'lifecycle', count: rest('count') - rest('withSince') },
   ];

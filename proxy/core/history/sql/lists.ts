@@ -1,8 +1,8 @@
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type * as z from 'zod/mini';
 import type { ChangeKind, RecordedChange } from '#core/wire/change.ts';
-import type { Occurrence, OccurrenceKind } from '#core/wire/occurrence.ts';
-import type { ListQuery, NewOccurrence, Page, ParsedRows } from '../store.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import type { ListQuery, NewOccurrence, OccurrenceQuery, Page, ParsedRows } from '../store.ts';
 import { StoredChange } from '../stored/change.ts';
 import { StoredOccurrence } from '../stored/occurrence.ts';
 import { type UnreadableRow, parseJson, readRow } from '../stored/read.ts';
@@ -70,14 +70,17 @@ export async function listChanges(
   return { ...readRows('change', StoredChange, items), next };
 }
 
+/** Text from a cluster cannot imitate a key, because its quotes are escaped. */
+const IS_EDIT_RECORD = sql<SqlBool>`kind = 'lifecycle' and body like '%"evidence":{%'`;
+
 export async function listOccurrences(
   db: Sql,
-  query: ListQuery & { kinds?: readonly OccurrenceKind[] | undefined },
+  query: OccurrenceQuery,
 ): Promise<Page<Occurrence> & ParsedRows<Occurrence>> {
   const rows = await db
     .selectFrom('occurrences')
     .select(['id', 'at_ms', 'kind', 'member', 'body'])
-    .where((eb) => eb.and(conditions(query)))
+    .where((eb) => eb.and([...conditions(query), ...(query.onlyEditRecords ? [IS_EDIT_RECORD] : [])]))
     .orderBy('at_ms', 'desc')
     .orderBy('id', 'desc')
     .limit(query.limit + 1)

@@ -27,6 +27,13 @@ export const StoredEvent = z.object({
   requestorName: z.exactOptional(z.string()),
   edit: z.exactOptional(StoredEdit),
   sinceMs: z.exactOptional(z.number()),
+  evidence: z.exactOptional(
+    z.object({
+      atMs: z.number(),
+      listeningSinceMs: z.exactOptional(z.number()),
+      profiles: z.exactOptional(z.array(z.string())),
+    }),
+  ),
   previousName: z.exactOptional(z.string()),
   movedTo: z.exactOptional(z.string()),
   maintenanceOf: z.exactOptional(z.string()),

@@ -25,6 +25,9 @@ const StoredPlacement = z.object({
   placementGroup: optionalText,
 });
 
+/** Null stands for a value that can hold a secret. */
+const StoredValues = z.record(z.string(), z.nullable(z.string()));
+
 export const InstanceFact = z.object({
   name: z.string(),
   project: z.string(),
@@ -72,6 +75,7 @@ export const InstanceFact = z.object({
   ),
   placement: z.exactOptional(StoredPlacement),
   uuid: optionalText,
+  settings: z.exactOptional(z.object({ own: StoredValues, inherited: StoredValues })),
 });
 
 /**

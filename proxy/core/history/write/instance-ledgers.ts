@@ -3,6 +3,7 @@
  * when the list has changed.
  */
 
+import { withSavedSettings } from '#core/lxd/read/instance-settings.ts';
 import type { Instance } from '#core/wire/instance.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
@@ -29,7 +30,7 @@ const toStored = ({
   userDigests: _userDigests,
   userConfig: _userConfig,
   ...instance
-}: MonitoredInstance): Instance => instance;
+}: MonitoredInstance): Instance => withSavedSettings(instance);
 
 export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedgers {
   const ledgers = new Map<string, Ledger<Instance>>();

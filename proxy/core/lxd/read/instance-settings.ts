@@ -3,7 +3,9 @@
 import { createHmac, createSecretKey, randomBytes } from 'node:crypto';
 import type { Setting, Settings } from '#core/domain/edits/differences.ts';
 import { isHarmlessDeviceOption, isHarmlessKey } from '#core/domain/edits/harmless-keys.ts';
+import { toSavedSettings } from '#core/domain/edits/saved-settings.ts';
 import type { Instance } from '#core/wire/instance.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 
 /** A symbol survives copies of an instance, but JSON omits it, so the digests cannot leave the process. */
 const SETTINGS = Symbol('settings');
@@ -13,6 +15,12 @@ export const withSettings = (settings: Settings): object => ({ [SETTINGS]: setti
 /** Returns undefined for an instance that was not read by this process, or was listed without its configuration. */
 export const settingsOf = (instance: Instance & { [SETTINGS]?: Settings }): Settings | undefined =>
   instance[SETTINGS];
+
+/** Replaces the settings of a reading with those that history may keep. */
+export function withSavedSettings(reading: MonitoredInstance & { [SETTINGS]?: Settings }): MonitoredInstance {
+  const { [SETTINGS]: settings, ...instance } = reading;
+  return settings === undefined ? instance : { ...instance, settings: toSavedSettings(settings) };
+}
 
 /** Node.js takes several times as long to start an HMAC with a buffer as with a key object. */
 const DIGEST_KEY = createSecretKey(randomBytes(32));
@@ -43,14 +51,12 @@ export function reduceSettings(instance: unknown): Settings {
       entries.push([shorten(key), settingOf(value, isHarmlessKey(key), !Object.hasOwn(Object(config), key))]);
   for (const [name, device] of Object.entries(Object(expanded_devices))) {
     const { type, ...options } = Object(device);
-    // Such a device only hides an inherited one.
-    if (type === 'none') continue;
-    const [partOf, isInherited] = [shorten(`${type} ${name}`), !Object.hasOwn(Object(devices), name)];
-    entries.push([partOf, { value: '', isShown: false, isInherited }]);
+    const [key, isInherited] = [shorten(`${type} ${name}`), !Object.hasOwn(Object(devices), name)];
+    entries.push([key, { value: '', isShown: false, isInherited }]);
     for (const [option, value] of Object.entries(options))
       entries.push([
-        `${partOf} ${shorten(option)}`,
-        { ...settingOf(value, isHarmlessDeviceOption(option), isInherited), partOf },
+        `${key} ${shorten(option)}`,
+        settingOf(value, isHarmlessDeviceOption(option), isInherited),
       ]);
   }
   return Object.fromEntries(entries);

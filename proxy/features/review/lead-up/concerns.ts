@@ -1,6 +1,6 @@
 /** Decides which events and changes concern the subjects of an incident. */
 
-import { usesProfile } from '#core/domain/edits/attribution.ts';
+import { usesProfile } from '#core/domain/edits/edit-events.ts';
 import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { isWatched, type WatchRules } from '#core/domain/instances/instance-watch.ts';
 import { instanceLabel } from '#core/domain/instances/instance.ts';

@@ -1,69 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { actorOf } from '#core/domain/activity/operator.ts';
-import { describeEdit } from '#core/domain/edits/differences.ts';
-import { withoutEchoes } from '#core/domain/edits/echoes.ts';
-import { instance, lifecycle } from '#core/domain/testing/snapshots.ts';
-import { reduceSettings, withSettings } from '#core/lxd/read/instance-settings.ts';
-import type { LifecycleEvent } from '#core/wire/event.ts';
-import { createEditBuffer } from './edit-buffer.ts';
-import { createInstances } from './instances.ts';
+import { type Config, type Spec, startEditRecording as start } from '../testing/edit-recording.ts';
 
-type Config = Record<string, string>;
-type Spec = { own?: Config; inherited?: Config; devices?: Record<string, Config>; profiles?: string[] };
-
-const readingOf = (name: string, { own = {}, inherited = {}, devices = {}, profiles = ['web'] }: Spec) => ({
-  ...instance(name, 'node-1', { profiles }),
-  ...withSettings(
-    reduceSettings({
-      profiles,
-      config: own,
-      expanded_config: { ...inherited, ...own },
-      devices,
-      expanded_devices: devices,
-    }),
-  ),
-});
 const memory = (size: string): Config => ({ 'limits.memory': size });
-
-function start(first: Record<string, Spec>) {
-  const instances = createInstances();
-  const buffer = createEditBuffer(instances);
-  const released: LifecycleEvent[] = [];
-  let nowMs = 1000;
-  const wait = (ms: number): void => {
-    for (const endMs = nowMs + ms; nowMs < endMs; nowMs += 100)
-      released.push(...buffer.release(nowMs, (each) => each));
-  };
-  const send = (action: string, path: string, username: string | null): void => {
-    const requestor = username === null ? null : { username, protocol: 'tls', address: '' };
-    const subject = path.split('/')[1] ?? '';
-    buffer.add(lifecycle(1, { atMs: nowMs, action, source: `/1.0/${path}`, subject, requestor }), nowMs);
-  };
-  instances.replace(
-    Object.entries(first).map(([name, spec]) => readingOf(name, spec)),
-    nowMs,
-  );
-  wait(100);
-  return {
-    released,
-    wait,
-    close: buffer.close,
-    edit: (name: string, username: string | null) => send('instance-updated', `instances/${name}`, username),
-    restore: (name: string, username: string | null) =>
-      send('instance-restored', `instances/${name}`, username),
-    editProfile: (name: string, username: string) => send('profile-updated', `profiles/${name}`, username),
-    read(specs: Record<string, Spec>) {
-      for (const [name, spec] of Object.entries(specs)) instances.put(readingOf(name, spec), nowMs);
-      wait(400);
-    },
-    lines() {
-      wait(35_000);
-      return withoutEchoes(released).map(
-        (each) => `${actorOf(each)} ${each.subject}: ${describeEdit(each.edit)}`,
-      );
-    },
-  };
-}
 
 describe("an instance's edit", () => {
   const data = { data: { type: 'disk', pool: 'local', source: 'vol', path: '/data' } };
@@ -107,9 +45,10 @@ describe("an instance's edit", () => {
   it.each(['before', 'after'])(
     'names both authors if the second event arrives %s their one reading',
     (order) => {
-      const { edit, read, lines } = start({ db: {} });
+      const { edit, read, wait, lines } = start({ db: {} });
       const both = { db: { own: { ...memory('1GiB'), 'limits.cpu': '2' } } };
       edit('db', 'ben');
+      wait(10);
       if (order === 'after') read(both);
       edit('db', 'ana');
       read(both);
@@ -117,23 +56,12 @@ describe("an instance's edit", () => {
     },
   );
 
-  it('does not wait for a script that keeps editing another instance', () => {
-    const { edit, read, released } = start({ db: {}, job: {} });
+  it('is shown at once, and gets its differences from the next reading', () => {
+    const { edit, read, lines } = start({ db: {} });
     edit('db', 'ben');
+    expect(lines()).toEqual(['ben db: ']);
     read({ db: { own: memory('1GiB') } });
-    for (let count = 1; count < 8; count += 1) {
-      edit('job', 'ci');
-      read({ job: { own: memory(`${count}GiB`) } });
-    }
-    expect(released.map(({ subject }) => subject)).toEqual(['db']);
-  });
-
-  it('is released at once when polling ends', () => {
-    const { edit, close, wait, released } = start({ db: {} });
-    edit('db', 'ben');
-    close();
-    wait(100);
-    expect(released).toHaveLength(1);
+    expect(lines()).toEqual(['ben db: limits.memory unset → 1GiB']);
   });
 
   it('does not get a difference from long before its event', () => {
@@ -142,7 +70,61 @@ describe("an instance's edit", () => {
     wait(5000);
     edit('db', 'ben');
     read({ db: { own: memory('1GiB') } });
-    expect(lines()).toEqual(['ben db: no difference found']);
+    expect(lines()).toEqual(['null db: limits.memory unset → 1GiB', 'ben db: ']);
+  });
+
+  it('keeps its author if the event was sent in time and arrives late', () => {
+    const { edit, read, wait, lines } = start({ db: {} });
+    read({ db: { own: memory('1GiB') } });
+    wait(20_000);
+    edit('db', 'ben', 20_400);
+    expect(lines()).toEqual(['ben db: limits.memory unset → 1GiB']);
+  });
+
+  it('has bounds and no author without an event', () => {
+    const { read, wait, events, now } = start({ db: {} });
+    const sinceMs = now();
+    read({ db: {} });
+    wait(60_000);
+    const atMs = now();
+    read({ db: { own: memory('1GiB') } });
+    expect(events()).toMatchObject([{ action: 'instance-updated', requestor: null, sinceMs, atMs }]);
+  });
+
+  it('is not credited to the next editor if its own event can have been missed', () => {
+    const { edit, read, reconnect, lines } = start({ db: {} });
+    reconnect();
+    edit('db', 'ben');
+    read({ db: { own: { ...memory('1GiB'), 'limits.cpu': '2' } } });
+    expect(lines()).toEqual(['ben db: ', 'null db: limits.cpu unset → 2, limits.memory unset → 1GiB']);
+  });
+
+  it('is its own if it masks an inherited device', () => {
+    const { edit, read, lines } = start({ db: { inheritedDevices: data } });
+    edit('db', 'ben');
+    read({ db: { inheritedDevices: data, devices: { data: { type: 'none' } } } });
+    expect(lines()).toEqual(['ben db: disk data removed']);
+  });
+
+  it('is not what a recreated instance shows', () => {
+    const { read, lines } = start({ db: {} });
+    read({ db: { own: memory('1GiB'), createdAtMs: 7 } });
+    expect(lines()).toEqual([]);
+  });
+
+  it('is found after a restart, apart from changes to hidden values', () => {
+    const hidden = (value: string): Config => ({ 'user.token': value });
+    const { restart, lines } = start({ db: { own: { ...memory('1GiB'), ...hidden('a') }, devices: data } });
+    restart({ db: { own: { ...memory('1GiB'), ...hidden('a') }, devices: data } });
+    expect(lines()).toEqual([]);
+    restart({ db: { own: { ...memory('2GiB'), ...hidden('b'), 'raw.lxc': 'c' } } });
+    expect(lines()).toEqual(['null db: disk data removed, limits.memory 1GiB → 2GiB, raw.lxc added']);
+  });
+
+  it('is found in the limits that 1.7 stored', () => {
+    const { restart, lines } = start({ db: { own: memory('1GiB'), devices: data } });
+    restart({ db: { own: memory('2GiB'), devices: data } }, '1.7');
+    expect(lines()).toEqual(['null db: limits.memory 1GiB → 2GiB']);
   });
 
   it.each(['db', 'new'])('of %s claims nothing without two readings', (name) => {
@@ -178,19 +160,67 @@ describe("a profile's edit", () => {
     expect(lines()).toEqual(['ben web: no effect on any instance']);
   });
 
-  it.each(['before', 'after'])('has no share in a saved edit if it was rejected just %s it', (order) => {
+  it.each(['before', 'after'])('has no share in a saved edit if it was rejected shortly %s it', (order) => {
     const { edit, editProfile, read, wait, lines } = start(using('1GiB'));
     if (order === 'before') editProfile('web', 'ben');
-    wait(1000);
+    read(using('1GiB'));
+    wait(2000);
     edit('a', null);
     editProfile('web', 'ana');
     read(using('64MiB'));
+    wait(2000);
     if (order === 'after') editProfile('web', 'ben');
     read(using('64MiB'));
     expect(lines().toSorted()).toEqual([
       'ana web: limits.memory 1GiB → 64MiB, in 2 instances',
       'ben web: no effect on any instance',
     ]);
+  });
+
+  it.each([
+    [null, ['ben web: ', 'null a: limits.memory 1GiB → 2GiB, through a profile', 'ana web: ']],
+    ['ana', ['ben web: no effect on any instance', 'ana web: limits.memory 1GiB → 2GiB, in 1 instance']],
+  ])('at the moment of a rejected one needs an echo with its user: %s', (user, expected) => {
+    const { edit, editProfile, read, lines } = start({ a: { inherited: memory('1GiB') } });
+    editProfile('web', 'ben');
+    edit('a', user);
+    editProfile('web', 'ana');
+    read({ a: { inherited: memory('2GiB') } });
+    expect(lines()).toEqual(expected);
+  });
+
+  it('keeps its author if a slow member delays its event, and another user then reverts it', () => {
+    const { edit, editProfile, read, wait, lines } = start({ a: { inherited: memory('1GiB') } });
+    edit('a', null);
+    read({ a: { inherited: memory('64MiB') } });
+    wait(20_000);
+    editProfile('web', 'ana');
+    read({ a: { inherited: memory('64MiB') } });
+    wait(20_000);
+    edit('a', null);
+    editProfile('web', 'ben');
+    read({ a: { inherited: memory('1GiB') } });
+    expect(lines()).toEqual([
+      'ana web: limits.memory 1GiB → 64MiB, in 1 instance',
+      'ben web: limits.memory 64MiB → 1GiB, in 1 instance',
+    ]);
+  });
+
+  it('has no count while one of its instances has not been read', () => {
+    const { edit, editProfile, read, lines } = start(using('1GiB'));
+    edit('a', null);
+    editProfile('web', 'ben');
+    read({ a: { inherited: memory('64MiB') } });
+    expect(lines()).toEqual(['ben web: limits.memory 1GiB → 64MiB']);
+  });
+
+  it('has no count if the list was read before a PATCH was saved', () => {
+    const { edit, editProfile, read, lines } = start(using('1GiB'));
+    editProfile('web', 'ben');
+    read(using('1GiB'));
+    edit('a', null);
+    read({ a: { inherited: memory('64MiB') } });
+    expect(lines()).toEqual(['ben web: limits.memory 1GiB → 64MiB']);
   });
 
   it("does not take an instance's own edit", () => {
@@ -224,12 +254,31 @@ describe("a profile's edit", () => {
       Object.fromEntries(
         Array.from({ length: 500 }, (_, index) => [`c${index}`, { inherited: memory(size) }]),
       );
-    const { edit, editProfile, read, lines, released } = start(all('1GiB'));
+    const { edit, editProfile, read, lines, events } = start(all('1GiB'));
     for (const name of Object.keys(all(''))) edit(name, null);
     editProfile('web', 'ben');
     read(all('2GiB'));
     expect(lines()).toEqual(['ben web: limits.memory 1GiB → 2GiB, in 500 instances']);
-    expect(released).toHaveLength(501);
+    expect(events()).toHaveLength(501);
+  });
+});
+
+describe('the rename of a profile', () => {
+  it('is not credited to the next editor of an instance', () => {
+    const { edit, renameProfile, read, wait, lines } = start({ db: {}, idle: {} });
+    renameProfile('www', 'ana');
+    wait(10_000);
+    edit('db', 'ben');
+    read({ db: { profiles: ['www'], own: memory('1GiB') }, idle: { profiles: ['www'] } });
+    expect(lines()).toEqual(['ana www: profiles web → www', 'ben db: limits.memory unset → 1GiB']);
+  });
+
+  it('leaves the author open if the list of profiles was edited too', () => {
+    const { edit, renameProfile, read, lines } = start({ db: {} });
+    renameProfile('www', 'ana');
+    edit('db', 'ben');
+    read({ db: { profiles: ['www', 'small'] } });
+    expect(lines()).toEqual(['ana www: ', 'ben db: ', 'null db: profiles web → www small']);
   });
 });
 

@@ -1,0 +1,170 @@
+/** Compares each reading of an instance with the previous one. It does not decide who made a difference. */
+
+import { type Settings, differencesByOrigin, storedSettingsOf } from '#core/domain/edits/differences.ts';
+import { PROFILE_EDIT_MS, PROFILE_UPDATED, usesProfile } from '#core/domain/edits/edit-events.ts';
+import {
+  type Comparison,
+  type EditRecord,
+  PROFILE_CHECKED,
+  comparisonsOf,
+} from '#core/domain/edits/evidence.ts';
+import { fromSavedSettings, toSavedSettings } from '#core/domain/edits/saved-settings.ts';
+import { instanceOf } from '#core/domain/instances/instance-events.ts';
+import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { settingsOf } from '#core/lxd/read/instance-settings.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { Instances } from './instances.ts';
+
+export type EditRecorder = {
+  /** Returns the event with its evidence, and makes the next reading be recorded even if nothing differs. */
+  add(event: LifecycleEvent, sentAtMs: number, nowMs: number): EditRecord;
+  /** Returns what the readings since the previous call have shown. */
+  compare(nowMs: number): Comparison[];
+};
+
+export type EditRecorderDeps = {
+  instances: Pick<Instances, 'list' | 'lastKnown' | 'readTimes'>;
+  /** When the event socket was opened. Null while it is closed. */
+  listeningSinceMs(): number | null;
+};
+
+/** `staleSinceMs` is the time of the reading, once the list no longer confirms it. */
+type Baseline = { instance: MonitoredInstance; staleSinceMs?: number };
+/** The oldest and the newest event of an instance that no reading has followed. */
+type Unread = { firstMs: number; lastMs: number };
+
+/** The list repeats the last settings of an instance that its member did not return. */
+const isConfirmed = (instance: MonitoredInstance): boolean =>
+  settingsOf(instance) !== undefined && instance.status !== UNKNOWN && instance.status !== 'Error';
+
+/** Returns the settings that both readings have. One from history lacks the hidden values, or more if 1.7 stored it. */
+function comparableOf(
+  earlier: MonitoredInstance,
+  later: MonitoredInstance,
+  all: Settings,
+): [Settings, Settings] | null {
+  const read = settingsOf(earlier);
+  if (read !== undefined) return [read, all];
+  if (earlier.settings) return [fromSavedSettings(earlier.settings), fromSavedSettings(toSavedSettings(all))];
+  // A record without it is from a release that did not store all of these limits.
+  if (earlier.uuid === undefined) return null;
+  const [before, after] = [storedSettingsOf(earlier), storedSettingsOf(later)];
+  const withOrigins = (settings: Settings): Settings =>
+    Object.fromEntries(
+      Object.entries(settings).map(([key, each]) => [
+        key,
+        { ...each, isInherited: all[key]?.isInherited ?? false },
+      ]),
+    );
+  return [withOrigins(before), withOrigins(after)];
+}
+
+export function createEditRecorder({ instances, listeningSinceMs }: EditRecorderDeps): EditRecorder {
+  let compared = instances.list();
+  let previousReadAtMs = instances.readTimes();
+  let baselines = new Map<string, Baseline>(
+    instances.lastKnown().map((instance: MonitoredInstance) => {
+      const id = instanceId(instance);
+      const staleSinceMs = instance.lastKnown?.atMs ?? previousReadAtMs(id);
+      return [id, isConfirmed(instance) ? { instance } : { instance, staleSinceMs }];
+    }),
+  );
+  const unread = new Map<string, Unread>();
+  let uncheckedProfiles: { event: EditRecord; receivedAtMs: number }[] = [];
+
+  const listeningAt = (atMs: number): { listeningSinceMs?: number } => {
+    const sinceMs = listeningSinceMs();
+    return sinceMs !== null && sinceMs <= atMs ? { listeningSinceMs: sinceMs } : {};
+  };
+
+  const compareReading = (
+    id: string,
+    last: Baseline,
+    instance: MonitoredInstance,
+    atMs: number,
+    nowMs: number,
+  ): Comparison[] => {
+    const [settings, events] = [settingsOf(instance), unread.get(id)];
+    const sinceMs = Math.min(last.staleSinceMs ?? previousReadAtMs(id), atMs);
+    const followsEvent = events !== undefined && events.firstMs <= atMs && isConfirmed(instance);
+    if (settings === undefined || (settings === settingsOf(last.instance) && !followsEvent)) return [];
+    if (followsEvent && events.lastMs <= atMs) unread.delete(id);
+    else if (followsEvent) events.firstMs = events.lastMs;
+    const pair = comparableOf(last.instance, instance, settings);
+    if (pair === null) return [];
+    // The join would not see an event that has waited this long, and would credit a later one.
+    const isOutOfReach = events !== undefined && nowMs - events.firstMs > PROFILE_EDIT_MS;
+    const evidence = { atMs, ...(!isOutOfReach && listeningAt(sinceMs)) };
+    const found = comparisonsOf(instance, differencesByOrigin(...pair), { sinceMs, atMs: nowMs, evidence });
+    return found.filter(({ edit }) => edit !== undefined || followsEvent);
+  };
+
+  const compareList = (
+    list: readonly MonitoredInstance[],
+    readAtMs: (id: string) => number,
+    nowMs: number,
+  ): Comparison[] => {
+    const earlier = baselines;
+    baselines = new Map();
+    const found = list.flatMap((instance) => {
+      const id = instanceId(instance);
+      const known = earlier.get(id);
+      const isRecreated =
+        instance.createdAtMs !== null && known?.instance.createdAtMs !== instance.createdAtMs;
+      const last = isRecreated ? undefined : known;
+      if (last === undefined) unread.delete(id);
+      const isNews =
+        settingsOf(instance) !== undefined &&
+        (last === undefined || settingsOf(instance) !== settingsOf(last.instance));
+      if (isConfirmed(instance))
+        baselines.set(
+          id,
+          last?.instance === instance && last.staleSinceMs === undefined ? last : { instance },
+        );
+      else if (isNews)
+        baselines.set(id, { instance, staleSinceMs: instance.lastKnown?.atMs ?? readAtMs(id) });
+      else if (last) baselines.set(id, { staleSinceMs: previousReadAtMs(id), ...last });
+      return last === undefined ? [] : compareReading(id, last, instance, readAtMs(id), nowMs);
+    });
+    for (const id of unread.keys()) if (!baselines.has(id)) unread.delete(id);
+    return found;
+  };
+
+  const checkProfiles = (readAtMs: (id: string) => number, nowMs: number): Comparison[] => {
+    const checks: Comparison[] = [];
+    uncheckedProfiles = uncheckedProfiles.filter(({ event, receivedAtMs }) => {
+      const users = (compared ?? []).filter((instance) => usesProfile(instance, event));
+      if (users.length === 0 || Math.abs(nowMs - receivedAtMs) > PROFILE_EDIT_MS) return false;
+      const atMs = users.reduce((least, each) => Math.min(least, readAtMs(instanceId(each))), Infinity);
+      if (atMs < receivedAtMs || !users.every(isConfirmed)) return true;
+      const { source, subject, project } = event;
+      const profile = { source, subject, project, location: null, requestor: null };
+      const evidence = { atMs, ...listeningAt(receivedAtMs) };
+      checks.push({ atMs: nowMs, sinceMs: receivedAtMs, action: PROFILE_CHECKED, ...profile, evidence });
+      return false;
+    });
+    return checks;
+  };
+
+  return {
+    add(sent, sentAtMs, nowMs) {
+      const event = { ...sent, evidence: { atMs: sentAtMs, ...listeningAt(nowMs) } };
+      const ref = instanceOf(event);
+      if (event.action === PROFILE_UPDATED) uncheckedProfiles.push({ event, receivedAtMs: nowMs });
+      if (ref === null) return event;
+      const id = instanceId(ref);
+      unread.set(id, { firstMs: unread.get(id)?.firstMs ?? nowMs, lastMs: nowMs });
+      return event;
+    },
+    compare(nowMs) {
+      const list = instances.list();
+      if (list === null) return [];
+      const readAtMs = instances.readTimes();
+      // An unchanged response leaves the same list, with a later time.
+      const found = list !== compared || unread.size > 0 ? compareList(list, readAtMs, nowMs) : [];
+      [compared, previousReadAtMs] = [list, readAtMs];
+      return [...found, ...checkProfiles(readAtMs, nowMs)];
+    },
+  };
+}

@@ -1,0 +1,25 @@
+/** The events that servers send for edits. None has a key or a value. */
+
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import { MINUTE_MS, SECOND_MS } from '../time.ts';
+
+/** A server sends an event within this time of saving the edit, unless it waits for another member. */
+export const EVENT_LAG_MS = 2 * SECOND_MS;
+/** The members apply a profile to one instance after another. Nothing that is further apart belongs to one edit. */
+export const PROFILE_EDIT_MS = 2 * MINUTE_MS;
+
+export const INSTANCE_UPDATED = 'instance-updated';
+export const INSTANCE_RESTORED = 'instance-restored';
+export const PROFILE_UPDATED = 'profile-updated';
+/** It changes the instances' lists of profiles, without an event for any of them. */
+export const PROFILE_RENAMED = 'profile-renamed';
+
+export const isEdit = ({ action }: LifecycleEvent): boolean =>
+  action === INSTANCE_UPDATED || action === INSTANCE_RESTORED || action === PROFILE_UPDATED;
+
+/** A project without its own profiles uses those of `default`. */
+export const usesProfile = (
+  { project, profiles }: Pick<Instance, 'project' | 'profiles'>,
+  event: LifecycleEvent,
+): boolean => profiles.includes(event.subject) && [project, 'default'].includes(event.project ?? 'default');

@@ -1,0 +1,170 @@
+/**
+ * Matches the events of one instance with its comparisons. An event is either that of the instance's own edit, or an
+ * echo: the edit of a profile sends one for each of its instances.
+ */
+
+import { EVENT_LAG_MS, INSTANCE_RESTORED, usesProfile } from './edit-events.ts';
+import { type Comparison, type EditRecord, canJoin, isNear, userOf } from './evidence.ts';
+
+export type InstanceMatches = {
+  /** The events of the edits that made the instance's own differences, oldest first. */
+  authors: Map<Comparison, EditRecord[]>;
+  /** The echo of the edit that made the inherited differences. */
+  echoes: Map<Comparison, EditRecord>;
+  /** Every event that can be such an echo. A reading can cover several edits of a profile. */
+  unexplained: EditRecord[];
+  /** The events after which nothing was different, with the likely origin. */
+  withoutEffect: Map<EditRecord, 'own' | 'inherited'>;
+};
+
+/** All lists are sorted oldest first. `own` and `inherited` are the comparisons with such differences. */
+type History = {
+  events: readonly EditRecord[];
+  own: readonly Comparison[];
+  inherited: readonly Comparison[];
+  /** Returns the users who edited one of the instance's profiles at about that time. */
+  profileUsersAt(comparison: Comparison): string[];
+};
+
+const isBetweenReadings = (event: EditRecord, comparison: Comparison): boolean =>
+  comparison.sinceMs < event.evidence.atMs && event.evidence.atMs <= comparison.evidence.atMs;
+
+/** A reading can overtake the event of an edit that has just been saved. */
+const isJustAfter = ({ evidence: { atMs } }: EditRecord, comparison: Comparison): boolean =>
+  comparison.evidence.atMs < atMs && atMs - comparison.atMs <= EVENT_LAG_MS;
+
+const isAfter = (event: EditRecord, comparison: Comparison): boolean =>
+  comparison.evidence.atMs < event.evidence.atMs && isNear(event, comparison);
+
+const comparisonShowing = (event: EditRecord, comparisons: readonly Comparison[]): Comparison | undefined =>
+  comparisons.find((each) => isBetweenReadings(event, each)) ??
+  comparisons.findLast((each) => isJustAfter(event, each));
+
+const hasUser = (event: EditRecord): boolean => userOf(event) !== '';
+
+/** An echo names no user, except on the member that received the command. There it names the profile's author. */
+function chooseEcho(
+  comparison: Comparison,
+  events: readonly EditRecord[],
+  { own, profileUsersAt }: History,
+): EditRecord | undefined {
+  const candidates = events.filter((each) => each.action !== INSTANCE_RESTORED && canJoin(each, comparison));
+  const users = profileUsersAt(comparison);
+  const isByProfileUser = (event: EditRecord): boolean => users.includes(userOf(event));
+  const spare = candidates.filter((event) => {
+    const showing = comparisonShowing(event, own);
+    return showing === undefined || !canJoin(event, showing);
+  });
+  // A user who has edited both the instance and its profile has sent two events.
+  const repeated = new Set(candidates.map(userOf)).size === 1 ? candidates.slice(1) : [];
+  return (
+    candidates.find((each) => !hasUser(each)) ??
+    spare.find(isByProfileUser) ??
+    spare.find((each) => comparisonShowing(each, [comparison])) ??
+    repeated.find(isByProfileUser)
+  );
+}
+
+function matchEchoes(history: History): InstanceMatches['echoes'] {
+  const { events, own, inherited } = history;
+  const echoes: InstanceMatches['echoes'] = new Map();
+  const take = (comparison: Comparison, candidates: readonly EditRecord[]): void => {
+    const taken = new Set(echoes.values());
+    const echo = chooseEcho(
+      comparison,
+      candidates.filter((each) => !taken.has(each)),
+      history,
+    );
+    if (echo !== undefined) echoes.set(comparison, echo);
+  };
+  for (const each of inherited)
+    take(
+      each,
+      events.filter((event) => comparisonShowing(event, inherited) === each),
+    );
+  // With many instances, a list shows the new values long before the server has applied them to the last one.
+  for (const each of inherited.filter((comparison) => !echoes.has(comparison))) {
+    const later = events.filter(({ evidence }) => evidence.atMs > each.sinceMs);
+    const firsts = later.filter(
+      (event, index) => index === 0 || event === later.find((other) => !hasUser(other)),
+    );
+    take(
+      each,
+      firsts.filter((event) => isAfter(event, each) && comparisonShowing(event, own) === undefined),
+    );
+  }
+  return echoes;
+}
+
+function matchAuthors(
+  { events, own, inherited, profileUsersAt }: History,
+  echoes: InstanceMatches['echoes'],
+): Pick<InstanceMatches, 'authors' | 'withoutEffect'> {
+  const [authors, withoutEffect]: [InstanceMatches['authors'], InstanceMatches['withoutEffect']] = [
+    new Map(),
+    new Map(),
+  ];
+  const showing = Map.groupBy(events, (event) => comparisonShowing(event, own));
+  const [taken, withoutEcho] = [new Set(echoes.values()), inherited.filter((each) => !echoes.has(each))];
+  const candidatesOf = (comparison: Comparison): EditRecord[] =>
+    (showing.get(comparison) ?? []).filter((each) => !taken.has(each));
+  for (const [index, comparison] of own.entries()) {
+    const [candidates, previous, present = []] = [
+      candidatesOf(comparison),
+      own[index - 1],
+      showing.get(comparison),
+    ];
+    const users = profileUsersAt(comparison);
+    const hasSeveralUsers = new Set(present.filter(hasUser).map(userOf)).size > 1;
+    const mayBeEcho = (event: EditRecord): boolean =>
+      comparisonShowing(event, withoutEcho) !== undefined ||
+      (hasSeveralUsers &&
+        (users.includes(userOf(event)) || comparisonShowing(event, inherited) !== undefined));
+    const mayBeLate = (event: EditRecord): boolean =>
+      previous !== undefined && candidatesOf(previous).length === 0 && isJustAfter(event, previous);
+    const isClear =
+      candidates.every((each) => canJoin(each, comparison) && !mayBeLate(each)) && !present.some(mayBeEcho);
+    if (candidates.length === 0 || !isClear) continue;
+    // An instance that overrides the profile's keys gets an echo too.
+    const expectsEcho = users.length > 0 || withoutEcho.some((each) => isNear(each, comparison));
+    const edits = expectsEcho && candidates.some(hasUser) ? candidates.filter(hasUser) : candidates;
+    authors.set(comparison, edits);
+    for (const each of candidates) if (!edits.includes(each)) withoutEffect.set(each, 'inherited');
+  }
+  return { authors, withoutEffect };
+}
+
+/** All lists are sorted oldest first. `profileEvents` are those of every profile. */
+export function matchInstance(
+  events: readonly EditRecord[],
+  comparisons: readonly Comparison[],
+  profileEvents: readonly EditRecord[],
+): InstanceMatches {
+  const history: History = {
+    events,
+    own: comparisons.filter(({ edit }) => edit !== undefined && !edit.inherited),
+    inherited: comparisons.filter(({ edit }) => edit?.inherited),
+    profileUsersAt(comparison) {
+      const { project, evidence } = comparison;
+      const instance = { project: project ?? 'default', profiles: evidence.profiles ?? [] };
+      return profileEvents
+        .filter((each) => usesProfile(instance, each) && isNear(each, comparison))
+        .map(userOf);
+    },
+  };
+  const echoes = matchEchoes(history);
+  const { authors, withoutEffect } = matchAuthors(history, echoes);
+  const [taken, ownEvents] = [new Set(echoes.values()), new Set([...authors.values()].flat())];
+  for (const event of events) {
+    if (taken.has(event) || comparisonShowing(event, history.own) !== undefined) continue;
+    const next = comparisons.find((each) => isBetweenReadings(event, each));
+    // A slow server can have saved the edit long before it sent the event.
+    const mayBeLate = history.own.some((each) => !authors.has(each) && isAfter(event, each));
+    if (next === undefined || !canJoin(event, next) || mayBeLate) continue;
+    const users = history.profileUsersAt(next);
+    const isEcho = users.length > 0 && (!hasUser(event) || users.includes(userOf(event)));
+    withoutEffect.set(event, isEcho ? 'inherited' : 'own');
+  }
+  const unexplained = history.inherited.length === 0 ? [] : events.filter((each) => !ownEvents.has(each));
+  return { authors, echoes, unexplained, withoutEffect };
+}

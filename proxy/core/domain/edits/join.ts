@@ -1,0 +1,147 @@
+/** Gives each difference to the event of the edit that made it. In doubt, it stays an entry of its own, without an author. */
+
+import type { Difference, Edit } from '#core/wire/event.ts';
+import { actorOf } from '../activity/operator.ts';
+import {
+  INSTANCE_RESTORED,
+  PROFILE_EDIT_MS,
+  PROFILE_RENAMED,
+  PROFILE_UPDATED,
+  usesProfile,
+} from './edit-events.ts';
+import {
+  type Comparison,
+  type EditRecord,
+  type ObservedEvent,
+  PROFILE_CHECKED,
+  byTime,
+  isComparison,
+  isEditRecord,
+  isNear,
+  subjectIdOf,
+} from './evidence.ts';
+import { matchInstance } from './join-instance.ts';
+import { matchProfiles } from './join-profiles.ts';
+
+/** An event depends on the comparisons near it, and they depend on the other events near them. */
+export const JOIN_REACH_MS = 2 * PROFILE_EDIT_MS;
+
+export type JoinedEdits = {
+  /** Returns one of the events as users and programs get it, or null for a comparison that others stand for. */
+  shown<E extends ObservedEvent>(event: E): Omit<E, 'evidence'> | null;
+  /** Returns the events that got the differences of a comparison. */
+  carriersOf(comparison: ObservedEvent): ObservedEvent[];
+};
+
+type Renaming = { event: EditRecord; difference: Difference | null };
+
+/** Finds the rename behind a changed list of profiles. `difference` is null if the list has changed in other ways too. */
+function renamingOf(comparison: Comparison, renames: readonly EditRecord[]): Renaming | undefined {
+  const lists = comparison.edit?.differences.find(({ key }) => key === 'profiles');
+  if (lists === undefined) return undefined;
+  const [before = [], after = []] = [lists.before, lists.after].map((list) => list?.split(' '));
+  const added = {
+    project: comparison.project ?? 'default',
+    profiles: after.filter((name) => !before.includes(name)),
+  };
+  const event = renames.find(
+    (each) =>
+      usesProfile(added, each) && each.evidence.atMs >= comparison.sinceMs && isNear(each, comparison),
+  );
+  if (event === undefined) return undefined;
+  const former = before[after.indexOf(event.subject)];
+  const isRename =
+    former !== undefined &&
+    before.map((name) => (name === former ? event.subject : name)).join(' ') === lists.after;
+  return { event, difference: isRename ? { ...lists, before: former, after: event.subject } : null };
+}
+
+/** The result does not depend on the order of `events`. */
+export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
+  const records = events.filter(isEditRecord).toSorted(byTime);
+  const having = (action: string): EditRecord[] => records.filter((each) => each.action === action);
+  const [profileEvents, renames] = [having(PROFILE_UPDATED), having(PROFILE_RENAMED)];
+  /** Null stands for a comparison that is not shown. */
+  const edits = new Map<ObservedEvent, Edit | null>();
+  const carriers = new Map<ObservedEvent, EditRecord[]>();
+  const carry = (comparison: ObservedEvent, event: EditRecord): void =>
+    void carriers.set(comparison, [...(carriers.get(comparison) ?? []), event]);
+
+  /** Returns what is left to explain, or null if no author can be named. */
+  const withoutRenaming = (comparison: Comparison): Comparison | null => {
+    const renaming = renamingOf(comparison, renames);
+    if (renaming === undefined || comparison.edit === undefined) return comparison;
+    if (renaming.difference === null) return null;
+    edits.set(renaming.event, { differences: [renaming.difference] });
+    carry(comparison, renaming.event);
+    const { edit, ...check } = comparison;
+    const rest = { ...edit, differences: edit.differences.filter(({ key }) => key !== 'profiles') };
+    edits.set(comparison, rest.differences.length > 0 ? rest : null);
+    return rest.differences.length > 0 ? { ...check, edit: rest } : check;
+  };
+
+  const echoOf = new Map<Comparison, EditRecord>();
+  const possibleEchoes = new Map<string, EditRecord[]>();
+  const ofInstances = records.filter(({ source }) => source.startsWith('/1.0/instances/'));
+  for (const [id, own] of Map.groupBy(ofInstances, subjectIdOf)) {
+    const originals = new Map(
+      own.filter(isComparison).flatMap((each) => {
+        const rest = withoutRenaming(each);
+        return rest === null ? [] : [[rest, each] as const];
+      }),
+    );
+    const sent = own.filter((each) => !isComparison(each));
+    const { authors, echoes, unexplained, withoutEffect } = matchInstance(
+      sent,
+      [...originals.keys()],
+      profileEvents,
+    );
+    if (unexplained.length > 0) possibleEchoes.set(id, unexplained);
+    const give = (comparison: Comparison, event: EditRecord, names: readonly string[] = []): void => {
+      const original = originals.get(comparison) ?? comparison;
+      edits.set(event, {
+        differences: [],
+        ...comparison.edit,
+        ...(names.length > 1 && { authors: [...names] }),
+      });
+      edits.set(original, null);
+      carry(original, event);
+    };
+    for (const [event, origin] of withoutEffect)
+      edits.set(event, { differences: [], ...(origin === 'inherited' && { inherited: true }) });
+    for (const [comparison, echo] of echoes) {
+      give(comparison, echo);
+      echoOf.set(comparison, echo);
+    }
+    for (const [comparison, shared] of authors) {
+      for (const each of shared) edits.set(each, { differences: [], merged: true });
+      const last = shared.at(-1);
+      if (last)
+        give(comparison, last, [...new Set(shared.map((each) => actorOf(each) ?? 'an unknown user'))]);
+    }
+  }
+
+  const comparisons = records.filter(isComparison);
+  const profiles = matchProfiles(
+    profileEvents,
+    comparisons.filter(({ edit }) => edit?.inherited),
+    { echoOf, possibleEchoes },
+    comparisons.filter(({ action }) => action === PROFILE_CHECKED),
+  );
+  for (const [event, edit] of profiles.edits) edits.set(event, edit);
+  for (const [comparison, event] of profiles.origins) carry(comparison, event);
+
+  return {
+    shown(observed) {
+      const { evidence, ...event } = observed;
+      if (evidence === undefined) return observed;
+      const edit = edits.has(observed) ? edits.get(observed) : observed.edit;
+      if (!edit) return observed.sinceMs === undefined ? event : null;
+      // An empty edit reads as no change, but a restore also replaces the instance's files.
+      return observed.action === INSTANCE_RESTORED && edit.differences.length === 0
+        ? event
+        : { ...event, edit };
+    },
+    carriersOf: (comparison) => carriers.get(comparison) ?? [],
+  };
+}
