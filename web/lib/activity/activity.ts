@@ -20,7 +20,7 @@ export type Activity =
 /** Events with the same action, actor and member within this window share a line. */
 export const FOLD_WINDOW_MS = 60_000;
 
-/** Events share a line only if they have the same actor, member, project, error and edit. Moves are never grouped. */
+/** Events share a line only if they have the same actor, member, project, error, edit and bounds. Moves are never grouped. */
 const foldKey = ({
   id,
   action,
@@ -30,6 +30,7 @@ const foldKey = ({
   project,
   error,
   edit,
+  sinceMs,
 }: RecordedEvent): string =>
   JSON.stringify([
     action,
@@ -39,6 +40,7 @@ const foldKey = ({
     project,
     error,
     edit,
+    sinceMs,
     action === MIGRATED && id,
   ]);
 

@@ -10,9 +10,11 @@ import { MINUTE_MS } from '~domain/time.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent, LifecycleEvent } from '~wire/event.ts';
 import type { Member } from '~wire/snapshot.ts';
+import { useZone } from '#web/core/url/display.tsx';
 import type { Healing } from '#web/lib/activity/activity-healing.ts';
 import { type Activity, mergeActivity, rendersSame } from '#web/lib/activity/activity.ts';
 import { FAILOVER_TITLE, type RoleMove, describeMove } from '#web/lib/activity/failovers.ts';
+import { formatBetween } from '#web/lib/time/instant.ts';
 import { DocLink } from '#web/ui/DocLink.tsx';
 import { EmptyState } from '#web/ui/EmptyState.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -159,7 +161,8 @@ type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> &
 function Events({ events, member, nearby }: EventsProps) {
   const { before, name, after } = describeEvents(events, nearby);
   const [newest] = events;
-  const { action, source, location, project, requestor, error } = newest;
+  const { action, source, location, project, requestor, error, atMs, sinceMs } = newest;
+  const zone = useZone();
   const names = [...new Set(events.toReversed().map((event) => nameOf(event, nearby)))];
   const [actor, edit] = [actorOf(newest), describeEdit(newest.edit)];
   // The label of an instance already includes its project.
@@ -192,6 +195,9 @@ function Events({ events, member, nearby }: EventsProps) {
         <p className="wrap-anywhere text-soft">
           <UntrustedText text={edit} full />
         </p>
+      )}
+      {sinceMs !== undefined && (
+        <p className="text-faint">{formatBetween(sinceMs, atMs, zone)}, author unknown</p>
       )}
       {error !== undefined && (
         <p className="wrap-anywhere text-soft">

@@ -1,7 +1,7 @@
 /** Builds the marks on the time axis of an instance's charts. */
 
-import { isEdit } from '~domain/edits/attribution.ts';
 import { describeEdit } from '~domain/edits/differences.ts';
+import { isEdit } from '~domain/edits/edit-events.ts';
 import { describeCause, outagesOf } from '~domain/instances/spans.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { LabeledMark } from '#web/core/components/charts/chart-data.ts';
@@ -18,13 +18,13 @@ export function marksOf(
 ): LabeledMark[] {
   const edits = events
     .filter((event) => isEdit(event) && event.edit?.differences.length !== 0)
-    .map(({ atMs, edit }) => {
-      const changes = describeEdit(edit);
+    .map(({ atMs, sinceMs, edit }) => {
+      const [kind, changes] = [sinceMs === undefined ? 'Edit' : 'Earlier edit found', describeEdit(edit)];
       return {
         ...MARK_STYLES.Edit,
         fromMs: atMs,
         toMs: atMs,
-        label: changes === '' ? 'Edit' : `Edit: ${changes}`,
+        label: changes === '' ? kind : `${kind}: ${changes}`,
       };
     });
   const outages = outagesOf(spans).map(({ fromMs, toMs, condition, cause }) => {

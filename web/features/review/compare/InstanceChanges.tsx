@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { isEdit } from '~domain/edits/attribution.ts';
 import { describeEdit } from '~domain/edits/differences.ts';
+import { isEdit } from '~domain/edits/edit-events.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import type { Instance } from '~wire/instance.ts';
@@ -42,7 +42,8 @@ const TITLES: Readonly<Record<InstanceChangeKind, string>> = {
 /** Names the instances that differ, grouped by what happened to them. */
 export function InstanceChanges(sides: ComparedSides) {
   const { cluster, before, after } = sides;
-  const lastEditId = after.view.events?.find(isEdit)?.id ?? null;
+  const lastEditId =
+    after.view.events?.find((event) => isEdit(event) && event.edit !== undefined)?.id ?? null;
   const earlier = useQuery(clusterInstancesQuery(cluster, before.at));
   const later = useQuery(clusterInstancesQuery(cluster, after.at));
   const events = useQuery(

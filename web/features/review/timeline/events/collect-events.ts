@@ -81,10 +81,25 @@ const fromChange = (change: RecordedChange): TimelineEvent =>
   });
 
 /**
- * The same event has different IDs in the history and the live view, so the key is built from its content.
+ * The same event has different IDs in the history and the live view, so the key is built from its content. One
+ * reading can show both an instance's own differences and inherited ones.
  */
-const eventKey = ({ atMs, action, source, project }: LifecycleEvent): string =>
-  `event-${atMs} ${action} ${project} ${source}`;
+const eventKey = ({ atMs, action, source, project, sinceMs, edit }: LifecycleEvent): string =>
+  `event-${atMs} ${action} ${project} ${source}${sinceMs !== undefined && edit?.inherited ? ' inherited' : ''}`;
+
+/** The live list has the later state of an edit, whose evidence can arrive after the history was read. */
+function withLiveEvents(
+  stored: readonly LifecycleEvent[],
+  live: readonly LifecycleEvent[],
+): LifecycleEvent[] {
+  const liveFromMs = Math.min(...live.map(({ atMs }) => atMs));
+  const events = new Map(live.map((event) => [eventKey(event), event]));
+  for (const event of stored) {
+    const isSuperseded = event.sinceMs !== undefined && event.atMs > liveFromMs;
+    if (!isSuperseded && events.get(eventKey(event))?.edit === undefined) events.set(eventKey(event), event);
+  }
+  return [...events.values()];
+}
 
 function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEvent {
   const { before, name, after } = describeEvents([event], nearby);
@@ -93,6 +108,7 @@ function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEven
     key: eventKey(event),
     kind: 'events',
     atMs: event.atMs,
+    sinceMs: event.sinceMs ?? null,
     member: event.source.startsWith(MEMBERS_PATH) ? event.subject : (event.location ?? event.movedTo ?? null),
     text: [before, name, after, edit && `(${edit})`].filter(Boolean).join(' '),
     by: actorOf(event),
@@ -142,13 +158,11 @@ export function collectEvents(
 ): TimelineEvent[] {
   const { spans, rest } = foldRuns(sources, expandsRuns);
   const { changes, occurrences, incidents = [], live } = rest;
-  const received = [
-    ...(live?.events ?? []),
-    ...occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
-  ];
-  const events = withoutEchoes(
-    foldMoves([...new Map(received.map((event) => [eventKey(event), event])).values()]),
+  const received = withLiveEvents(
+    occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
+    live?.events ?? [],
   );
+  const events = withoutEchoes(foldMoves(received));
   const nearby = instancesIn(events);
   const all = [
     ...[...(live?.changes ?? []), ...changes].filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
