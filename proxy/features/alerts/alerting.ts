@@ -62,7 +62,7 @@ export type Alerting = {
 
 type WatchedCluster = NamedCluster & Pick<Cluster, 'showIncident'>;
 
-export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs' | 'timeZone' | 'logDecisions'> & {
+export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs' | 'timeZone' | 'logDecisions' | 'recentEdits'> & {
   settings: AlertSettings;
   clusters: { all(): readonly WatchedCluster[] };
   store: Pick<HistoryStore, 'records' | 'putRecords'>;

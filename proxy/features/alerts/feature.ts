@@ -3,6 +3,7 @@ import type { Feature } from '#core/http/feature.ts';
 import { measureClockJumps } from '#core/util/monotonic-clock.ts';
 import { startAlerting } from './alerting.ts';
 import { createDecisionLog } from './decision-log.ts';
+import { createRecentEdits } from './edits/recent-edits.ts';
 import { channelGauges } from './gauges.ts';
 import { backfillImpacts } from './impact/backfill.ts';
 import { createImpactDerivation } from './impact/derive.ts';
@@ -24,6 +25,7 @@ export const alertsFeature: Feature = async (app, deps) => {
     timeZone,
     send,
     resend: resendOpenAlerts,
+    recentEdits: createRecentEdits(deps),
     clockJumpMs: measureClockJumps(deps.now),
   });
   peers?.listen('records', alerting.refresh);

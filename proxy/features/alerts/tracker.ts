@@ -17,6 +17,7 @@ import type { Alert, Silence } from '#core/wire/alerts.ts';
 import type { Incident } from '#core/wire/incident.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { DecisionLog } from './decision-log.ts';
+import type { RecentEdits } from './edits/recent-edits.ts';
 import { mergeStates } from './merge-states.ts';
 import {
   type Context,
@@ -60,6 +61,7 @@ export type TrackerDeps = {
   buffer: RecordBuffer;
   notify(queued: StoredMessage): void;
   logDecisions?: DecisionLog;
+  recentEdits?: RecentEdits;
   onDuplicate(duplicateId: string, keptId: string): void;
   /** Returns the jump of the system clock since its previous call, or else 0. */
   clockJumpMs?(): number;
@@ -85,6 +87,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
     publicUrl,
     timeZone,
     isStateUnread: !hasLoaded,
+    editEvidenceOf: deps.recentEdits?.evidenceOf,
   });
   const rowOf = (cluster: string, state: IncidentState): StoredClusterState => ({
     cluster,
@@ -201,6 +204,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
         const isAdopted = row.revision === 0 && row.state.incident !== null;
         const outcome = advance(isAdopted ? claim(row) : row, (state) => step(state, snapshot, context));
         deps.logDecisions?.(snapshot, outcome);
+        deps.recentEdits?.prepare(cluster, outcome.state.problems);
       }
       for (const row of [...rows.values()])
         if (!snapshots.has(row.cluster) && (row.state.incident !== null || row.duplicates.length > 0))

@@ -50,6 +50,8 @@ export type MessageContext = {
   /** The title above the text, which the text does not repeat. */
   title?: Title | null;
   news?: ReadonlySet<string> | undefined;
+  /** A sentence about the latest edit of a failed instance. */
+  recentEdit?: string;
 };
 
 /** Channels limit the size of a message, so further groups of problems are counted. */
@@ -293,6 +295,7 @@ function describeOpen(account: Account, context: MessageContext): string[] {
     describeLosses(account, context.time),
     ...shown.map((each) => describeProblems(each, account, context)),
     omitted === 0 ? '' : `There ${omitted === 1 ? 'is 1 more problem' : `are ${omitted} more problems`}.`,
+    context.recentEdit ?? '',
     ...describeQueues(down).slice(0, MAX_GROUPS),
     ...describeErrors(account.open),
     describeVoters(account, context),

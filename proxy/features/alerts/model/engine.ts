@@ -10,6 +10,7 @@ import type { IncidentState, TrackedProblem } from '#core/history/stored/inciden
 import type { Alert, Silence } from '#core/wire/alerts.ts';
 import type { Acknowledgment, Incident } from '#core/wire/incident.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { EditEvidence } from '../edits/latest-edit.ts';
 import {
   type LegacyAlert,
   placeholdersOf,
@@ -59,6 +60,8 @@ export type Context = {
   timeZone: string;
   /** Set while the stored state could not be read yet. */
   isStateUnread?: boolean;
+  /** Affects only the wording of a message, never whether or when it is sent. */
+  editEvidenceOf?: ((cluster: string) => EditEvidence) | undefined;
 };
 
 /** `incidents` and `alerts` list only those that changed. `changed` is true if the state must be stored. */
@@ -108,6 +111,7 @@ function dispatchOf(
     ended: state.ended,
     projects: null,
     situation,
+    editEvidence: () => context.editEvidenceOf?.(state.cluster) ?? { events: [], instances: [] },
     timeZone,
     nowMs,
     afterMs: settings.afterMs,

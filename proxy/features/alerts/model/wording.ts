@@ -13,6 +13,8 @@ import { formatMessageTime } from '#core/domain/text/local-time.ts';
 import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
 import type { Account } from '#core/wire/account.ts';
 import type { Acknowledgment, Incident } from '#core/wire/incident.ts';
+import type { EditEvidence } from '../edits/latest-edit.ts';
+import { describeRecentEdit } from '../edits/sentence.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracked-problem.ts';
 
@@ -34,6 +36,7 @@ export type Report = {
   /** Limits the instances that are named. */
   projects: readonly string[] | null;
   situation: Situation | null;
+  editEvidence(): EditEvidence;
   timeZone: string;
   nowMs: number;
 };
@@ -59,6 +62,12 @@ const contextOf = (
   news,
 });
 
+function describeState(account: Account, report: Report, title: Title | null, news: News): string {
+  const context = contextOf(report, title, news);
+  const recentEdit = describeRecentEdit(account.open, report.editEvidence, context);
+  return describeAccount(account, { ...context, recentEdit });
+}
+
 const shortName = (name: string): string =>
   name.length > MAX_NAME_LENGTH ? `${name.slice(0, MAX_NAME_LENGTH - 1).toWellFormed()}…` : name;
 
@@ -79,7 +88,7 @@ function titleFor(
 function word(report: Report, label: string | null, news: News, lead = ''): Wording {
   const account = accountFor(report);
   const [text, title] = titleFor(account, report, label, news);
-  const body = paragraph(lead, describeAccount(account, contextOf(report, title, news)));
+  const body = paragraph(lead, describeState(account, report, title, news));
   return { title: text, text: body || describeSpan(report.incident), account, news };
 }
 
@@ -121,7 +130,7 @@ export function wordEnd(report: Report, keys: ReadonlySet<string>): Wording {
 
 /** Unlike a message, an alert has no title. */
 export const describeAlert = (report: Report, news: News): string =>
-  describeAccount(accountFor(report), contextOf(report, null, news));
+  describeState(accountFor(report), report, null, news);
 
 /** An outage that is over when it is found is announced as resolved, unless `outlook` has a reservation. */
 export function wordPastOutages(

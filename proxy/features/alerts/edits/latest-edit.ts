@@ -1,0 +1,92 @@
+/** Finds the last edit of an instance before it failed. */
+
+import { actorOf } from '#core/domain/activity/operator.ts';
+import { EVENT_LAG_MS, PROFILE_UPDATED, isEdit, usesProfile } from '#core/domain/edits/attribution.ts';
+import { withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { instanceOf } from '#core/domain/instances/instance-events.ts';
+import { instanceId } from '#core/domain/instances/instance.ts';
+import { instanceRefOf } from '#core/domain/problems/kind.ts';
+import type { AccountProblem } from '#core/wire/account.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import { recentFromMs } from './failures.ts';
+
+type KnownInstance = Pick<Instance, 'project' | 'name' | 'profiles' | 'createdAtMs' | 'lastUsedAtMs'>;
+
+/** What Rollcall has in memory. The events can be in any order, and can repeat. */
+export type EditEvidence = { events: readonly LifecycleEvent[]; instances: readonly KnownInstance[] };
+
+/** `event` is that of the instance. `profile` is set if exactly one edit of a profile explains it. */
+export type LatestEdit = { failure: AccountProblem; event: LifecycleEvent; profile: LifecycleEvent | null };
+
+export const RESTORED = 'instance-restored';
+const CREATED = 'instance-created';
+const STARTED = 'instance-started';
+/** Before these, the name belonged to another instance or to none. */
+const NAME_CHANGES: ReadonlySet<string> = new Set([CREATED, 'instance-deleted', 'instance-renamed']);
+
+/** Whether `latestEdits` uses this kind of event. */
+export const isEvidence = (event: LifecycleEvent): boolean =>
+  isEdit(event) || event.action === STARTED || NAME_CHANGES.has(event.action);
+
+export function instanceIdOf(event: LifecycleEvent): string | null {
+  const instance = instanceOf(event);
+  return instance && instanceId(instance);
+}
+
+/** A restore replaces the instance's files, even if its configuration stays the same. */
+const hasEffect = ({ action, edit }: LifecycleEvent): boolean =>
+  action === RESTORED || (edit !== undefined && edit.differences.length > 0);
+
+/** Returns the time before which edits concern another instance of this name, or set up this one. */
+function inServiceFromMs(
+  failure: AccountProblem,
+  own: readonly LifecycleEvent[],
+  instance: KnownInstance | undefined,
+): number {
+  const named = own.findLast(({ action }) => NAME_CHANGES.has(action));
+  const createdAtMs = Math.max(
+    instance?.createdAtMs ?? 0,
+    own.findLast(({ action }) => action === CREATED)?.atMs ?? 0,
+  );
+  if (createdAtMs < recentFromMs(failure)) return named?.atMs ?? 0;
+  const firstStart = own.find(({ action, atMs }) => action === STARTED && atMs >= createdAtMs);
+  const startedAtMs = firstStart?.atMs ?? instance?.lastUsedAtMs ?? createdAtMs;
+  return Math.max(named?.atMs ?? 0, createdAtMs, startedAtMs);
+}
+
+function profileBehind(
+  event: LifecycleEvent,
+  instance: KnownInstance | undefined,
+  profiles: readonly LifecycleEvent[],
+): LifecycleEvent | null {
+  if (instance === undefined || event.edit?.inherited !== true) return null;
+  const [first, ...others] = profiles.filter(
+    (profile) => usesProfile(instance, profile) && !withoutEchoes([profile, event]).includes(event),
+  );
+  if (first === undefined) return null;
+  const isClear = others.every((each) => each.subject === first.subject && actorOf(each) === actorOf(first));
+  return isClear ? first : null;
+}
+
+/** Returns one entry for each failure that has a recent edit. */
+export function latestEdits(
+  failures: readonly AccountProblem[],
+  { events, instances }: EditEvidence,
+): LatestEdit[] {
+  const oldestFirst = events.toSorted((a, b) => a.atMs - b.atMs);
+  const eventsById = Map.groupBy(oldestFirst, instanceIdOf);
+  const instancesById = new Map(instances.map((each) => [instanceId(each), each]));
+  const profiles = oldestFirst.filter(({ action }) => action === PROFILE_UPDATED);
+  return failures.flatMap((failure) => {
+    const id = instanceId(instanceRefOf(failure));
+    const [own, instance] = [eventsById.get(id) ?? [], instancesById.get(id)];
+    const fromMs = inServiceFromMs(failure, own, instance);
+    // The server applies an edit before it sends the event, so a lower limit can kill the instance first.
+    const toMs = failure.startedAtMs + EVENT_LAG_MS;
+    const mayPrecede = ({ atMs, sinceMs = atMs }: LifecycleEvent): boolean =>
+      atMs >= recentFromMs(failure) && sinceMs >= fromMs && sinceMs <= toMs;
+    const event = own.findLast((each) => hasEffect(each) && mayPrecede(each));
+    return event ? { failure, event, profile: profileBehind(event, instance, profiles) } : [];
+  });
+}

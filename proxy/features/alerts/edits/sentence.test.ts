@@ -1,0 +1,191 @@
+import { describe, expect, it } from 'vitest';
+import { NOW_MS, lifecycle } from '#core/domain/testing/snapshots.ts';
+import { HOUR_MS } from '#core/domain/time.ts';
+import type { AccountProblem } from '#core/wire/account.ts';
+import type { Difference, LifecycleEvent } from '#core/wire/event.ts';
+import type { EditEvidence } from './latest-edit.ts';
+import { describeRecentEdit } from './sentence.ts';
+
+const MEMORY: Difference = { key: 'limits.memory', kind: 'changed', before: '8GiB', after: '64MiB' };
+const CPU: Difference = { key: 'limits.cpu', kind: 'added', after: '2' };
+const DB = { project: 'default', name: 'db', profiles: ['base'], createdAtMs: 1, lastUsedAtMs: 2 };
+
+/** Times are in seconds from the failure. */
+const at = (seconds: number): number => NOW_MS + seconds * 1000;
+const time = (atMs: number): string => `T${(atMs - NOW_MS) / 1000}`;
+
+const failure = (overrides: Partial<AccountProblem> = {}, name = 'db'): AccountProblem => ({
+  key: `instance/${name}`,
+  code: 'instance-stopped',
+  subject: { kind: 'instance', name, project: 'default', member: 'node-1' },
+  params: {},
+  severity: 'degraded',
+  state: 'present',
+  startedAtMs: NOW_MS,
+  witnessed: true,
+  endedAtMs: null,
+  ...overrides,
+});
+
+type Overrides = Partial<LifecycleEvent>;
+const event = (seconds: number, action: string, overrides: Overrides = {}): LifecycleEvent =>
+  lifecycle(0, {
+    atMs: at(seconds),
+    action,
+    source: `/1.0/instances/${overrides.subject ?? 'db'}`,
+    subject: 'db',
+    ...overrides,
+  });
+const edit = (seconds: number, by: string, overrides: Overrides = {}): LifecycleEvent =>
+  event(seconds, 'instance-updated', { requestorName: by, edit: { differences: [MEMORY] }, ...overrides });
+
+const sentence = (
+  events: LifecycleEvent[],
+  failures = [failure()],
+  { instances = [DB], news }: Partial<EditEvidence> & { news?: Set<string> } = {},
+): string => describeRecentEdit(failures, () => ({ events, instances }), { news, time });
+
+it('names the latest edit, its author and its distance from the failure', () => {
+  expect(sentence([edit(-3, 'ana'), edit(-60, 'bob')])).toBe(
+    'ana changed db 3 s before the problem began: limits.memory 8GiB → 64MiB.',
+  );
+});
+
+it.each<[string, LifecycleEvent]>([
+  ['has no effect', edit(-3, 'bob', { edit: { differences: [] } })],
+  ['has no known differences', event(-3, 'instance-updated', { requestorName: 'bob' })],
+  ['follows the failure', edit(5, 'bob')],
+  ['has no event and follows the failure', edit(60, 'bob', { sinceMs: at(5) })],
+  ['is of another instance', edit(-3, 'bob', { subject: 'wiki' })],
+  ['is of another project', edit(-3, 'bob', { project: 'shop' })],
+])('skips an edit that %s', (_title, other) => {
+  expect(sentence([other])).toBe('');
+  expect(sentence([other, edit(-60, 'ana')])).toMatch(/^ana /);
+});
+
+it('looks back one hour', () => {
+  expect(sentence([edit(-HOUR_MS / 1000, 'ana')])).toMatch(/^ana /);
+  expect(sentence([edit(-HOUR_MS / 1000 - 1, 'ana')])).toBe('');
+});
+
+it('names a restore, which needs no difference', () => {
+  expect(sentence([edit(-60, 'bob'), event(-9, 'instance-restored', { requestorName: 'ana' })])).toBe(
+    'ana restored db from a snapshot 9 s before the problem began.',
+  );
+});
+
+it('names all authors of edits that share a reading', () => {
+  const shared = edit(-3, 'bob', { edit: { differences: [MEMORY], authors: ['ana', 'bob'] } });
+  expect(sentence([shared])).toMatch(/^ana and bob changed db /);
+});
+
+it('shows the first differences, and counts the rest', () => {
+  const differences: Difference[] = [MEMORY, { key: 'user.password', kind: 'added' }, CPU];
+  expect(sentence([edit(-3, 'ana', { edit: { differences, omitted: 4 } })])).toMatch(
+    /64MiB, user.password added and 5 more\.$/,
+  );
+});
+
+it('stays short although names and keys are long', () => {
+  const long: Difference = { key: `user.${'x'.repeat(5000)}`, kind: 'added' };
+  const text = sentence([edit(-3, 'a'.repeat(5000), { edit: { differences: [long, long, long] } })]);
+  expect(text.length).toBeLessThan(320);
+});
+
+describe('if a time is not exact', () => {
+  const unseen = failure({ witnessed: false, startedAfterMs: at(-60) });
+
+  it('gives an edit without an event its bounds and no author', () => {
+    expect(sentence([edit(-10, '', { requestor: null, sinceMs: at(-70) })])).toMatch(
+      /^db was changed between T-70 and T-10, before the problem began:/,
+    );
+  });
+
+  it('claims no distance from a failure that was not observed', () => {
+    expect(sentence([edit(-90, 'ana')], [unseen])).toContain('at T-90, before the problem');
+  });
+
+  it.each<[string, LifecycleEvent, AccountProblem]>([
+    ['within the bounds of the failure', edit(-30, 'ana'), unseen],
+    ['before a failure without a lower bound', edit(-30, 'ana'), failure({ witnessed: false })],
+    ['whose bounds contain the failure', edit(9, '', { requestor: null, sinceMs: at(-9) }), failure()],
+    ['whose event follows the failure at once', edit(1, 'ana'), failure()],
+  ])('claims no order for an edit %s', (_title, each, problem) => {
+    expect(sentence([each], [problem])).toContain('before or after');
+  });
+});
+
+describe('an edit through a profile', () => {
+  const echo = edit(-3, 'echo', { edit: { differences: [MEMORY], inherited: true } });
+  const attempt = (by: string, overrides: Overrides = {}): LifecycleEvent =>
+    event(8, 'profile-updated', {
+      source: '/1.0/profiles/base',
+      subject: 'base',
+      requestorName: by,
+      ...overrides,
+    });
+  const saved = (by: string, overrides: Overrides = {}): LifecycleEvent =>
+    attempt(by, { edit: { differences: [CPU, MEMORY], instances: 2 }, ...overrides });
+
+  it('names the profile and its author, with the differences of the instance', () => {
+    expect(sentence([echo, saved('ana'), attempt('bob')])).toBe(
+      'ana changed db through profile base 3 s before the problem began: limits.memory 8GiB → 64MiB.',
+    );
+  });
+
+  it.each<[string, LifecycleEvent[]]>([
+    ['the differences of the profile are unknown', [attempt('ana')]],
+    ['the profile has other differences', [attempt('ana', { edit: { differences: [CPU] } })]],
+    ['the instance does not use the profile', [saved('ana', { subject: 'other' })]],
+    ['the profile is of another project', [saved('ana', { project: 'shop' })]],
+    ['the edits of two users fit', [saved('ana'), saved('bob')]],
+  ])('has no author if %s', (_title, profiles) => {
+    expect(sentence([echo, ...profiles])).toMatch(/^db was changed through a profile /);
+  });
+
+  it('is skipped if it did not change this instance', () => {
+    expect(sentence([saved('ana', { atMs: at(-3) })])).toBe('');
+  });
+});
+
+describe('a new instance', () => {
+  const life = [event(-60, 'instance-created'), edit(-50, 'setup'), event(-40, 'instance-started')];
+
+  it('has no edit before its first start', () => {
+    expect(sentence([edit(-90, 'earlier'), ...life])).toBe('');
+  });
+
+  it('has the edits after its first start, although it was started again', () => {
+    expect(sentence([...life, edit(-30, 'ana'), event(-20, 'instance-started')])).toMatch(/^ana /);
+  });
+
+  it('is recognized without its events', () => {
+    const instances = [{ ...DB, createdAtMs: at(-60), lastUsedAtMs: at(-40) }];
+    expect(sentence([edit(-90, 'earlier'), edit(-50, 'setup')], undefined, { instances })).toBe('');
+    expect(sentence([edit(-30, 'ana')], undefined, { instances })).toMatch(/^ana /);
+  });
+
+  it('does not inherit the edits of the instance whose name it took', () => {
+    expect(sentence([edit(-90, 'earlier'), event(-60, 'instance-renamed')])).toBe('');
+  });
+});
+
+it('has one edit for several failures, preferably of the one that is news', () => {
+  const events = [edit(-60, 'ana'), edit(-3, 'bob', { subject: 'wiki' })];
+  const failures = [failure(), failure({}, 'wiki')];
+  expect(sentence(events, failures)).toMatch(/^bob changed wiki [^:]*:[^:]*$/);
+  expect(sentence(events, failures, { news: new Set(['instance/db']) })).toMatch(/^ana changed db /);
+});
+
+it.each<[Partial<AccountProblem>, boolean]>([
+  [{ code: 'instance-restart-loop' }, true],
+  [{ code: 'instance-not-restarted', params: { cause: 'outage' }, causedBy: 'member-down/node-1' }, true],
+  [{ params: { cause: 'restore', startError: 'Missing source path' } }, true],
+  [{ params: { cause: 'healing' } }, false],
+  [{ params: { cause: 'evacuate' } }, false],
+  [{ params: { needs: 'data', needsKind: 'pool' } }, false],
+  [{ code: 'workload-down' }, false],
+  [{ state: 'unobserved' }, false],
+])('mentions an edit only if the instance itself failed: %j', (overrides, isMentioned) => {
+  expect(sentence([edit(-3, 'ana')], [failure(overrides)]) !== '').toBe(isMentioned);
+});

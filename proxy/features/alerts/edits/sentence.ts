@@ -1,0 +1,65 @@
+/** Words the latest edit of a failed instance. The sentence states facts, and claims no cause. */
+
+import { actorClause, actorOf } from '#core/domain/activity/operator.ts';
+import { describeDifference } from '#core/domain/edits/differences.ts';
+import { instanceNameOf } from '#core/domain/problems/kind.ts';
+import type { FormatTime } from '#core/domain/problems/situation.ts';
+import { leading } from '#core/domain/text/clause.ts';
+import { formatPreciseDuration } from '#core/domain/text/duration.ts';
+import { timeRange } from '#core/domain/text/time-range.ts';
+import type { AccountProblem } from '#core/wire/account.ts';
+import type { Edit } from '#core/wire/event.ts';
+import { truncate } from '../formats/text.ts';
+import { isOwnFailure } from './failures.ts';
+import { type EditEvidence, type LatestEdit, RESTORED, latestEdits } from './latest-edit.ts';
+
+const MAX_DIFFERENCES = 2;
+/** Users choose keys, paths and names, which must not push the next step out of a message. */
+const MAX_PART_LENGTH = 80;
+
+const short = (text: string): string => truncate(text, MAX_PART_LENGTH);
+
+function describeAct({ failure, event, profile }: LatestEdit): string {
+  const name = instanceNameOf(failure);
+  const { inherited, authors } = event.edit ?? {};
+  const actor = inherited ? profile && actorOf(profile) : actorOf(event);
+  // Of several authors, only one has restored the instance.
+  const isRestore = event.action === RESTORED && authors === undefined;
+  const through = profile === null ? ' through a profile' : ` through profile ${short(profile.subject)}`;
+  const [verb, how] = isRestore ? ['restored', ' from a snapshot'] : ['changed', inherited ? through : ''];
+  return actor === null
+    ? `${name} was ${verb}${how}`
+    : leading(actorClause(short(actor), `${verb} ${name}${how}`));
+}
+
+function describeTime({ failure, event: { atMs, sinceMs } }: LatestEdit, time: FormatTime): string {
+  const healthyAtMs = failure.witnessed ? failure.startedAtMs : failure.startedAfterMs;
+  const isEarlier = healthyAtMs !== undefined && atMs < healthyAtMs;
+  if (isEarlier && failure.witnessed && sinceMs === undefined)
+    return `${formatPreciseDuration(healthyAtMs - atMs)} before the problem began`;
+  const when = timeRange(time(sinceMs ?? atMs), time(atMs));
+  return `${when}, ${isEarlier ? 'before' : 'before or after'} the problem began`;
+}
+
+function listDifferences({ differences, omitted = 0 }: Edit): string {
+  const shown = differences.slice(0, MAX_DIFFERENCES).map(describeDifference).map(short);
+  const more = differences.length - shown.length + omitted;
+  return `${shown.join(', ')}${more === 0 ? '' : ` and ${more} more`}`;
+}
+
+/** Returns at most one sentence. It prefers the instances that the message is sent for, and then the newest edit. */
+export function describeRecentEdit(
+  open: readonly AccountProblem[],
+  evidence: () => EditEvidence,
+  { news, time }: { news?: ReadonlySet<string> | undefined; time: FormatTime },
+): string {
+  const failures = open.filter(isOwnFailure);
+  if (failures.length === 0) return '';
+  const isNews = ({ failure }: LatestEdit): number => Number(news?.has(failure.key) === true);
+  const [latest] = latestEdits(failures, evidence()).toSorted(
+    (a, b) => isNews(b) - isNews(a) || b.event.atMs - a.event.atMs,
+  );
+  if (latest === undefined) return '';
+  const differences = latest.event.edit === undefined ? '' : listDifferences(latest.event.edit);
+  return `${describeAct(latest)} ${describeTime(latest, time)}${differences && `: ${differences}`}.`;
+}
