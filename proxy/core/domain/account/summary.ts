@@ -36,7 +36,7 @@ import {
   membersOf,
   placeOf,
 } from './topics.ts';
-import { NO_AUTOSTART } from './why-down.ts';
+import { NO_AUTOSTART, describeErrors, describeNoAutostart } from './why-down.ts';
 
 export type SummaryContext = {
   /** Called in the order of the text, so that it can state the date once. */
@@ -76,23 +76,28 @@ function keptClause(account: Account, events: readonly Alike[]): Clause[] {
   return keptClauses(account);
 }
 
-function stayedClause(account: Account): Clause[] {
-  const problems = [...account.open, ...account.ended].filter(isLeftDown);
-  const groups = groupsOf(account, problems).filter((each) => !isOpenSpan(each));
-  const why = problems.every(({ params }) => params.noAutostart !== undefined) ? `, ${NO_AUTOSTART}` : '';
-  return groups.length === 0 ? [] : [instanceClause(groups, did(`stayed down${why}`))];
-}
-
-/** States what went well, and then what did not. */
-function describeImpact(account: Account, events: readonly Alike[]): string {
+/** States what went well, then what did not, and why instances did not start. */
+function describeImpact(account: Account, events: readonly Alike[]): string[] {
+  const problems = [...account.open, ...account.ended];
+  const leftDown = problems.filter(isLeftDown);
   const down = inState(account, 'down');
+  const stayed = groupsOf(account, leftDown).filter((each) => !isOpenSpan(each));
+  const withoutAutostart = leftDown.filter(({ params }) => params.noAutostart !== undefined);
+  const explained = new Set(groupsOf(account, withoutAutostart));
+  // A clause has the reason only if that applies to all of its instances. Otherwise, a sentence names them.
+  const isShared = [...down, ...stayed].every((each) => explained.has(each));
+  const why = isShared ? `, ${NO_AUTOSTART}` : '';
   const bad = [
-    ...(down.length === 0 ? [] : [instanceClause(down, is('still down'))]),
-    ...stayedClause(account),
+    ...(down.length === 0 ? [] : [instanceClause(down, is(`still down${stayed.length === 0 ? why : ''}`))]),
+    ...(stayed.length === 0 ? [] : [instanceClause(stayed, did(`stayed down${why}`))]),
     ...otherResults(account),
   ].slice(0, MAX_PARTS - 1);
   const good = [...returnClauses(account, bad.length > 0), ...keptClause(account, events)];
-  return sentenceOf([...joinClauses(good.slice(0, MAX_PARTS - bad.length)), ...joinClauses(bad)], ', but ');
+  return [
+    sentenceOf([...joinClauses(good.slice(0, MAX_PARTS - bad.length)), ...joinClauses(bad)], ', but '),
+    ...(isShared ? [] : describeNoAutostart(withoutAutostart)),
+    ...describeErrors(problems.filter(({ params }) => params.startError)),
+  ];
 }
 
 /** Says how the instances with a problem of their own came back. */
@@ -167,7 +172,7 @@ export function summaryOf(account: Account, context: SummaryContext): string[] {
     preceding === null ? '' : `Shortly before, ${preceding}.`,
     ...later,
     omitted === 0 ? '' : `The incident had ${counted(omitted, 'more problem')}.`,
-    describeImpact(account, events),
+    ...describeImpact(account, events),
     describeLosses(account, time),
     describeEnd(account, events.slice(0, MAX_PARTS).flat(), context),
     describeUnawaited(account),

@@ -24,6 +24,12 @@ export const describeQueues = (groups: readonly InstanceGroup[]): string[] =>
       : `${member} starts its next instance after the boot.autostart.delay of ${queuedBehind}.`,
   );
 
+/** Names the instances that lack autostart in one sentence, if there are any. */
+export function describeNoAutostart(problems: readonly AccountProblem[]): string[] {
+  const names = problems.filter(({ params }) => params.noAutostart !== undefined).map(instanceNameOf);
+  return names.length === 0 ? [] : [`${nameList([...new Set(names)])} did not start, ${NO_AUTOSTART}.`];
+}
+
 const MAX_START_ERRORS = 3;
 
 /** Quotes the errors of failed starts, evacuations and restores, once for all of the problems that share them. */

@@ -7,13 +7,12 @@ import { isInstanceOutage } from '../account/instance-groups.ts';
 import { NO_SPARE_VOTER } from '../account/spare-voters.ts';
 import { isNotResponding, membersOf } from '../account/topics.ts';
 import {
-  NO_AUTOSTART,
   describeFailedOperation,
   describeErrors,
+  describeNoAutostart,
   describeQueues,
 } from '../account/why-down.ts';
 import { DATABASE_STOPPED, votersReachable } from '../database/quorum.ts';
-import { qualifiedName } from '../instances/instance-name.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { ReasonGroup } from '../problems/reasons.ts';
 import { isMemberOutage } from '../problems/record.ts';
@@ -82,14 +81,7 @@ export function describeWhyDown({ open, instances }: Account): string[] {
   const down = open.filter(isInstanceOutage);
   const operation = down.length === 1 && down[0] && describeFailedOperation(down[0]);
   if (operation) return [`${operation}.`];
-  const names = down.flatMap(({ params, subject: { name, project = 'default' } }) =>
-    params.noAutostart === undefined || name === null ? [] : qualifiedName({ name, project }),
-  );
-  return [
-    ...describeQueues(instances).slice(0, 1),
-    ...describeErrors(open),
-    ...(names.length === 0 ? [] : [`${nameList(names)} did not start, ${NO_AUTOSTART}.`]),
-  ];
+  return [...describeQueues(instances).slice(0, 1), ...describeErrors(open), ...describeNoAutostart(down)];
 }
 
 /** `stated` has the keys of the problems that the title states. */
