@@ -15,7 +15,7 @@ import {
 } from '#core/domain/summary/incident-facts.ts';
 import { formatSpan } from '#core/domain/summary/incident-span.ts';
 import { intervalsOf, unrecordedIn } from '#core/domain/summary/intervals.ts';
-import { formatDuration } from '#core/domain/text/duration.ts';
+import { describeLead } from '#core/domain/summary/lead-up.ts';
 import { timePartsOf } from '#core/domain/text/local-time.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { BriefingItem } from '#core/wire/briefing.ts';
@@ -82,20 +82,17 @@ function statesOf(views: Recording['views']): string[] {
   );
 }
 
-function logOf(
-  { history, startedAtMs }: IncidentResponse,
-  { log = [], earlierChanges = [] }: ReviewResponse,
-): string[] {
+function logOf(incident: IncidentResponse, { log = [], earlierChanges = [] }: ReviewResponse): string[] {
   const entries = [
-    ...earlierChanges.map(({ atMs, text }) => ({
-      atMs,
-      text: `${text} · ${formatDuration(startedAtMs - atMs)} before`,
+    ...earlierChanges.map((change) => ({
+      atMs: change.atMs,
+      text: [change.text, describeLead(change, incident)].filter(Boolean).join(' · '),
     })),
     ...log.map(({ atMs, text, witnessed, error }) => ({
       atMs,
       text: `${text}${witnessed ? '' : ' (at this time or earlier)'}${error === undefined ? '' : ` · ${error}`}`,
     })),
-    ...history.filter(({ kind }) => kind === 'acknowledged' || kind === 'flapping'),
+    ...incident.history.filter(({ kind }) => kind === 'acknowledged' || kind === 'flapping'),
   ];
   return entries.toSorted((a, b) => a.atMs - b.atMs).map(({ atMs, text }) => entry(atMs, text));
 }

@@ -185,10 +185,11 @@ export function registerFieldDescriptions(): void {
   describeFields(ReviewResponse, {
     account: 'The account of the incident, or of the worst one in the range.',
     earlierChanges:
-      "Up to five changes to an incident's subjects and to what they use, from the hour before it, oldest first. Edits are chosen before routine work.",
+      "Up to five changes to an incident's subjects and to what they use, from the hour before it, oldest first. After a failed or missing start, they include the instance's edits since its last start. Edits are chosen before routine work. Up to three more entries say who ran a command shortly before a stop.",
     otherChanges: 'Counts the changes that `earlierChanges` omits. Set only if there are any.',
     facts: 'The trigger, longest outage and resolution. Set only for an incident.',
-    log: 'The changes, oldest first. Set only for an incident.',
+    log: "The changes, including the edits of the incident's subjects, oldest first. Set only for an incident.",
+    otherLaterChanges: 'Counts the edits that `log` omits. Set only if there are any.',
   });
   describeFields(LifecycleEvent, {
     edit: 'What an edit of an instance or a profile changed. Only harmless keys have `before` and `after`.',

@@ -122,21 +122,25 @@ export const ProblemTransition = z.object({
 });
 export type ProblemTransition = z.infer<typeof ProblemTransition>;
 
-/** A transition, the return of instances, or an operator's action. `error` is why the action failed. */
-export const ReviewLogEntry = z.extend(ProblemTransition, { error: z.exactOptional(z.string()) });
-export type ReviewLogEntry = z.infer<typeof ReviewLogEntry>;
-
 /** A part of a change's text. It names an `instance`, or is the `difference` that an edit made. */
 export const ChangePart = z.object({
   text: z.string(),
   instance: z.exactOptional(InstanceRef),
   difference: z.exactOptional(z.literal(true)),
+  /** Set if `text` is shortened: the same with every stored difference. */
+  full: z.exactOptional(z.string()),
 });
 export type ChangePart = z.infer<typeof ChangePart>;
 
-/** If there are `parts`, their texts make up `text`. */
-export const EarlierChange = z.extend(ReviewLogEntry, { parts: z.exactOptional(z.array(ChangePart)) });
-export type EarlierChange = z.infer<typeof EarlierChange>;
+/** A transition, the return of instances, an operator's action or a change. `error` is why the action failed. */
+export const ReviewLogEntry = z.extend(ProblemTransition, {
+  error: z.exactOptional(z.string()),
+  /** Set for a change. Their texts make up `text`. */
+  parts: z.exactOptional(z.array(ChangePart)),
+  /** Set for a change that was not observed. It was made between this time and `atMs`. */
+  afterMs: z.exactOptional(z.number()),
+});
+export type ReviewLogEntry = z.infer<typeof ReviewLogEntry>;
 
 /** The changes of a range that are not listed. `label` has their count, and `detail` describes them. */
 export const OtherChanges = z.object({
@@ -186,10 +190,12 @@ export const ReviewResponse = z.object({
   lanes: z.array(ReviewLane),
   facts: z.exactOptional(IncidentFacts),
   moments: z.exactOptional(IncidentMoments),
-  /** Up to five changes to an incident's subjects from the hour before it, oldest first. */
-  earlierChanges: z.exactOptional(z.array(EarlierChange)),
+  /** Up to five changes that can have preceded an incident, and the commands before a stop, oldest first. */
+  earlierChanges: z.exactOptional(z.array(ReviewLogEntry)),
   otherChanges: z.exactOptional(OtherChanges),
   log: z.exactOptional(z.array(ReviewLogEntry)),
+  /** The edits during the incident that `log` omits. */
+  otherLaterChanges: z.exactOptional(OtherChanges),
   /** Oldest first. */
   transitions: z.array(ProblemTransition),
   /** Finished operator actions, oldest first. */

@@ -113,6 +113,7 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
   const visibility = report.visibility ?? visibilityOfRecords(records);
   const [account] = findings.accounts;
   const actions = actionsIn(report);
+  const changes = (report.laterChanges ?? []).map(({ line }) => line);
   const lanes = await inTurn(() => lanesOfReport(report));
   return {
     fromMs,
@@ -127,11 +128,12 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
     lanes,
     ...(report.earlierChanges && { earlierChanges: report.earlierChanges }),
     ...(report.otherChanges && { otherChanges: report.otherChanges }),
+    ...(report.otherLaterChanges && { otherLaterChanges: report.otherLaterChanges }),
     ...(moments && { moments }),
     ...(incident &&
       account && {
         facts: factsOf(account, lanes, findings, nowMs),
-        log: logOf({ account, problems, records, actions, visibility }),
+        log: logOf({ account, problems, records, actions, changes, visibility }),
       }),
     transitions: await inTurn(() => transitionsOf(problems, visibility)),
     actions: actions.map(({ action }) => ({

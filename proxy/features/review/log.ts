@@ -24,6 +24,8 @@ type LogSources = {
   problems: readonly EpisodeProblem[];
   records: readonly ProblemRecord[];
   actions: readonly ActionEvent[];
+  /** The edits of its subjects, and the commands before a later stop. */
+  changes: readonly ReviewLogEntry[];
   visibility: Visibility;
 };
 
@@ -88,7 +90,14 @@ function resultVisibleAt(
   return Math.max(atMs, ...ended.flatMap((each) => ofEnd(each) ?? []));
 }
 
-export function logOf({ account, problems, records, actions, visibility }: LogSources): ReviewLogEntry[] {
+export function logOf({
+  account,
+  problems,
+  records,
+  actions,
+  changes,
+  visibility,
+}: LogSources): ReviewLogEntry[] {
   const returns = returnsOf(account, visibility);
   const returned = new Set(returns.flatMap((each) => each.problems));
   const stated = problems
@@ -114,7 +123,7 @@ export function logOf({ account, problems, records, actions, visibility }: LogSo
       ...(message !== null && { error: message }),
     };
   });
-  return [...transitionsOf(stated, visibility, reboots), ...returns, ...actionEntries].toSorted(
+  return [...transitionsOf(stated, visibility, reboots), ...returns, ...actionEntries, ...changes].toSorted(
     (a, b) => a.atMs - b.atMs,
   );
 }

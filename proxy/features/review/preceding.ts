@@ -15,7 +15,7 @@ import type { ProblemRecord } from '#core/wire/problem.ts';
 /** `text` is a clause such as `ana evacuated node-3`. */
 type Preceding = { atMs: number; text: string };
 
-const WINDOW_MS = 2 * MINUTE_MS;
+export const SHORTLY_BEFORE_MS = 2 * MINUTE_MS;
 const LIMIT = 1000;
 const FAILED = 400;
 const COLLECTIONS: Readonly<Record<ProblemSubject['kind'], string>> = {
@@ -53,7 +53,7 @@ export async function readPreceding(
   if (!isMemberOutage(problem) && subject.kind !== 'instance' && problem.code !== 'evacuation-incomplete')
     return null;
   const { kind, member } = subject;
-  const query = { fromMs: atMs - WINDOW_MS, limit: LIMIT };
+  const query = { fromMs: atMs - SHORTLY_BEFORE_MS, limit: LIMIT };
   const isRelated = (each: { member: string | null }): boolean =>
     each.member === null || each.member === member;
   // Actions and operations are stored when they end, which can be after the failure.
@@ -62,7 +62,7 @@ export async function readPreceding(
     unwrap(
       past.occurrences({
         ...query,
-        toMs: atMs + WINDOW_MS,
+        toMs: atMs + SHORTLY_BEFORE_MS,
         kinds: ['operation'],
         member: member ?? undefined,
       }),

@@ -3,13 +3,14 @@ import type { Interruption } from '#core/history/read/transitions.ts';
 import type { IncidentResponse } from '#core/wire/incident.ts';
 import type { LeadUpResponse } from '#core/wire/lead-up.ts';
 import type { IncidentMoments } from '#core/wire/review.ts';
-import type { EarlierChange, OtherChanges } from '#core/wire/review.ts';
 import type { ClusterIdentity } from '#core/wire/snapshot.ts';
 import type { Verdict } from '#core/wire/verdict.ts';
 import type { Findings } from './findings.ts';
+import type { IncidentChanges } from './lead-up/change-line.ts';
 import type { Visibility } from './visibility.ts';
 
-export type Report = {
+/** The changes are read only for the review and the Markdown report of an incident. */
+export type Report = Partial<IncidentChanges> & {
   cluster: ClusterIdentity;
   fromMs: number;
   toMs: number;
@@ -30,8 +31,6 @@ export type Report = {
   moments?: IncidentMoments;
   /** Read only for an incident and for a review. */
   visibility?: Visibility;
-  earlierChanges?: EarlierChange[];
-  otherChanges?: OtherChanges;
   /** Read only for the Markdown report of an incident. */
   leadUp?: LeadUpResponse;
   rollCallIntervalMs: number;

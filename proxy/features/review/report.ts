@@ -33,7 +33,7 @@ import type { Verdict } from '#core/wire/verdict.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { lanesOfReport } from './lanes.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';
-import { leadUpSection } from './lead-up/report-section.ts';
+import { countOf, describeUnseenTime, fullTextOf, leadUpSection } from './lead-up/report-section.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import { headlineOf, openingParagraph } from './opening.ts';
 import type { Report } from './report-data.ts';
@@ -158,19 +158,34 @@ function verdicts({ start, end, fromMs, toMs }: Report, clock: Clock): string {
 const LISTED_EVENTS: ReadonlySet<EventCategory> = new Set(['action', 'move', 'operation-failed']);
 
 /** Other entries are counted in the summary, and listed in the CSV and JSON formats. */
-function changes({ rangeHistory, fromMs, toMs, cut }: Report, clock: Clock): string {
+function changes(report: Report, clock: Clock): string {
+  const { rangeHistory, fromMs, toMs, cut, laterChanges = [], otherLaterChanges } = report;
   const occurrences = foldMoveOccurrences(rangeHistory.occurrences).filter((each) =>
     LISTED_EVENTS.has(categoryOf(each)),
   );
-  const distinct = distinctChanges(rangeHistory.changes).map(withOutcome);
+  // The line of a member's edit also has its author.
+  const stated = new Set(laterChanges.map(({ changeId }) => changeId));
+  const distinct = distinctChanges(rangeHistory.changes)
+    .filter(({ id }) => !stated.has(id))
+    .map(withOutcome);
   const entries = chronicle({ ...rangeHistory, changes: distinct, occurrences, notes: [] }, fromMs, toMs);
-  if (entries.length === 0) return 'None.';
-  const rows = entries.map((entry) => [
-    ...clock.cells(entry.atMs),
-    markdownText(entry.member ?? 'cluster'),
-    ...changeCells(entry).map(markdownText),
-  ]);
-  const whole = table([...clock.titles, 'Member', 'Change', 'Details'], rows);
+  const lines = [
+    ...entries.map((entry) => ({ atMs: entry.atMs, member: entry.member, cells: changeCells(entry) })),
+    ...laterChanges.map(({ line, member }) => ({
+      atMs: line.atMs,
+      member,
+      cells: [fullTextOf(line), line.afterMs === undefined ? '' : describeUnseenTime(line.afterMs)],
+    })),
+  ];
+  if (lines.length === 0) return 'None.';
+  const rows = lines
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .map(({ atMs, member, cells }) => [
+      ...clock.cells(atMs),
+      ...[member ?? 'cluster', ...cells].map(markdownText),
+    ]);
+  const rest = otherLaterChanges ? `\n\n${countOf(otherLaterChanges)}` : '';
+  const whole = table([...clock.titles, 'Member', 'Change', 'Details'], rows) + rest;
   return cut
     ? `**The oldest changes are omitted because there are too many for one report. The summary counts all of them.**\n\n${whole}`
     : whole;
@@ -185,7 +200,7 @@ function changeCells(entry: ChronicleEntry): [what: string, why: string] {
     return [`${text} ${long}`, evidence ?? ''];
   }
   if (entry.source !== 'change' || entry.item.sinceMs === null) return [text, evidence ?? ''];
-  const since = `detected at this time; occurred after ${formatUtc(entry.item.sinceMs)} UTC`;
+  const since = describeUnseenTime(entry.item.sinceMs);
   return [text, evidence === null || evidence === '' ? since : `${evidence} (${since})`];
 }
 

@@ -22,7 +22,7 @@ import { ReviewResponse } from '#core/wire/review.ts';
 import { collectExportData } from './collect.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
 import { readLeadUp } from './lead-up/charts.ts';
-import { readEarlierChanges } from './lead-up/earlier-changes.ts';
+import { readIncidentChanges } from './lead-up/incident-changes.ts';
 import { readIncidentScope } from './moments.ts';
 import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report-data.ts';
@@ -146,17 +146,23 @@ async function loadReport(
     signal,
   });
   if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
-  const earlier =
+  const [account] = collected.value.findings.accounts;
+  const problems = account ? [...account.open, ...account.ended] : [];
+  const changes =
     incident && hasChart
       ? await catchStoreErrors(() =>
-          readEarlierChanges(cluster.value.history, incident, cluster.value.monitoring()?.watch),
+          readIncidentChanges(cluster.value.history, incident, {
+            toMs,
+            problems,
+            watch: cluster.value.monitoring()?.watch,
+          }),
         )
       : null;
-  if (earlier?.ok === false) return err({ status: 503, body: historyUnavailable(earlier.error) });
+  if (changes?.ok === false) return err({ status: 503, body: historyUnavailable(changes.error) });
   return ok({
     ...scope.value,
     ...collected.value,
-    ...earlier?.value,
+    ...changes?.value,
     ...(incident &&
       hasFigures && { leadUp: await readLeadUp(cluster.value, deps.store, incident, 'fit', nowMs) }),
     zone,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { IncidentSummary, Problem, ProblemSubject } from '#core/wire/incident.ts';
 import { DAY_MS, MINUTE_MS } from '../time.ts';
-import { leadUpBounds, subjectKey, subjectsOf } from './lead-up.ts';
+import { describeLead, leadUpBounds, subjectKey, subjectsOf } from './lead-up.ts';
 
 const START_MS = 10 * DAY_MS;
 const at = (minutes: number): number => START_MS + minutes * MINUTE_MS;
@@ -118,4 +118,15 @@ describe('leadUpBounds', () => {
   test.each([1, 4])('keeps its start and ends at the present after %d min', (minutes) => {
     expect(leadUpBounds(OPEN, 'fit', at(minutes))).toEqual({ fromMs: at(-10), toMs: at(minutes) });
   });
+});
+
+test.each([
+  ['an observed start', { atMs: 0 }, undefined, '10 min before'],
+  ['a start with bounds', { atMs: 0 }, 420_000, '7 min to 10 min before'],
+  ['bounds that include it', { atMs: 480_000 }, 420_000, '2 min before the fault was detected'],
+  ['bounds of its own', { atMs: 480_000, afterMs: 0 }, undefined, '2 min to 10 min before'],
+  ['bounds that include the detection', { atMs: 600_000, afterMs: 0 }, undefined, null],
+])('says how long before an incident a change was made, with %s', (_title, change, startedAfterMs, text) => {
+  const incident = { startedAtMs: 600_000, ...(startedAfterMs !== undefined && { startedAfterMs }) };
+  expect(describeLead(change, incident)).toBe(text);
 });

@@ -2,8 +2,11 @@
 
 import type { Incident, IncidentSummary, Problem, ProblemSubject } from '#core/wire/incident.ts';
 import type { LeadUpRange } from '#core/wire/lead-up.ts';
+import type { ReviewLogEntry } from '#core/wire/review.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../time.ts';
+import { formatDuration, formatPreciseDuration } from '../text/duration.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../time.ts';
+import { formatBounds } from './incident-span.ts';
 
 const MIN_LEAD_MS = 10 * MINUTE_MS;
 
@@ -41,6 +44,23 @@ export function subjectsOf({ problems }: Pick<Incident, 'problems'>): ProblemSub
     .filter((problem) => !outages.some((outage) => wentDownWith(outage, problem)));
   const leading = causes.length > 0 ? causes : problems;
   return [...new Map(leading.map(({ subject }) => [subjectKey(subject), subject])).values()];
+}
+
+const formatLead = (ms: number): string => (ms < SECOND_MS ? formatPreciseDuration(ms) : formatDuration(ms));
+
+/**
+ * Says how long before an incident a change was made, such as `28 min before`. If their bounds overlap, the order is
+ * unknown, so it refers to the detection. Returns null if the change can have followed that too.
+ */
+export function describeLead(
+  { atMs, afterMs = atMs }: Pick<ReviewLogEntry, 'atMs' | 'afterMs'>,
+  { startedAtMs, startedAfterMs = startedAtMs }: Pick<IncidentSummary, 'startedAtMs' | 'startedAfterMs'>,
+): string | null {
+  if (atMs >= startedAtMs) return null;
+  const isBeforeOnset = atMs < startedAfterMs;
+  const minMs = (isBeforeOnset ? startedAfterMs : startedAtMs) - atMs;
+  const lead = formatBounds({ minMs, maxMs: startedAtMs - afterMs }, formatLead);
+  return `${lead} before${isBeforeOnset ? '' : ' the fault was detected'}`;
 }
 
 /** Returns the time axis that an incident's lanes and charts share. It never extends into the future. */

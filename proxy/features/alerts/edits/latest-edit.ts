@@ -1,7 +1,7 @@
 /** Finds the last edit of an instance before it failed. */
 
 import { actorOf } from '#core/domain/activity/operator.ts';
-import { EVENT_LAG_MS, PROFILE_UPDATED, isEdit, usesProfile } from '#core/domain/edits/attribution.ts';
+import { EVENT_LAG_MS, PROFILE_UPDATED, isEdit, usesProfile } from '#core/domain/edits/edit-events.ts';
 import { withoutEchoes } from '#core/domain/edits/echoes.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';

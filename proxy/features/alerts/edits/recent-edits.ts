@@ -4,7 +4,7 @@
  */
 
 import type { FastifyBaseLogger } from 'fastify';
-import { PROFILE_UPDATED } from '#core/domain/edits/attribution.ts';
+import { PROFILE_UPDATED } from '#core/domain/edits/edit-events.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
 import { instanceRefOf } from '#core/domain/problems/kind.ts';
 import { HOUR_MS } from '#core/domain/time.ts';

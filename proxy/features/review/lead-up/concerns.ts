@@ -4,11 +4,12 @@ import { usesProfile } from '#core/domain/edits/edit-events.ts';
 import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { isWatched, type WatchRules } from '#core/domain/instances/instance-watch.ts';
 import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { subjectsOf } from '#core/domain/summary/lead-up.ts';
 import { decodePathSegment } from '#core/domain/text/path-segment.ts';
 import type { HistoryReader } from '#core/history/history.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
-import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { Incident, ProblemSubject } from '#core/wire/incident.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { Instance } from '#core/wire/instance.ts';
 import type { ActionEvent } from '../actions.ts';
@@ -17,8 +18,12 @@ export type Concerns = {
   member(name: string | null): boolean;
   event(event: LifecycleEvent): boolean;
   action(action: ActionEvent): boolean;
-  /** Whether the event is about an instance that the incident names. */
+  /** Unlike `member`, this is false for a member that has no problem of its own. */
+  isFailedMember(name: string | null): boolean;
+  /** Whether the event is about something that has a problem, or about a profile of such an instance. */
   isSubject(event: LifecycleEvent): boolean;
+  /** Whether the event is about a network or volume of an instance that has a problem. */
+  isResource(event: LifecycleEvent): boolean;
   /** False for an event of an instance that is neither a subject of the incident nor watched. */
   isImportant(event: LifecycleEvent): boolean;
 };
@@ -62,17 +67,39 @@ function usesVolume(instance: Instance, pool: string, type: string, volume: stri
   );
 }
 
+/** A project without its own networks uses those of `default`. */
+const usesNetwork = (instance: Instance, network: string, project: string): boolean =>
+  (instance.networks ?? []).includes(network) && [instance.project, 'default'].includes(project);
+
+/** Splits a source such as `/1.0/storage-pools/NAME/volumes/TYPE/VOLUME`. */
+function pathOf({
+  source,
+}: LifecycleEvent): Record<'collection' | 'name' | 'part' | 'type' | 'volume', string> {
+  const [, , collection = '', name = '', part = '', type = '', volume = ''] = source
+    .split('/')
+    .map(decodePathSegment);
+  return { collection, name, part, type, volume };
+}
+
+const instancesAmong = (subjects: readonly ProblemSubject[]): InstanceRef[] =>
+  subjects.flatMap(({ kind, name, project = 'default' }) =>
+    kind === 'instance' && name !== null ? { project, name } : [],
+  );
+
 /**
  * A member includes its instances, and an instance whatever it uses. The cluster includes only its members. The
  * cluster's settings and its membership concern every subject.
  */
 export async function readConcerns(
   history: HistoryReader,
-  subjects: readonly ProblemSubject[],
+  incident: Pick<Incident, 'problems'>,
   atMs: number,
   watch: WatchRules | undefined,
 ): Promise<Concerns> {
-  const listed = await readInstances(history, subjects, atMs);
+  const subjects = subjectsOf(incident);
+  // These include an instance that stayed down after its member's outage.
+  const failed = incident.problems.map(({ subject }) => subject);
+  const listed = await readInstances(history, failed, atMs);
   const has = (kind: ProblemSubject['kind'], name: string | null | undefined): boolean =>
     subjects.some((each) => each.kind === kind && each.name === name);
   const hasPool = (name: string, location: string | null): boolean =>
@@ -81,9 +108,9 @@ export async function readConcerns(
     );
   const isCluster = subjects.some(({ kind }) => kind === 'cluster');
   const member = (name: string | null): boolean => isCluster || has('member', name);
-  const named = subjects.flatMap(({ kind, name, project = 'default' }) =>
-    kind === 'instance' && name !== null ? { project, name } : [],
-  );
+  const named = instancesAmong(failed);
+  const namedKeys = new Set(named.map(instanceKey));
+  const namedReadings = listed.filter((each) => namedKeys.has(instanceKey(each)));
   const instances = [...named, ...listed.filter(({ location }) => has('member', location))];
   const keys = new Set(instances.map(instanceKey));
   const own = listed.filter((each) => keys.has(instanceKey(each)));
@@ -95,24 +122,43 @@ export async function readConcerns(
     member,
     action: (event) =>
       event.member === null ? instances.some((each) => namesInstance(event, each)) : member(event.member),
-    isSubject: ({ project, subject }) =>
-      named.some((each) => each.name === subject && each.project === (project ?? 'default')),
+    isFailedMember: (name) => has('member', name),
+    isSubject(event) {
+      const { collection, name, part } = pathOf(event);
+      switch (collection) {
+        case 'instances':
+          return namedKeys.has(instanceKey({ project: event.project ?? 'default', name }));
+        case 'profiles':
+          return namedReadings.some((each) => usesProfile(each, event));
+        case 'storage-pools':
+          return part === '' && has('pool', name);
+        case 'networks':
+          return has('network', name);
+        default:
+          return collection === 'cluster' && name === 'members' && has('member', event.subject);
+      }
+    },
+    isResource(event) {
+      const { collection, name, part, type, volume } = pathOf(event);
+      if (collection === 'networks')
+        return namedReadings.some((each) => usesNetwork(each, name, event.project ?? 'default'));
+      const isVolume = collection === 'storage-pools' && part !== '';
+      return isVolume && namedReadings.some((each) => usesVolume(each, name, type, volume));
+    },
     isImportant(event) {
       const instance = instanceOf(event);
       return instance === null || important.has(instanceKey(instance));
     },
     event(event) {
-      const { action, source, subject, location, movedTo } = event;
+      const { action, subject, location, movedTo } = event;
       if (!CHANGE_EVENT.test(action) && !COPY_EVENT.test(action)) return false;
-      const [, , collection, name = '', part, type = '', volume = ''] = source
-        .split('/')
-        .map(decodePathSegment);
+      const { collection, name, part, type, volume } = pathOf(event);
       const project = event.project ?? 'default';
       switch (collection) {
         case 'instances': {
           const key = instanceKey({ project, name });
           if (poolUsers.has(key)) return true;
-          return part === undefined && (keys.has(key) || has('member', location) || has('member', movedTo));
+          return part === '' && (keys.has(key) || has('member', location) || has('member', movedTo));
         }
         case 'profiles':
           return own.some((each) => usesProfile(each, event));
@@ -120,17 +166,13 @@ export async function readConcerns(
           return own.some((each) => each.project === name);
         case 'storage-pools': {
           const users = own.filter(({ pools }) => pools?.includes(name));
-          if (part === undefined) return has('pool', name) || users.length > 0;
+          if (part === '') return has('pool', name) || users.length > 0;
           const isUsed =
             !COPY_EVENT.test(action) && users.some((each) => usesVolume(each, name, type, volume));
           return hasPool(name, location) || isUsed;
         }
         case 'networks':
-          // A project without its own networks uses those of `default`.
-          return (
-            has('network', name) ||
-            own.some((each) => each.networks?.includes(name) && [each.project, 'default'].includes(project))
-          );
+          return has('network', name) || own.some((each) => usesNetwork(each, name, project));
         case 'cluster':
           return name !== 'members' || MEMBERSHIP_EVENT.test(action) || member(subject);
         default:

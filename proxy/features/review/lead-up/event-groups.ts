@@ -4,12 +4,14 @@ import { distinctActivity } from '#core/domain/activity/distinct.ts';
 import { hasNoEffect } from '#core/domain/activity/format-event.ts';
 import { actorOf } from '#core/domain/activity/operator.ts';
 import { PROFILE_UPDATED } from '#core/domain/edits/edit-events.ts';
+import { withoutEchoes } from '#core/domain/edits/echoes.ts';
 import { MIGRATED, STOP_EVENTS } from '#core/domain/instances/instance-events.ts';
 import { hasRequestor, instanceNamesOf, hasSucceeded } from '#core/domain/instances/instance-requests.ts';
 import { decodePathSegment } from '#core/domain/text/path-segment.ts';
 import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Operation } from '#core/wire/operation.ts';
+import { SHORTLY_BEFORE_MS } from '../preceding.ts';
 import { COPY_EVENT } from './concerns.ts';
 
 /** Newest first. */
@@ -57,9 +59,14 @@ export function rebuildsOf(operations: readonly Operation[]): LifecycleEvent[] {
 /** The server also sends the event for an edit of a profile that it rejects. No instance is then updated. */
 export function withoutRejectedEdits(events: readonly LifecycleEvent[]): LifecycleEvent[] {
   const updates = events.filter(({ action }) => action === 'instance-updated');
+  // A slow member applies a profile late, and its differences may then not be joined to the profile's event.
+  const unexplained = withoutEchoes(events).filter(
+    ({ edit }) => edit?.inherited && edit.differences.length > 0,
+  );
   const hasEffect = (event: LifecycleEvent): boolean =>
     event.edit === undefined
-      ? updates.some(({ atMs }) => Math.abs(atMs - event.atMs) <= SAME_COMMAND_MS)
+      ? updates.some(({ atMs }) => Math.abs(atMs - event.atMs) <= SAME_COMMAND_MS) ||
+        unexplained.some(({ atMs }) => Math.abs(atMs - event.atMs) <= SHORTLY_BEFORE_MS)
       : !hasNoEffect(event);
   return events.filter((event) => event.action !== PROFILE_UPDATED || hasEffect(event));
 }
@@ -86,7 +93,9 @@ export function withoutCopyFreezes(events: readonly LifecycleEvent[]): Lifecycle
 
 export function withoutSideEffects(all: readonly LifecycleEvent[]): LifecycleEvent[] {
   const { events } = distinctActivity([], all);
-  const sideEffects = [...Map.groupBy(events, entityOf).values()].flatMap((own) =>
+  // An edit without an event has no certain place in the order.
+  const ordered = events.filter(({ sinceMs }) => sinceMs === undefined);
+  const sideEffects = [...Map.groupBy(ordered, entityOf).values()].flatMap((own) =>
     own.filter((event, index) => {
       const isPartOf = (other: LifecycleEvent | undefined): boolean =>
         other !== undefined &&
@@ -105,7 +114,7 @@ export function withoutSideEffects(all: readonly LifecycleEvent[]): LifecycleEve
 /** Joins what one user did to several instances at once, or to the same ones repeatedly. Edits are not repetitions. */
 export function groupEvents(events: readonly LifecycleEvent[]): EventGroup[] {
   const alike = Map.groupBy(events.toReversed(), (event) =>
-    JSON.stringify([event.action, actorOf(event), event.movedTo, event.edit]),
+    JSON.stringify([event.action, actorOf(event), event.movedTo, event.edit, event.sinceMs]),
   );
   return [...alike.values()].flatMap((own) => {
     const groups = new Map<string, EventGroup>();

@@ -2,10 +2,11 @@
 
 import { describeEvents, hasNoEffect, nameOf, parseAction } from '#core/domain/activity/format-event.ts';
 import { actorClause, actorOf } from '#core/domain/activity/operator.ts';
-import { describeEdit } from '#core/domain/edits/differences.ts';
+import { MAX_DESCRIBED, describeDifference, describeEdit } from '#core/domain/edits/differences.ts';
 import { MIGRATED, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { nameList } from '#core/domain/problems/phrases.ts';
 import { capitalize, leading } from '#core/domain/text/clause.ts';
+import type { Edit } from '#core/wire/event.ts';
 import type { ChangePart } from '#core/wire/review.ts';
 import type { EventGroup } from './event-groups.ts';
 
@@ -29,6 +30,15 @@ function activeOf(group: EventGroup, actor: string, before: string, isOne: boole
   return [leading(actorClause(actor, predicate)), details.filter(Boolean).join(' ')];
 }
 
+/** Returns every stored difference, or null if `describeEdit` has them all. */
+function describeInFull(edit: Edit | undefined): string | null {
+  if (edit === undefined || edit.differences.length <= MAX_DESCRIBED) return null;
+  const first = edit.differences.slice(0, -MAX_DESCRIBED).map(describeDifference);
+  return [...first, describeEdit({ ...edit, differences: edit.differences.slice(-MAX_DESCRIBED) })].join(
+    ', ',
+  );
+}
+
 /** Returns the parts of a line such as `ana changed render: limits.memory 4GiB → 16GiB` or `db started`. */
 export function partsOfGroup(group: EventGroup): ChangePart[] {
   const [first] = group;
@@ -40,13 +50,13 @@ export function partsOfGroup(group: EventGroup): ChangePart[] {
     [after, actor && `by ${actor}`].filter(Boolean).join(' '),
   ];
   const instance = instanceOf(first);
-  const edit = describeEdit(first.edit);
+  const [edit, full] = [describeEdit(first.edit), describeInFull(first.edit)];
   const rest = `${end && ` ${end}`}${names.length > 1 ? ` (${nameList(names)})` : ''}${edit && ': '}`;
   const parts: ChangePart[] = [
     { text: start && name ? `${start} ` : start },
     { text: name, ...(instance && first.action !== 'instance-deleted' && { instance }) },
     { text: rest },
-    { text: edit, ...(!hasNoEffect(first) && { difference: true }) },
+    { text: edit, ...(!hasNoEffect(first) && { difference: true }), ...(full !== null && { full }) },
   ];
   return parts.filter(({ text }) => text !== '');
 }

@@ -24,7 +24,7 @@ import { ReviewResponse } from '#core/wire/review.ts';
 import { makeApp } from '#testing/app.ts';
 import { makeHistory } from '#testing/history.ts';
 import { readLeadUp } from './charts.ts';
-import { readEarlierChanges } from './earlier-changes.ts';
+import { readIncidentChanges } from './incident-changes.ts';
 
 /** The incidents start 5 s after `at(0)`, in the middle of a step. */
 const at = (seconds: number): number => NOW_MS - (NOW_MS % MINUTE) - 5 * MINUTE + seconds * SECOND;
@@ -61,6 +61,7 @@ function incidentOf(...subjects: ProblemSubject[]): Incident {
   };
 }
 const INCIDENT = incidentOf(host('node-1'));
+const SCOPE = { toMs: at(70), problems: [] };
 
 async function start(records: Partial<Batch>, reader: Partial<HistoryReader> = {}, snapshot = snapshotOf()) {
   const view = { seq: 0, snapshot, changes: [], events: [], flapping: [] };
@@ -84,7 +85,7 @@ async function start(records: Partial<Batch>, reader: Partial<HistoryReader> = {
     charts: async (incident = INCIDENT, nowMs = NOW_MS) =>
       (await readLeadUp(cluster, history.store, incident, 'fit', nowMs)).charts,
     changes: async (incident = INCIDENT) =>
-      (await readEarlierChanges(cluster.history, incident)).earlierChanges.map(({ text }) => text),
+      (await readIncidentChanges(cluster.history, incident, SCOPE)).earlierChanges.map(({ text }) => text),
   };
 }
 
@@ -405,7 +406,7 @@ describe('the earlier changes', () => {
         ...starts,
       ],
     });
-    const { earlierChanges, otherChanges } = await readEarlierChanges(cluster.history, INCIDENT);
+    const { earlierChanges, otherChanges } = await readIncidentChanges(cluster.history, INCIDENT, SCOPE);
     expect(earlierChanges.map(({ text }) => text)).toEqual([
       'ops changed web-1: limits.memory 1GiB → 64MiB',
       ...['b', 'c', 'd', 'e'].map((name) => `ops started ${name}`),

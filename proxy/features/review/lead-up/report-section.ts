@@ -7,6 +7,7 @@ import {
   formatFigure,
   formatTopFigures,
 } from '#core/domain/summary/lead-up-figures.ts';
+import { formatUtc } from '#core/domain/text/utc.ts';
 import type { LeadUpChart, LeadUpLine, LeadUpResponse } from '#core/wire/lead-up.ts';
 import type { OtherChanges, ReviewLogEntry } from '#core/wire/review.ts';
 import { type Clock, section, table } from '../layout.ts';
@@ -27,17 +28,24 @@ export const leadUpSection = (
     ].join('\n\n'),
   );
 
-const countOf = ({ label, detail }: OtherChanges): string =>
+export const countOf = ({ label, detail }: OtherChanges): string =>
   markdownText(`Not listed: ${label}${detail === null ? '' : `, ${detail}`}.`);
 
+/** A report cannot be expanded, so it has every difference. The result is not escaped. */
+export const fullTextOf = ({ text, parts, error }: ReviewLogEntry): string =>
+  `${parts?.map((part) => part.full ?? part.text).join('') ?? text}${error === undefined ? '' : `: ${error}`}`;
+
+export const describeUnseenTime = (afterMs: number): string =>
+  `detected at this time; occurred after ${formatUtc(afterMs)} UTC`;
+
 function changes(entries: readonly ReviewLogEntry[], clock: Clock): string[] {
-  const rows = entries.map(({ atMs, witnessed, text, error }) => [
-    ...clock.cells(atMs),
+  const rows = entries.map((entry) => [
+    ...clock.cells(entry.atMs),
     markdownText(
-      `${text}${error === undefined ? '' : `: ${error}`}${witnessed ? '' : ' (detected at this time)'}`,
+      `${fullTextOf(entry)}${entry.afterMs === undefined ? '' : ` (${describeUnseenTime(entry.afterMs)})`}`,
     ),
   ]);
-  return rows.length === 0 ? [] : [table([...clock.titles, 'Change in the hour before'], rows)];
+  return rows.length === 0 ? [] : [table([...clock.titles, 'Change before the incident'], rows)];
 }
 
 function figures({ fromMs, charts }: LeadUpResponse, clock: Clock): string[] {

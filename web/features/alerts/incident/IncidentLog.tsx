@@ -21,6 +21,7 @@ import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { rangeOf, withMargin } from './incident-range.ts';
 import {
+  type LogLinks,
   changeEntry,
   earlierEntry,
   historyEntry,
@@ -47,9 +48,13 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
   // An open incident's own history is available even if the store is not.
   const changes = error === null ? data?.log : undefined;
   const isLoading = data === undefined && error === null;
+  const links: LogLinks = {
+    time: (atMs) => formatClockOn(atMs, display.zone, startedAtMs),
+    pathOf: ({ project, name }, atMs) => pagePaths(display, atMs).instance(cluster, project, name),
+  };
   const own = withDeliveries(
     [
-      ...(changes ?? []).map(changeEntry),
+      ...(changes ?? []).map((each) => changeEntry(each, links)),
       ...history
         .filter(({ kind }) => (!changes && !isLoading) || kind === 'acknowledged' || kind === 'flapping')
         .map(historyEntry),
@@ -59,15 +64,11 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
     ],
     isLoading ? [] : deliveries,
   );
-  const earlier = (data?.earlierChanges ?? []).map((each) =>
-    earlierEntry(each, startedAtMs, ({ project, name }, atMs) =>
-      pagePaths(display, atMs).instance(cluster, project, name),
-    ),
+  const earlier = (data?.earlierChanges ?? []).map((each) => earlierEntry(each, incident, links));
+  const others = [data?.otherChanges, data?.otherLaterChanges].flatMap((period) =>
+    period === undefined ? [] : otherChangesEntry(period, paths.timeline(cluster, { period, as: 'table' })),
   );
-  const others = data?.otherChanges;
-  if (others !== undefined)
-    earlier.push(otherChangesEntry(others, paths.timeline(cluster, { period: others, as: 'table' })));
-  const entries = [...earlier, ...own].toSorted((a, b) => a.atMs - b.atMs);
+  const entries = [...earlier, ...others, ...own].toSorted((a, b) => a.atMs - b.atMs);
   const marked = entries.filter(({ level }) => level !== null);
   const emphasized = [marked[0], endedAtMs === null ? undefined : marked.at(-1)];
   const preview = entries.filter(
@@ -130,7 +131,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
                   className="max-md:max-w-24"
                 >
                   <span className="sr-only">Dashboard at </span>
-                  {formatClockOn(atMs, display.zone, startedAtMs)}
+                  {links.time(atMs)}
                 </TextLink>
               )}
               <div className="col-start-2 wrap-anywhere">

@@ -2,15 +2,16 @@
 
 import type { ReactNode } from 'react';
 import { type Reportable, deliveriesByEntry } from '~domain/account/deliveries.ts';
+import { describeLead } from '~domain/summary/lead-up.ts';
 import { capitalize } from '~domain/text/clause.ts';
-import { formatDuration } from '~domain/text/duration.ts';
 import type { Note } from '~wire/history.ts';
-import type { Delivery, IncidentEntry } from '~wire/incident.ts';
+import type { Delivery, IncidentEntry, IncidentSummary } from '~wire/incident.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import type { EarlierChange, OtherChanges, ReviewLogEntry } from '~wire/review.ts';
+import type { OtherChanges, ReviewLogEntry } from '~wire/review.ts';
 import { Markdown } from '#web/features/notes/Markdown.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { ChangeText } from './ChangeText.tsx';
 
 /** The entry links to the dashboard at `visibleAtMs`, which defaults to `atMs`. */
 export type LogEntry = Reportable & {
@@ -22,49 +23,44 @@ export type LogEntry = Reportable & {
 
 const entryOf = (atMs: number, body: ReactNode): LogEntry => ({ atMs, level: null, problems: [], body });
 
-const qualifiersOf = ({ witnessed, error }: ReviewLogEntry): ReactNode => (
-  <span className="font-normal text-soft">
-    {!witnessed && ' (at this time or earlier)'}
-    <UntrustedText prefix=" · " text={error ?? null} full />
-  </span>
-);
+/** How the page writes a time, and where it shows an instance at a time. */
+export type LogLinks = { time(atMs: number): string; pathOf(instance: InstanceRef, atMs: number): string };
 
-export const changeEntry = (change: ReviewLogEntry): LogEntry => ({
-  ...change,
-  body: (
+function bodyOf(change: ReviewLogEntry, { time, pathOf }: LogLinks): ReactNode {
+  const { text, parts = [{ text }], witnessed, afterMs, visibleAtMs, error } = change;
+  const bounds = afterMs === undefined ? 'at this time or earlier' : `between ${time(afterMs)} and this time`;
+  return (
     <>
-      <UntrustedText text={change.text} full />
-      {qualifiersOf(change)}
+      <ChangeText parts={parts} pathOf={(instance) => pathOf(instance, Math.ceil(visibleAtMs))} />
+      <span className="font-normal text-soft">
+        {!witnessed && ` (${bounds})`}
+        <UntrustedText prefix=" · " text={error ?? null} full />
+      </span>
     </>
-  ),
+  );
+}
+
+export const changeEntry = (change: ReviewLogEntry, links: LogLinks): LogEntry => ({
+  ...change,
+  body: bodyOf(change, links),
 });
 
 /** A change from before the incident. It has no mark, because it is not known to be a cause. */
-export const earlierEntry = (
-  change: EarlierChange,
-  startedAtMs: number,
-  pathOf: (instance: InstanceRef, atMs: number) => string,
-): LogEntry => ({
-  ...change,
-  level: null,
-  body: (
-    <>
-      {(change.parts ?? [{ text: change.text }]).map(({ text, instance, difference }, index) =>
-        instance === undefined ? (
-          <UntrustedText key={index} text={text} className={difference ? 'font-semibold' : ''} full />
-        ) : (
-          <TextLink key={index} to={pathOf(instance, Math.ceil(change.visibleAtMs))} look="inline">
-            <UntrustedText text={text} />
-          </TextLink>
-        ),
-      )}
-      {qualifiersOf(change)}
-      <span className="text-faint"> · {formatDuration(startedAtMs - change.atMs)} before</span>
-    </>
-  ),
-});
+export function earlierEntry(change: ReviewLogEntry, incident: IncidentSummary, links: LogLinks): LogEntry {
+  const lead = describeLead(change, incident);
+  return {
+    ...change,
+    level: null,
+    body: (
+      <>
+        {bodyOf(change, links)}
+        {lead !== null && <span className="text-faint"> · {lead}</span>}
+      </>
+    ),
+  };
+}
 
-/** It follows the last of the earlier changes. */
+/** It follows the last of the changes in its range. */
 export const otherChangesEntry = ({ toMs, label, detail }: OtherChanges, path: string): LogEntry => ({
   ...entryOf(
     toMs - 1,

@@ -59,6 +59,7 @@ export function ImpactPanel({
   const plots = useMemo(() => plotsOf(data?.charts ?? [], courses, bounds), [data, courses, bounds]);
   const changes = [
     ...(review?.earlierChanges ?? []),
+    ...(review?.log ?? []).filter(({ parts }) => parts !== undefined),
     ...(review?.actions ?? []).map(({ startedAtMs, text }) => ({ atMs: startedAtMs, text })),
   ];
   const preview = previewOf(courses);

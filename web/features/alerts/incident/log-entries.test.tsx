@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import { MINUTE } from '~domain/testing/snapshots.ts';
+import type { ReviewLogEntry } from '~wire/review.ts';
+import { incidentOf } from '#web/testing/incidents.ts';
+import { renderHtml, renderText } from '#web/testing/render-component.tsx';
+import { type LogLinks, earlierEntry } from './log-entries.tsx';
+
+const LINKS: LogLinks = { time: (atMs) => `minute ${atMs / MINUTE}`, pathOf: () => '/' };
+
+function bodyOf(change: Partial<ReviewLogEntry>) {
+  const entry = {
+    atMs: 8 * MINUTE,
+    witnessed: true,
+    visibleAtMs: 0,
+    level: null,
+    text: 'db changed',
+    problems: [],
+  };
+  return earlierEntry({ ...entry, ...change }, incidentOf('a1', 10 * MINUTE, null), LINKS).body;
+}
+
+it('gives the bounds of an edit that was not observed', () => {
+  expect(renderText(bodyOf({ witnessed: false, afterMs: MINUTE }))).toMatch(
+    /between minute 1 .*2 min to 9 min/,
+  );
+});
+
+it('has a button only for differences that are shortened, and prints them in full', () => {
+  const html = renderHtml(bodyOf({ parts: [{ text: 'a and 1 more', difference: true, full: 'a, <b>' }] }));
+  expect(html).toMatch(/<button[^>]*aria-expanded="false"/);
+  expect(html).toMatch(/print:inline">a, &lt;b&gt;</);
+  expect(renderHtml(bodyOf({ parts: [{ text: 'a', difference: true }] }))).not.toContain('<button');
+});
