@@ -1,11 +1,14 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { actorOf } from '#core/domain/activity/operator.ts';
 import { describeEdit } from '#core/domain/edits/differences.ts';
 import { type ObservedEvent, comparisonsOf } from '#core/domain/edits/evidence.ts';
 import { NOW_MS, SECOND, instance, lifecycle } from '#core/domain/testing/snapshots.ts';
+import { openSqlite } from '../sqlite.ts';
 import type { OccurrenceQuery } from '../store.ts';
 import { batch } from '../testing/batches.ts';
-import { openMemory } from '../testing/memory-store.ts';
 import { readJoinedEvents } from './joined-events.ts';
 import { unwrap } from './store-reads.ts';
 
@@ -33,8 +36,12 @@ const [ANA, BEN, NOBODY] = [
 ];
 
 async function start() {
-  const store = openMemory();
-  onTestFinished(() => store.close());
+  const dir = await mkdtemp(join(tmpdir(), 'rollcall-joined-'));
+  const store = await unwrap(openSqlite(join(dir, 'rollcall.db')));
+  onTestFinished(async () => {
+    await store.close();
+    await rm(dir, { recursive: true });
+  });
   const events = [
     edit(-90, 'ana'),
     ...reading(-100, -89, '1GiB'),
