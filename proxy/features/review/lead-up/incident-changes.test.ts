@@ -128,7 +128,7 @@ it.each([-10, 1])(
 it("keeps a profile's event whose differences arrived late", async () => {
   const occurrences = [event(-90, 'profile-updated', 'ana', 'profiles/base'), inherited(-60, 'a')];
   expect((await changesOf(occurrences, CRASH)).earlier).toEqual([
-    'ana changed profile base',
+    'ana edited profile base',
     'db changed: a added, through a profile',
   ]);
 });
