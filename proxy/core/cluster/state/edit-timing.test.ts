@@ -12,7 +12,7 @@ const step = fc.record({
   name: fc.constantFrom(...NAMES),
   user: fc.constantFrom('ana', 'ben', 'cem'),
   /** The time until the next step. */
-  pauseMs: fc.constantFrom(100, 700, 3000, 9000, 40_000),
+  pauseMs: fc.constantFrom<number>(100, 700, 3000, 9000, 40_000),
   /** How long the member of `c` takes to apply a profile. */
   slowMs: fc.constantFrom(0, 0, 5000, 30_000),
   streamDelayMs: fc.constantFrom(0, 0, 300, 8000),

@@ -1,8 +1,8 @@
 /** Finds the last edit of an instance before it failed. */
 
 import { actorOf } from '#core/domain/activity/operator.ts';
-import { EVENT_LAG_MS, PROFILE_UPDATED, isEdit, usesProfile } from '#core/domain/edits/edit-events.ts';
 import { withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { EVENT_LAG_MS, PROFILE_UPDATED, isEdit, usesProfile } from '#core/domain/edits/edit-events.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
 import { instanceRefOf } from '#core/domain/problems/kind.ts';

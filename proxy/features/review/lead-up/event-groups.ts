@@ -3,8 +3,8 @@
 import { distinctActivity } from '#core/domain/activity/distinct.ts';
 import { hasNoEffect } from '#core/domain/activity/format-event.ts';
 import { actorOf } from '#core/domain/activity/operator.ts';
-import { PROFILE_UPDATED } from '#core/domain/edits/edit-events.ts';
 import { withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { PROFILE_UPDATED } from '#core/domain/edits/edit-events.ts';
 import { MIGRATED, STOP_EVENTS } from '#core/domain/instances/instance-events.ts';
 import { hasRequestor, instanceNamesOf, hasSucceeded } from '#core/domain/instances/instance-requests.ts';
 import { decodePathSegment } from '#core/domain/text/path-segment.ts';
