@@ -3,6 +3,8 @@ import { formatDuration } from '~domain/text/duration.ts';
 import { MemberLink } from '#web/core/components/MemberLink.tsx';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useZone } from '#web/core/url/display.tsx';
+import { formatBetween } from '#web/lib/time/instant.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
 import { LongTable } from '#web/ui/LongTable.tsx';
 import type { TableColumn } from '#web/ui/TableRow.tsx';
@@ -65,6 +67,11 @@ export function TimelineTable({
 const keyOf = ({ key }: TimelineEvent): string => key;
 const guessPx = (_entry: TimelineEvent, stacked: boolean): number => (stacked ? 63 : 35);
 
+/** The start of such an entry is only when Rollcall found it. */
+function UnseenTime({ sinceMs, atMs }: { sinceMs: number; atMs: number }) {
+  return `, ${formatBetween(sinceMs, atMs, useZone())}`;
+}
+
 /** The duration of an ongoing entry is measured up to `endMs`. */
 const createColumns = (
   cluster: string,
@@ -95,6 +102,7 @@ const createColumns = (
           <EventText cluster={cluster} event={event} />
           <span className="text-soft">
             <UntrustedText prefix=" by " text={event.by} />
+            {event.sinceMs !== null && <UnseenTime sinceMs={event.sinceMs} atMs={event.atMs} />}
           </span>
         </span>
       </span>

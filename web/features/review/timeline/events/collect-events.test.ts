@@ -208,3 +208,25 @@ describe('a warning', () => {
     expect(collectEvents(told({ live }))).toMatchObject([{ atMs: NOW_MS - MINUTE, endMs: null }]);
   });
 });
+
+it('replaces a stored edit without an author once the live list has joined it with its event', () => {
+  const edit = { differences: [{ key: 'limits.cpu', kind: 'added', after: '2' } as const] };
+  const updated = (id: number, differs: object) =>
+    lifecycle(id, { action: 'instance-updated', atMs: NOW_MS + id, requestor: null, ...differs });
+  const stored = [updated(1, {}), updated(2, { sinceMs: NOW_MS - MINUTE, edit })];
+  const occurrences = stored.map((event): Occurrence => ({
+    ...event,
+    kind: 'lifecycle',
+    member: null,
+    event,
+  }));
+  const editsOf = (sources: Partial<EventSources>) =>
+    collectEvents(told(sources)).map(({ text, sinceMs }) => [text.includes('limits.cpu'), sinceMs]);
+  expect(editsOf({ occurrences })).toEqual([
+    [false, null],
+    [true, NOW_MS - MINUTE],
+  ]);
+  expect(editsOf({ occurrences, live: { ...NOTHING, events: [updated(1, { edit })] } })).toEqual([
+    [true, null],
+  ]);
+});
