@@ -33,7 +33,9 @@ export function createRanking(
     const isSetup = group.every((each) => created.has(entityOf(each)) && !concerns.isSubject(each));
     const hasImportant = !isSetup && group.some(concerns.isImportant);
     if (EDIT_EVENT.test(event.action) && !hasNoEffect(event) && !isSetup) {
-      if (group.some(concerns.isSubject)) return 'subject-edit';
+      // Without differences, the event of a profile must not take the place of the lines that have them.
+      const isBare = event.action.startsWith('profile-') && event.edit === undefined;
+      if (group.some(concerns.isSubject)) return isBare ? 'resource-edit' : 'subject-edit';
       if (group.some(concerns.isResource)) return 'resource-edit';
       return hasImportant ? 'edit' : 'other-edit';
     }

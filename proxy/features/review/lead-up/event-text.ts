@@ -45,9 +45,10 @@ export function partsOfGroup(group: EventGroup): ChangePart[] {
   const { before, name, after } = describeEvents(group);
   const names = [...new Set(group.map((event) => nameOf(event)))].toSorted();
   const actor = actorOf(first);
+  const author = first.sinceMs === undefined ? actor : 'an unknown user';
   const [start, end] = (actor === null ? null : activeOf(group, actor, before, names.length === 1)) ?? [
     capitalize(before),
-    [after, actor && `by ${actor}`].filter(Boolean).join(' '),
+    [after, author && `by ${author}`].filter(Boolean).join(' '),
   ];
   const instance = instanceOf(first);
   const [edit, full] = [describeEdit(first.edit), describeInFull(first.edit)];

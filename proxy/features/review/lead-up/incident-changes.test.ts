@@ -133,6 +133,14 @@ it("keeps a profile's event whose differences arrived late", async () => {
   ]);
 });
 
+it("prefers a failed instance's differences to events of its profile that have none", async () => {
+  const bare = ['ana', 'ben', 'cem', 'dan', 'eve'].map((user, index) =>
+    event(-50 + index, 'profile-updated', user, 'profiles/base'),
+  );
+  const { earlier } = await changesOf([inherited(-60, 'a'), ...bare], CRASH);
+  expect(earlier[0]).toBe('db changed: a added, through a profile');
+});
+
 it.each([
   ['its own edit', [edit(-3000, 'ana', 'a')], [CRASH]],
   ['that of its profile', [profileEdit(-3000, 'ana', 'a')], [CRASH]],
