@@ -176,8 +176,8 @@ export type ListQuery = {
 
 export type OccurrenceQuery = ListQuery & {
   kinds?: readonly OccurrenceKind[] | undefined;
-  /** Lists only the events and comparisons that have `evidence`. */
-  onlyEditRecords?: boolean;
+  /** Lists only the events and comparisons that have `evidence`, and were stored after the row with this ID. */
+  editRecordsAfterId?: number;
 };
 
 /** Newest first. */

@@ -92,3 +92,20 @@ it.each([0, 2, 100])("counts only the server's events in a digest of the newest 
   const { counts } = await unwrap((await start()).store.digestOccurrences({ ...RANGE, limit }));
   expect(counts.reduce((sum, { count }) => sum + count, 0)).toBe(2);
 });
+
+it('joins an event that is stored after a large join has been read', async () => {
+  const { store, read } = await start();
+  const write = (seq: number, events: ObservedEvent[]) => {
+    const occurrences = events.map(
+      (event) => ({ kind: 'lifecycle', atMs: event.atMs, member: null, event }) as const,
+    );
+    return store.write(batch(seq, NOW_MS, { occurrences }));
+  };
+  await write(
+    2,
+    Array.from({ length: 2000 }, () => ({ ...edit(-120, 'ci'), source: '/1.0/instances/job' })),
+  );
+  expect((await read({ limit: 1 })).lines).toEqual([NOBODY]);
+  await write(3, [edit(-11, 'cem')]);
+  expect((await read({ limit: 1 })).lines).toEqual(['cem: limits.memory unset → 3GiB']);
+});

@@ -1,44 +1,13 @@
 /** Reads events with their edits. Every list of past events comes from here, so that all of them agree. */
 
-import { type ObservedEvent, isEditRecord } from '#core/domain/edits/evidence.ts';
-import { JOIN_REACH_MS, joinEdits } from '#core/domain/edits/join.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import { formatCursor } from '../sql/cursor.ts';
 import { occurrenceSearchText } from '../sql/search-text.ts';
 import type { HistoryStore, OccurrenceQuery, Page, ParsedRows } from '../store.ts';
+import { type Lifecycle, hasEvidence, readJoins } from './edit-joins.ts';
 import { unwrap } from './store-reads.ts';
 
-type Lifecycle = Extract<Occurrence, { kind: 'lifecycle' }>;
-
-const CONTEXT_PAGE = 1000;
-
-const hasEvidence = (item: Occurrence): item is Lifecycle =>
-  item.kind === 'lifecycle' && isEditRecord(item.event);
-
-/** Reads the evidence around `items`, which are sorted newest first. */
-async function readEvidence(
-  store: HistoryStore,
-  cluster: string,
-  items: readonly Lifecycle[],
-): Promise<Lifecycle[]> {
-  const ranges: { fromMs: number; toMs: number }[] = [];
-  for (const { atMs } of items) {
-    const [last, fromMs, toMs] = [ranges.at(-1), atMs - JOIN_REACH_MS, atMs + JOIN_REACH_MS];
-    if (last !== undefined && toMs >= last.fromMs) last.fromMs = fromMs;
-    else ranges.push({ fromMs, toMs });
-  }
-  const found = new Map(items.map((item) => [item.id, item]));
-  for (const range of ranges) {
-    let cursor: string | undefined;
-    do {
-      const query = { cluster, ...range, onlyEditRecords: true, limit: CONTEXT_PAGE, cursor };
-      const page = await unwrap(store.occurrences(query));
-      for (const item of page.items.filter(hasEvidence)) if (!found.has(item.id)) found.set(item.id, item);
-      cursor = page.next ?? undefined;
-    } while (cursor !== undefined);
-  }
-  return [...found.values()];
-}
+const MAX_PAGE = 1000;
 
 /** Returns a function that replaces one of `items` with what the list shows for it. */
 async function readJoin(
@@ -46,13 +15,7 @@ async function readJoin(
   { cluster, fromMs, toMs, member, text }: OccurrenceQuery,
   items: readonly Occurrence[],
 ): Promise<(item: Occurrence) => Occurrence[]> {
-  const evidence = await readEvidence(store, cluster, items.filter(hasEvidence));
-  const joined = joinEdits(evidence.map(({ event }) => event));
-  const rows = new Map<ObservedEvent, Lifecycle>(evidence.map((item) => [item.event, item]));
-  const shown = (item: Lifecycle): Lifecycle[] => {
-    const event = joined.shown(item.event);
-    return event === null ? [] : [{ ...item, event }];
-  };
+  const joins = await readJoins(store, cluster, items.filter(hasEvidence));
   const matches = (item: Lifecycle): boolean =>
     item.atMs >= fromMs &&
     item.atMs < toMs &&
@@ -60,9 +23,10 @@ async function readJoin(
     occurrenceSearchText(item).includes(text?.toLowerCase() ?? '');
   return (item) => {
     if (!hasEvidence(item)) return [item];
+    const join = joins.find((each) => each.fromMs <= item.atMs && item.atMs < each.toMs);
+    if (join === undefined) return [];
     // Only the row of a comparison has the keys and values that a search can match.
-    const carriers = text ? joined.carriersOf(item.event).flatMap((event) => rows.get(event) ?? []) : [];
-    return [...shown(item), ...carriers.flatMap(shown).filter(matches)];
+    return [...join.shown(item), ...(text ? join.carriersOf(item).filter(matches) : [])];
   };
 }
 
@@ -74,9 +38,10 @@ export async function readJoinedEvents(
   const found = new Map<number, Occurrence>();
   const unreadable = [];
   let next = query.cursor ?? null;
+  let { limit } = query;
   let isFull = false;
   do {
-    const page = await unwrap(store.occurrences({ ...query, cursor: next ?? undefined }));
+    const page = await unwrap(store.occurrences({ ...query, limit, cursor: next ?? undefined }));
     const entriesOf = await readJoin(store, query, page.items);
     unreadable.push(...page.unreadable);
     for (const item of page.items) {
@@ -87,6 +52,8 @@ export async function readJoinedEvents(
       next = formatCursor(item);
     }
     if (!isFull) ({ next } = page);
+    // The edit of a profile leaves a long run of comparisons.
+    limit = Math.max(limit, Math.min(4 * limit, MAX_PAGE));
   } while (!isFull && next !== null && found.size < query.limit);
   return { items: [...found.values()].toSorted((a, b) => b.atMs - a.atMs || b.id - a.id), next, unreadable };
 }

@@ -70,8 +70,9 @@ export async function listChanges(
   return { ...readRows('change', StoredChange, items), next };
 }
 
-/** Text from a cluster cannot imitate a key, because its quotes are escaped. */
-const IS_EDIT_RECORD = sql<SqlBool>`kind = 'lifecycle' and body like '%"evidence":{%'`;
+/** The sum makes SQLite use the index of the time. Text from a cluster cannot imitate a key, because its quotes are escaped. */
+const editRecordsAfter = (id: number | undefined): RawBuilder<SqlBool>[] =>
+  id === undefined ? [] : [sql`id + 0 > ${id} and kind = 'lifecycle' and body like '%"evidence":{%'`];
 
 export async function listOccurrences(
   db: Sql,
@@ -80,7 +81,7 @@ export async function listOccurrences(
   const rows = await db
     .selectFrom('occurrences')
     .select(['id', 'at_ms', 'kind', 'member', 'body'])
-    .where((eb) => eb.and([...conditions(query), ...(query.onlyEditRecords ? [IS_EDIT_RECORD] : [])]))
+    .where((eb) => eb.and([...conditions(query), ...editRecordsAfter(query.editRecordsAfterId)]))
     .orderBy('at_ms', 'desc')
     .orderBy('id', 'desc')
     .limit(query.limit + 1)
