@@ -24,7 +24,7 @@ export const Edit = z.object({
   instances: z.exactOptional(z.number()),
   /** The authors, if the edits of several share one reading. It is unknown who changed which key. */
   authors: z.exactOptional(z.array(z.string())),
-  /** Set if a later event has the differences, because both edits share one reading. */
+  /** Set if another event has the differences, because both edits share one reading. */
   merged: z.exactOptional(z.literal(true)),
 });
 export type Edit = z.infer<typeof Edit>;

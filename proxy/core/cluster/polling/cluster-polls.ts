@@ -5,6 +5,7 @@
 
 import { MAX_WARNINGS } from '#core/domain/activity/limits.ts';
 import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { EVENT_LAG_MS } from '#core/domain/edits/edit-events.ts';
 import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
 import { instanceNamesOf, hasSucceeded, mayFreeze } from '#core/domain/instances/instance-requests.ts';
 import { withLocations } from '#core/domain/members/standalone.ts';
@@ -296,6 +297,11 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       if (action === 'config-updated') placementPoll.refreshNow();
       // A profile can change the options of many instances, including whether they are watched.
       if (action === 'profile-updated' || action === 'profile-renamed') polls.instances.refreshSoon();
+      // A PATCH is saved after its event, and sends none for the instances of other members.
+      if (action === 'profile-updated')
+        clock.setTimeout(() => {
+          if (!signal.aborted) polls.instances.refreshSoon();
+        }, EVENT_LAG_MS);
       if (CHANGES_PLACEMENT.test(action)) placementPoll.refreshSoon();
       if (MOVES_INSTANCES.test(action)) refreshInstancesNow();
       // Events cannot update a list that has not been loaded, and a list in flight may predate the event.

@@ -112,6 +112,15 @@ describe("an instance's edit", () => {
     expect(lines()).toEqual([]);
   });
 
+  it('is found right after a rename', () => {
+    const { edit, read, remove, lines } = start({ db: {} });
+    remove('db');
+    read({});
+    edit('pg', 'ben');
+    read({ pg: { uuid: 'db', own: memory('1GiB') } });
+    expect(lines()).toEqual(['ben pg: limits.memory unset → 1GiB']);
+  });
+
   it('is found after a restart, apart from changes to hidden values', () => {
     const hidden = (value: string): Config => ({ 'user.token': value });
     const { restart, lines } = start({ db: { own: { ...memory('1GiB'), ...hidden('a') }, devices: data } });
@@ -142,64 +151,130 @@ describe("a profile's edit", () => {
   });
 
   it.each(['first', 'last'])('is one line if its event comes %s', (order) => {
-    const { edit, editProfile, read, lines } = start(using('1GiB'));
+    const { edit, editProfile, settle, lines } = start(using('1GiB'));
     if (order === 'first') editProfile('web', 'ben');
     edit('a', 'ben');
     edit('b', null);
     edit('overriding', null);
-    read(using('64MiB'));
     if (order === 'last') editProfile('web', 'ben');
-    read(using('64MiB'));
+    settle(using('64MiB'));
     expect(lines()).toEqual(['ben web: limits.memory 1GiB → 64MiB, in 2 instances']);
   });
 
   it('has no effect if it was rejected', () => {
-    const { editProfile, read, lines } = start(using('1GiB'));
+    const { editProfile, settle, lines } = start(using('1GiB'));
     editProfile('web', 'ben');
-    read(using('1GiB'));
+    settle(using('1GiB'));
     expect(lines()).toEqual(['ben web: no effect on any instance']);
   });
 
   it.each(['before', 'after'])('has no share in a saved edit if it was rejected shortly %s it', (order) => {
-    const { edit, editProfile, read, wait, lines } = start(using('1GiB'));
+    const { edit, editProfile, settle, wait, lines } = start(using('1GiB'));
     if (order === 'before') editProfile('web', 'ben');
-    read(using('1GiB'));
+    settle(using('1GiB'));
     wait(2000);
     edit('a', null);
     editProfile('web', 'ana');
-    read(using('64MiB'));
+    settle(using('64MiB'));
     wait(2000);
     if (order === 'after') editProfile('web', 'ben');
-    read(using('64MiB'));
+    settle(using('64MiB'));
     expect(lines().toSorted()).toEqual([
       'ana web: limits.memory 1GiB → 64MiB, in 2 instances',
       'ben web: no effect on any instance',
     ]);
   });
 
-  it.each([
-    [null, ['ben web: ', 'null a: limits.memory 1GiB → 2GiB, through a profile', 'ana web: ']],
-    ['ana', ['ben web: no effect on any instance', 'ana web: limits.memory 1GiB → 2GiB, in 1 instance']],
-  ])('at the moment of a rejected one needs an echo with its user: %s', (user, expected) => {
-    const { edit, editProfile, read, lines } = start({ a: { inherited: memory('1GiB') } });
+  it.each([null, 'ana'])('has no author at the moment of a rejected one, if its echo names %s', (user) => {
+    const { edit, editProfile, settle, lines } = start({ a: { inherited: memory('1GiB') } });
     editProfile('web', 'ben');
     edit('a', user);
     editProfile('web', 'ana');
+    settle({ a: { inherited: memory('2GiB') } });
+    expect(lines().toSorted()).toEqual([
+      'ana web: ',
+      'ben web: ',
+      'null a: limits.memory 1GiB → 2GiB, through a profile',
+    ]);
+  });
+
+  it('keeps its author if it is a PATCH without echoes, and so does the next edit', () => {
+    const { edit, editProfile, settle, wait, lines } = start({ a: { inherited: memory('1GiB') } });
+    editProfile('web', 'ana');
+    settle({ a: { inherited: memory('64MiB') } });
+    wait(5000);
+    edit('a', null);
+    editProfile('web', 'ben');
+    settle({ a: { inherited: memory('2GiB') } });
+    expect(lines()).toEqual([
+      'ana web: limits.memory 1GiB → 64MiB, in 1 instance',
+      'ben web: limits.memory 64MiB → 2GiB, in 1 instance',
+    ]);
+  });
+
+  it("does not get another user's PATCH that a paused member hid", () => {
+    const { edit, editProfile, settle, wait, lines } = start({ a: {} });
+    editProfile('web', 'ana');
+    wait(9000);
+    edit('a', null);
+    editProfile('web', 'ben');
+    settle({ a: { inherited: { ...memory('64MiB'), 'user.note': 'x' } } });
+    expect(lines()).toEqual([
+      'ana web: ',
+      'null a: limits.memory unset → 64MiB, user.note added, through a profile',
+      'ben web: ',
+    ]);
+  });
+
+  it('names both users whose edits share a reading', () => {
+    const { edit, editProfile, settle, wait, lines, events } = start({ a: {} });
+    for (const user of ['ben', 'ana']) {
+      edit('a', user);
+      editProfile('web', user);
+      wait(100);
+    }
+    settle({ a: { inherited: { ...memory('64MiB'), 'limits.cpu': '2' } } });
+    expect(lines()).toEqual(['ben and ana web: limits.cpu unset → 2, limits.memory unset → 64MiB']);
+    const ofInstance = events().filter(({ subject, edit: own }) => subject === 'a' && !own?.merged);
+    expect(ofInstance).toMatchObject([{ requestor: null, edit: { inherited: true } }]);
+  });
+
+  it('keeps its author after an edit that was made during a restart', () => {
+    const { edit, editProfile, settle, restart, wait, lines } = start({ a: {} });
+    restart({ a: { inherited: memory('1GiB') } });
+    wait(8000);
+    edit('a', null);
+    editProfile('web', 'ana');
+    settle({ a: { inherited: memory('2GiB') } });
+    expect(lines().at(-1)).toMatch(/^ana web: limits.memory 1GiB → 2GiB/);
+  });
+
+  it('keeps its author after quick edits of an unrelated profile', () => {
+    const other = { profiles: ['db'], inherited: memory('3GiB') };
+    const { edit, editProfile, read, wait, lines } = start({ a: {}, b: { profiles: ['db'] } });
+    for (const user of ['ben', 'cem']) {
+      edit('b', user);
+      editProfile('db', user);
+    }
+    read({ b: other });
+    wait(7000);
+    edit('a', null);
+    editProfile('web', 'ana');
     read({ a: { inherited: memory('2GiB') } });
-    expect(lines()).toEqual(expected);
+    expect(lines().at(-1)).toBe('ana web: limits.memory unset → 2GiB');
   });
 
   it('keeps its author if a slow member delays its event, and another user then reverts it', () => {
-    const { edit, editProfile, read, wait, lines } = start({ a: { inherited: memory('1GiB') } });
+    const { edit, editProfile, settle, wait, lines } = start({ a: { inherited: memory('1GiB') } });
     edit('a', null);
-    read({ a: { inherited: memory('64MiB') } });
+    settle({ a: { inherited: memory('64MiB') } });
     wait(20_000);
     editProfile('web', 'ana');
-    read({ a: { inherited: memory('64MiB') } });
+    settle({ a: { inherited: memory('64MiB') } });
     wait(20_000);
     edit('a', null);
     editProfile('web', 'ben');
-    read({ a: { inherited: memory('1GiB') } });
+    settle({ a: { inherited: memory('1GiB') } });
     expect(lines()).toEqual([
       'ana web: limits.memory 1GiB → 64MiB, in 1 instance',
       'ben web: limits.memory 64MiB → 1GiB, in 1 instance',
@@ -224,11 +299,11 @@ describe("a profile's edit", () => {
   });
 
   it("does not take an instance's own edit", () => {
-    const { edit, editProfile, read, lines } = start({ a: { inherited: memory('1GiB') } });
+    const { edit, editProfile, settle, lines } = start({ a: { inherited: memory('1GiB') } });
     editProfile('web', 'ben');
     edit('a', null);
     edit('a', 'ana');
-    read({ a: { inherited: memory('2GiB'), own: { 'limits.cpu': '1' } } });
+    settle({ a: { inherited: memory('2GiB'), own: { 'limits.cpu': '1' } } });
     expect(lines()).toEqual([
       'ben web: limits.memory 1GiB → 2GiB, in 1 instance',
       'ana a: limits.cpu unset → 1',
@@ -237,11 +312,11 @@ describe("a profile's edit", () => {
 
   it('is not guessed if two profiles of an instance were edited', () => {
     const profiles = ['web', 'small'];
-    const { edit, editProfile, read, lines } = start({ a: { profiles } });
+    const { edit, editProfile, settle, lines } = start({ a: { profiles } });
     editProfile('web', 'ben');
     editProfile('small', 'ana');
     edit('a', null);
-    read({ a: { profiles, inherited: memory('2GiB') } });
+    settle({ a: { profiles, inherited: memory('2GiB') } });
     expect(lines()).toEqual([
       'ben web: ',
       'ana small: ',
@@ -254,10 +329,10 @@ describe("a profile's edit", () => {
       Object.fromEntries(
         Array.from({ length: 500 }, (_, index) => [`c${index}`, { inherited: memory(size) }]),
       );
-    const { edit, editProfile, read, lines, events } = start(all('1GiB'));
+    const { edit, editProfile, settle, lines, events } = start(all('1GiB'));
     for (const name of Object.keys(all(''))) edit(name, null);
     editProfile('web', 'ben');
-    read(all('2GiB'));
+    settle(all('2GiB'));
     expect(lines()).toEqual(['ben web: limits.memory 1GiB → 2GiB, in 500 instances']);
     expect(events()).toHaveLength(501);
   });

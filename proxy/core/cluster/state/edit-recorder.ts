@@ -1,7 +1,12 @@
 /** Compares each reading of an instance with the previous one. It does not decide who made a difference. */
 
 import { type Settings, differencesByOrigin, storedSettingsOf } from '#core/domain/edits/differences.ts';
-import { PROFILE_EDIT_MS, PROFILE_UPDATED, usesProfile } from '#core/domain/edits/edit-events.ts';
+import {
+  EVENT_LAG_MS,
+  PROFILE_EDIT_MS,
+  PROFILE_UPDATED,
+  usesProfile,
+} from '#core/domain/edits/edit-events.ts';
 import {
   type Comparison,
   type EditRecord,
@@ -66,10 +71,13 @@ export function createEditRecorder({ instances, listeningSinceMs }: EditRecorder
   let baselines = new Map<string, Baseline>(
     instances.lastKnown().map((instance: MonitoredInstance) => {
       const id = instanceId(instance);
-      const staleSinceMs = instance.lastKnown?.atMs ?? previousReadAtMs(id);
+      // Rollcall can have stopped between an event and its reading.
+      const staleSinceMs = instance.lastKnown?.atMs ?? previousReadAtMs(id) - EVENT_LAG_MS;
       return [id, isConfirmed(instance) ? { instance } : { instance, staleSinceMs }];
     }),
   );
+  /** By `uuid`. A renamed instance leaves the list before it is read under its new name. */
+  const departed = new Map<string, Baseline & { leftAtMs: number }>();
   const unread = new Map<string, Unread>();
   let uncheckedProfiles: { event: EditRecord; receivedAtMs: number }[] = [];
 
@@ -107,9 +115,15 @@ export function createEditRecorder({ instances, listeningSinceMs }: EditRecorder
   ): Comparison[] => {
     const earlier = baselines;
     baselines = new Map();
+    const listed = new Set(list.map(instanceId));
+    for (const [id, each] of earlier)
+      if (!listed.has(id) && each.instance.uuid !== undefined)
+        departed.set(each.instance.uuid, { staleSinceMs: previousReadAtMs(id), ...each, leftAtMs: nowMs });
+    for (const [uuid, { leftAtMs }] of departed)
+      if (Math.abs(nowMs - leftAtMs) > PROFILE_EDIT_MS) departed.delete(uuid);
     const found = list.flatMap((instance) => {
       const id = instanceId(instance);
-      const known = earlier.get(id);
+      const known = earlier.get(id) ?? departed.get(instance.uuid ?? '');
       const isRecreated =
         instance.createdAtMs !== null && known?.instance.createdAtMs !== instance.createdAtMs;
       const last = isRecreated ? undefined : known;
@@ -137,7 +151,8 @@ export function createEditRecorder({ instances, listeningSinceMs }: EditRecorder
       const users = (compared ?? []).filter((instance) => usesProfile(instance, event));
       if (users.length === 0 || Math.abs(nowMs - receivedAtMs) > PROFILE_EDIT_MS) return false;
       const atMs = users.reduce((least, each) => Math.min(least, readAtMs(instanceId(each))), Infinity);
-      if (atMs < receivedAtMs || !users.every(isConfirmed)) return true;
+      // A PATCH is saved after its event.
+      if (atMs < receivedAtMs + EVENT_LAG_MS || !users.every(isConfirmed)) return true;
       const { source, subject, project } = event;
       const profile = { source, subject, project, location: null, requestor: null };
       const evidence = { atMs, ...listeningAt(receivedAtMs) };

@@ -59,6 +59,7 @@ function play(steps: readonly Step[], namesUser = true) {
       if (name === 'web') rollcall.editProfile(name, user ?? '', delayMs);
       else rollcall.edit(name, user, delayMs);
       read(name === 'web' ? NAMES : [name], each);
+      if (name === 'web') after(2000, () => read(NAMES, each));
     });
   };
   const save = (name: string, user: string): void => {
@@ -66,10 +67,11 @@ function play(steps: readonly Step[], namesUser = true) {
     edits.get(name)?.push(authors.length);
     authors.push(user);
   };
-  const saveProfile = (each: Step): void => {
+  const saveProfile = (each: Step, reachesOthers: boolean): void => {
     save('web', each.user);
     // On LXD 6, the member that received the command names the user.
     after(10, () => send('a', namesUser ? each.user : null, each));
+    if (!reachesOthers) return;
     after(20, () => send('b', null, each));
     after(30 + each.slowMs, () => send('c', null, each));
   };
@@ -79,12 +81,12 @@ function play(steps: readonly Step[], namesUser = true) {
       after(10, () => send(each.name, each.user, each));
     },
     put(each) {
-      saveProfile(each);
+      saveProfile(each, true);
       after(40 + each.slowMs, () => send('web', each.user, each));
     },
     patch(each) {
       send('web', each.user, each);
-      after(30, () => saveProfile(each));
+      after(30, () => saveProfile(each, false));
     },
     rejected: (each) => send('web', each.user, each),
     list: (each) => read(NAMES, each),
@@ -170,19 +172,18 @@ it.each([
   fc.assert(
     fc.property(scenarios, (steps) => {
       const { shown, authors, edits, hasLostInTransit } = play(steps, namesUser);
-      for (const subject of [...NAMES, 'web'])
-        for (const { event, before, after } of differencesIn(
-          shown,
-          subject,
-          subject === 'web' ? INHERITED : OWN,
-        )) {
+      for (const subject of [...NAMES, 'web']) {
+        const found = differencesIn(shown, subject, subject === 'web' ? INHERITED : OWN);
+        for (const [event, differences] of Map.groupBy(found, (each) => each.event)) {
           const named = event.edit?.authors ?? [actorOf(event)].filter((name) => name !== null);
-          const actual = (edits.get(subject) ?? []).filter((each) => each > before && each <= after);
-          const editors = actual.map((each) => authors[each]);
+          const editors = (edits.get(subject) ?? [])
+            .filter((each) => differences.some(({ before, after }) => each > before && each <= after))
+            .map((each) => authors[each]);
           expect(editors).toEqual(expect.arrayContaining(named));
           // Nothing shows a second editor whose event was still on its way when the socket closed.
           if (named.length > 0 && !hasLostInTransit) expect(new Set(named)).toEqual(new Set(editors));
         }
+      }
     }),
     RUNS,
   );

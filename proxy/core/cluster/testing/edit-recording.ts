@@ -20,6 +20,7 @@ export type Spec = {
   inheritedDevices?: Record<string, Config>;
   profiles?: string[];
   createdAtMs?: number;
+  uuid?: string;
 };
 type Specs = Record<string, Spec>;
 
@@ -37,7 +38,7 @@ function readingOf(name: string, spec: Spec): MonitoredInstance {
   const expanded = { expanded_config: config, expanded_devices: { ...inheritedDevices, ...devices } };
   return {
     ...instance(name, 'node-1', { profiles, createdAtMs, ...(memory && { limits: { memory } }) }),
-    uuid: name,
+    uuid: spec.uuid ?? name,
     ...withSettings(reduceSettings({ profiles, config: own, devices, ...expanded })),
   };
 }
@@ -89,6 +90,16 @@ export function startEditRecording(first: Specs) {
       compare();
       wait(400);
     },
+    /** Also reads the list that follows the event of a profile. */
+    settle(specs: Specs) {
+      put(specs);
+      compare();
+      wait(2000);
+      put(specs);
+      compare();
+      wait(400);
+    },
+    remove: (name: string) => instances.remove({ project: 'default', name }, nowMs),
     disconnect: () => void (openedAtMs = null),
     reconnect: () => void (openedAtMs = nowMs),
     /** Continues from what history has, and reads `specs` as the first list. */

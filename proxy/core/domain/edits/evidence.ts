@@ -30,6 +30,9 @@ const INSTANCE_CHECKED = 'instance-checked';
 /** Every instance that uses a profile has been read since `evidence.atMs`. */
 export const PROFILE_CHECKED = 'profile-checked';
 
+/** Another entry has the differences. */
+export const MERGED: Edit = { differences: [], merged: true };
+
 const MAX_STORED = 20;
 
 export const isEditRecord = <E extends ObservedEvent>(event: E): event is E & EditRecord =>

@@ -3,8 +3,9 @@
  * echo: the edit of a profile sends one for each of its instances.
  */
 
+import type { Edit } from '#core/wire/event.ts';
 import { EVENT_LAG_MS, INSTANCE_RESTORED, usesProfile } from './edit-events.ts';
-import { type Comparison, type EditRecord, canJoin, isNear, userOf } from './evidence.ts';
+import { type Comparison, type EditRecord, MERGED, canJoin, isNear, userOf } from './evidence.ts';
 
 export type InstanceMatches = {
   /** The events of the edits that made the instance's own differences, oldest first. */
@@ -12,9 +13,9 @@ export type InstanceMatches = {
   /** The echo of the edit that made the inherited differences. */
   echoes: Map<Comparison, EditRecord>;
   /** Every event that can be such an echo. A reading can cover several edits of a profile. */
-  unexplained: EditRecord[];
-  /** The events after which nothing was different, with the likely origin. */
-  withoutEffect: Map<EditRecord, 'own' | 'inherited'>;
+  unexplained: { events: EditRecord[]; doubtful: Set<EditRecord> };
+  /** The events that are known to have no differences of their own. */
+  withoutEffect: Map<EditRecord, Edit>;
 };
 
 /** All lists are sorted oldest first. `own` and `inherited` are the comparisons with such differences. */
@@ -25,6 +26,8 @@ type History = {
   /** Returns the users who edited one of the instance's profiles at about that time. */
   profileUsersAt(comparison: Comparison): string[];
 };
+
+const EMPTY_ECHO: Edit = { differences: [], inherited: true };
 
 const isBetweenReadings = (event: EditRecord, comparison: Comparison): boolean =>
   comparison.sinceMs < event.evidence.atMs && event.evidence.atMs <= comparison.evidence.atMs;
@@ -129,7 +132,7 @@ function matchAuthors(
     const expectsEcho = users.length > 0 || withoutEcho.some((each) => isNear(each, comparison));
     const edits = expectsEcho && candidates.some(hasUser) ? candidates.filter(hasUser) : candidates;
     authors.set(comparison, edits);
-    for (const each of candidates) if (!edits.includes(each)) withoutEffect.set(each, 'inherited');
+    for (const each of candidates) if (!edits.includes(each)) withoutEffect.set(each, EMPTY_ECHO);
   }
   return { authors, withoutEffect };
 }
@@ -163,8 +166,10 @@ export function matchInstance(
     if (next === undefined || !canJoin(event, next) || mayBeLate) continue;
     const users = history.profileUsersAt(next);
     const isEcho = users.length > 0 && (!hasUser(event) || users.includes(userOf(event)));
-    withoutEffect.set(event, isEcho ? 'inherited' : 'own');
+    const sharesReading = comparisonShowing(event, history.inherited) !== undefined;
+    withoutEffect.set(event, !isEcho ? { differences: [] } : sharesReading ? MERGED : EMPTY_ECHO);
   }
-  const unexplained = history.inherited.length === 0 ? [] : events.filter((each) => !ownEvents.has(each));
-  return { authors, echoes, unexplained, withoutEffect };
+  const rest = events.filter((each) => !ownEvents.has(each));
+  const doubtful = new Set(rest.filter((each) => comparisonShowing(each, history.own) !== undefined));
+  return { authors, echoes, unexplained: { events: rest, doubtful }, withoutEffect };
 }

@@ -1,140 +1,132 @@
 /**
- * Matches the events of profiles with the differences that instances inherited. A PATCH sends its event just before it
- * saves. A PUT sends it once every member has applied the edit, or has rejected it.
+ * Matches the events of profiles with the differences that instances inherited.
+ *
+ * - A PATCH sends its event just before it saves, and echoes only for the instances of the member that received it.
+ * - A PUT sends an echo for every instance, and then its event, once all members have responded.
+ * - A rejected edit sends its event too.
  */
 
 import type { Difference, Edit } from '#core/wire/event.ts';
-import { EVENT_LAG_MS, usesProfile } from './edit-events.ts';
+import { actorOf } from '../activity/operator.ts';
+import { EVENT_LAG_MS } from './edit-events.ts';
 import {
   type Comparison,
   type EditRecord,
+  MERGED,
   canJoin,
   editOf,
   isNear,
   subjectIdOf,
   userOf,
 } from './evidence.ts';
+import { type Wave, concerns, isOfProfile, startOf, wavesOf } from './waves.ts';
 
-/** The same differences in instances with the same profiles, which one save can have made. */
-type Wave = {
-  comparisons: [Comparison, ...Comparison[]];
-  /** The events that the members sent for these instances. */
-  echoes: EditRecord[];
-  /** The profile was saved after this time. */
-  sinceMs: number;
-  /** The earliest echo, or else the earliest reading that showed it. */
-  shownAtMs: number;
-  /** How many edits its readings can cover. Each edit sends one echo for every instance. */
-  saves: number;
-  /** The users that the echoes of these edits name. */
-  users: Set<string>;
+/**
+ * The events of an instance that no edit of its own explains. Those in `doubtful` share a reading with such an edit.
+ * `instance` is one of its comparisons.
+ */
+export type PossibleEchoes = {
+  instance: Comparison;
+  events: readonly EditRecord[];
+  doubtful: ReadonlySet<EditRecord>;
 };
 
-/** `possibleEchoes` has the events of each instance that no edit of its own explains. */
-type Echoes = {
+export type ProfileEvidence = {
+  events: readonly EditRecord[];
+  inherited: readonly Comparison[];
   echoOf: ReadonlyMap<Comparison, EditRecord>;
-  possibleEchoes: ReadonlyMap<string, readonly EditRecord[]>;
+  possibleEchoes: readonly PossibleEchoes[];
+  /** They say when all instances of a profile had been read. */
+  checks: readonly Comparison[];
 };
 
 export type ProfileMatches = {
   edits: Map<EditRecord, Edit>;
-  /** The event of the profile whose edit made the differences. */
+  /** The event of the profile that got the differences. */
   origins: Map<Comparison, EditRecord>;
+  /** The differences that more than one user can have made. */
+  contested: Set<Comparison>;
 };
 
-const earliest = (records: readonly EditRecord[]): number =>
-  records.reduce((least, { evidence }) => Math.min(least, evidence.atMs), Infinity);
-
-const latest = (records: readonly EditRecord[]): number =>
-  records.reduce((most, { evidence }) => Math.max(most, evidence.atMs), -Infinity);
-
-const concerns = (event: EditRecord, { comparisons }: Wave): boolean => {
-  const [{ project, evidence }] = comparisons;
-  const instance = { project: project ?? 'default', profiles: evidence.profiles ?? [] };
-  return usesProfile(instance, event) && comparisons.some((each) => isNear(event, each));
+/** The events that can have made a wave. */
+type Claims = {
+  /** The nearest comes first. */
+  events: EditRecord[];
+  /** How many edits that send echoes the wave's readings can cover, and how many they surely cover. */
+  saves: number;
+  certainSaves: number;
+  /** The users that the echoes name. */
+  users: ReadonlySet<string>;
 };
 
-/** Oldest first. One save changes all instances at once, so the bounds of their comparisons overlap. */
-function wavesOf(inherited: readonly Comparison[], { echoOf, possibleEchoes }: Echoes): Wave[] {
-  const alike = Map.groupBy(inherited, ({ edit, project, evidence }) =>
-    JSON.stringify([edit?.differences, project, evidence.profiles, evidence.listeningSinceMs]),
-  );
-  const groups = [...alike.values()].flatMap((all) => {
-    const found: Wave['comparisons'][] = [];
-    const ids = new Set<string>();
-    for (const each of all) {
-      const open = found.at(-1);
-      if (open && each.sinceMs < open[0].atMs && isNear(open[0], each) && !ids.has(subjectIdOf(each))) {
-        open.push(each);
-      } else {
-        found.push([each]);
-        ids.clear();
-      }
-      ids.add(subjectIdOf(each));
-    }
-    return found;
-  });
-  const waves = groups.map((comparisons): Wave => {
-    const echoes = comparisons.flatMap((each) => echoOf.get(each) ?? []);
-    const sinceMs = comparisons.reduce((most, each) => Math.max(most, each.sinceMs), 0);
-    const isCovered = ({ evidence: { atMs } }: EditRecord): boolean =>
-      sinceMs < atMs && atMs <= comparisons[0].atMs;
-    const ids = new Set(comparisons.map(subjectIdOf));
-    const covered = [...possibleEchoes].map(([id, list]) => ({ id, list: list.filter(isCovered) }));
-    const saves = covered.reduce((most, { list }) => Math.max(most, list.length), 1);
-    const related = covered.flatMap(({ id, list }) => (ids.has(id) || list.length > 1 ? list : []));
-    const users = new Set([...echoes, ...related].map(userOf).filter(Boolean));
-    return { comparisons, echoes, sinceMs, shownAtMs: earliest([...echoes, ...comparisons]), saves, users };
-  });
-  return waves.toSorted((a, b) => a.shownAtMs - b.shownAtMs);
-}
-
-/** Returns, for each wave, those just before it and just after it in any of its instances. */
-function neighborsOf(waves: readonly Wave[]): Record<'before' | 'after', Map<Wave, Set<Wave>>> {
-  const empty = (): Map<Wave, Set<Wave>> => new Map(waves.map((wave) => [wave, new Set()]));
-  const [before, after, newest] = [empty(), empty(), new Map<string, Wave>()];
-  for (const wave of waves)
-    for (const id of wave.comparisons.map(subjectIdOf)) {
-      const previous = newest.get(id);
-      newest.set(id, wave);
-      if (previous === undefined) continue;
-      before.get(wave)?.add(previous);
-      after.get(previous)?.add(wave);
-    }
-  return { before, after };
-}
+const timeOf = ({ evidence }: EditRecord): number => evidence.atMs;
 
 /** The event of a PATCH is just before the first echo, and that of a PUT is next to the last. */
-function distanceOf({ evidence: { atMs } }: EditRecord, { echoes }: Wave): number {
-  const [firstMs, lastMs] = [earliest(echoes), latest(echoes)];
-  return atMs < firstMs ? firstMs - atMs : Math.abs(atMs - lastMs);
+function distanceOf(event: EditRecord, { echoed, readAtMs }: Wave): number {
+  const { firstMs = readAtMs, lastMs = readAtMs } = echoed ?? {};
+  return timeOf(event) < firstMs ? firstMs - timeOf(event) : Math.abs(timeOf(event) - lastMs);
 }
 
-/** Returns the events that can have made a wave, nearest first. `next` are the waves that follow it. */
-function candidatesOf(wave: Wave, events: readonly EditRecord[], next: readonly Wave[]): EditRecord[] {
-  // Without an echo, the events of the edit are missing, and one that did arrive can be of a rejected edit.
-  if (wave.echoes.length === 0 || wave.users.size > 1) return [];
-  const all = events
-    .filter((each) => concerns(each, wave) && canJoin(each, wave.comparisons[0]))
-    .toSorted((a, b) => distanceOf(a, wave) - distanceOf(b, wave));
-  if (wave.saves > 1) {
-    const later = all.filter(({ evidence }) => evidence.atMs > wave.sinceMs - EVENT_LAG_MS);
-    return later.length >= wave.saves ? later : [];
-  }
-  const possible = all.filter((each) => wave.users.size === 0 || wave.users.has(userOf(each)));
-  const adjacent = possible.filter(
+function claimsOf(
+  wave: Wave,
+  unused: readonly EditRecord[],
+  possibleEchoes: readonly PossibleEchoes[],
+): Claims {
+  const all = unused.filter((each) => concerns(each, wave) && canJoin(each, wave.comparisons[0]));
+  const betweenReadings = all.filter(
+    (each) => wave.sinceMs < timeOf(each) + EVENT_LAG_MS && timeOf(each) <= wave.readAtMs,
+  );
+  const next = [...wave.next];
+  const adjacent = all.filter((each) => {
+    const distance = distanceOf(each, wave);
+    return distance <= EVENT_LAG_MS && next.every((other) => distanceOf(each, other) > distance);
+  });
+  const covered = possibleEchoes.flatMap(({ instance, events, doubtful }) => {
+    const isOwn = wave.ids.has(subjectIdOf(instance));
+    if (!isOwn && ![...betweenReadings, ...adjacent].some((each) => isOfProfile(instance, each))) return [];
+    const own = events.filter(
+      (each) => wave.sinceMs < timeOf(each) && timeOf(each) <= wave.comparisons[0].atMs,
+    );
+    const certain = own.filter((each) => isOwn && !doubtful.has(each) && timeOf(each) <= wave.readAtMs);
+    return isOwn || own.length > 1 ? [{ own, certain }] : [];
+  });
+  const saves = covered.reduce((most, { own }) => Math.max(most, own.length), 1);
+  const certainSaves = covered.reduce((most, { certain }) => Math.max(most, certain.length), 1);
+  const users = new Set([...wave.echoes, ...covered.flatMap(({ own }) => own)].map(userOf).filter(Boolean));
+  const isNamed = (event: EditRecord): boolean => saves > 1 || users.size === 0 || users.has(userOf(event));
+  // A slow member delays the event of a PUT, unless the next edit has begun by then.
+  const delayed = all.filter(
     (each) =>
-      distanceOf(each, wave) <= EVENT_LAG_MS &&
-      next.every((other) => distanceOf(each, other) > distanceOf(each, wave)),
+      timeOf(each) > startOf(wave) && next.every((other) => timeOf(each) + EVENT_LAG_MS < startOf(other)),
   );
-  if (adjacent.length > 0) return adjacent;
-  // A slow member delays the event of a PUT, but also the echoes of a PATCH.
-  const [fromMs, toMs] = [wave.sinceMs, Math.min(...next.map((each) => each.shownAtMs))];
-  const inRange = possible.filter(
-    ({ evidence: { atMs } }) => fromMs < atMs + EVENT_LAG_MS && atMs + EVENT_LAG_MS < toMs,
-  );
-  return latest(inRange) > wave.shownAtMs ? inRange : [];
+  const prompt = adjacent.filter(isNamed);
+  const finishing = prompt.length >= saves ? prompt : [...prompt, ...delayed.filter(isNamed)];
+  const hasEchoes = wave.echoed !== null || saves > 1;
+  const events = [...new Set([...betweenReadings, ...(hasEchoes ? finishing : [])])];
+  return {
+    events: events.toSorted((a, b) => distanceOf(a, wave) - distanceOf(b, wave)),
+    saves,
+    certainSaves,
+    users,
+  };
 }
+
+const usersOf = ({ events }: Claims): Set<string> => new Set(events.map(userOf));
+
+/** Whether an edit that sent echoes has not sent its own event yet. */
+const lacksEvent = (claims: Claims): boolean =>
+  claims.events.length < claims.saves || !claims.users.isSubsetOf(usersOf(claims));
+
+/** Otherwise, one of several events can be that of a rejected edit, or of an earlier one that a member applied late. */
+function isOneBurst({ events, certainSaves }: Claims): boolean {
+  const times = events.map(timeOf);
+  return events.length === certainSaves && Math.max(...times) - Math.min(...times) <= EVENT_LAG_MS;
+}
+
+const isClear = (claims: Claims): boolean =>
+  !lacksEvent(claims) &&
+  new Set(claims.events.map(subjectIdOf)).size === 1 &&
+  (usersOf(claims).size === 1 || isOneBurst(claims));
 
 /** The most common differences come first, because an instance can override a key. */
 function unionOf(comparisons: readonly Comparison[]): Edit {
@@ -148,53 +140,87 @@ function unionOf(comparisons: readonly Comparison[]): Edit {
   );
 }
 
-/** All lists are sorted oldest first. `checks` say when all instances of a profile had been read. */
-export function matchProfiles(
-  events: readonly EditRecord[],
-  inherited: readonly Comparison[],
-  echoes: Echoes,
-  checks: readonly Comparison[],
-): ProfileMatches {
-  const waves = wavesOf(inherited, echoes);
-  const { before, after } = neighborsOf(waves);
-  const originOf = new Map<Wave, EditRecord>();
-  /** The events of a user whose edits of one profile share a reading. */
-  const repeated = new Set<EditRecord>();
-  for (const wave of waves) {
-    const previous = [...(before.get(wave) ?? [])];
-    // If the event of the previous edit is still due, the one that arrives now can be it, unless an echo names the user.
-    const overlaps =
-      wave.users.size === 0 &&
-      previous.some((each) => !originOf.has(each) && isNear(wave.comparisons[0], each.comparisons[0]));
-    const unused = events.filter((event) => previous.every((each) => originOf.get(each) !== event));
-    const [nearest, ...others] = overlaps ? [] : candidatesOf(wave, unused, [...(after.get(wave) ?? [])]);
-    if (nearest === undefined) continue;
-    if (others.some((each) => userOf(each) !== userOf(nearest) || subjectIdOf(each) !== subjectIdOf(nearest)))
-      continue;
-    originOf.set(wave, nearest);
-    for (const each of others) repeated.add(each);
-  }
+/** `origin` is the event that gets the wave's differences. It is undefined in doubt. */
+type Match = Claims & { wave: Wave; origin: EditRecord | undefined };
 
-  const edits = new Map<EditRecord, Edit>();
-  for (const event of events) {
-    const own = waves.filter((wave) => originOf.get(wave) === event);
-    const comparisons = own.flatMap((wave) => wave.comparisons);
-    // The list that a PATCH prompts can be read before the save.
-    const savedAtMs = own.length === 0 ? event.evidence.atMs : Math.min(...own.map((each) => each.shownAtMs));
-    const isCounted =
-      checks.some(
-        (check) =>
-          subjectIdOf(check) === subjectIdOf(event) &&
-          canJoin(event, check) &&
-          check.evidence.atMs >= savedAtMs,
-      ) && waves.every((wave) => (originOf.has(wave) && wave.saves === 1) || !concerns(event, wave));
-    const instances = new Set(comparisons.map(subjectIdOf)).size;
-    if (own.length === 0 && repeated.has(event)) edits.set(event, { differences: [], merged: true });
-    else if (isCounted) edits.set(event, { ...unionOf(comparisons), instances });
-    else if (own.length > 0) edits.set(event, unionOf(comparisons));
+const isUsedBy = (match: Match, event: EditRecord): boolean =>
+  match.origin === event ||
+  (match.origin !== undefined && usersOf(match).size > 1 && match.events.includes(event));
+
+function matchWaves({ events, inherited, echoOf, possibleEchoes }: ProfileEvidence): Match[] {
+  const matches = new Map<Wave, Match>();
+  for (const wave of wavesOf(inherited, echoOf)) {
+    const previous = [...wave.previous].flatMap((each) => matches.get(each) ?? []);
+    const unused = events.filter((event) => previous.every((each) => !isUsedBy(each, event)));
+    const claims = claimsOf(wave, unused, possibleEchoes);
+    const earlier = [...matches.values()].filter(
+      (each) =>
+        each.wave.readAtMs <= wave.sinceMs && claims.events.some((event) => concerns(event, each.wave)),
+    );
+    // What an earlier edit still owes can be what arrives now.
+    const mayHaveItsEvent =
+      claims.users.size === 0 && earlier.some((each) => each.wave.echoed && lacksEvent(each));
+    const mayHaveItsEcho =
+      usersOf(claims).size > 1 &&
+      earlier.some((each) => each.wave.echoes.length < each.wave.comparisons.length);
+    const overlaps = mayHaveItsEvent || mayHaveItsEcho;
+    matches.set(wave, {
+      ...claims,
+      wave,
+      origin: isClear(claims) && !overlaps ? claims.events[0] : undefined,
+    });
   }
-  const origins = [...originOf].flatMap(([wave, event]) =>
-    wave.comparisons.map((each) => [each, event] as const),
-  );
-  return { edits, origins: new Map(origins) };
+  return [...matches.values()];
+}
+
+function editOfProfile(
+  event: EditRecord,
+  matches: readonly Match[],
+  checks: readonly Comparison[],
+): Edit | undefined {
+  const claimed = matches.filter(({ events }) => events.includes(event));
+  const own = claimed.filter(({ origin }) => origin === event);
+  if (own.length === 0 && claimed.length > 0)
+    return claimed.every(({ origin }) => origin !== undefined) ? MERGED : undefined;
+  const comparisons = own.flatMap(({ wave }) => wave.comparisons);
+  const savedAtMs =
+    own.length === 0 ? timeOf(event) + EVENT_LAG_MS : Math.min(...own.map(({ wave }) => startOf(wave)));
+  const isCounted =
+    checks.some(
+      (check) =>
+        subjectIdOf(check) === subjectIdOf(event) && canJoin(event, check) && timeOf(check) >= savedAtMs,
+    ) &&
+    claimed.every(({ origin, saves }) => origin === event && saves === 1) &&
+    matches.every(
+      (each) =>
+        !concerns(event, each.wave) || (!lacksEvent(each) && canJoin(event, each.wave.comparisons[0])),
+    );
+  if (own.length === 0 && !isCounted) return undefined;
+  const sharing = own.flatMap(({ events }) => events).toSorted((a, b) => timeOf(a) - timeOf(b));
+  const authors = [
+    ...new Map(sharing.map((each) => [userOf(each), actorOf(each) ?? 'an unknown user'])).values(),
+  ];
+  return {
+    ...unionOf(comparisons),
+    ...(isCounted && { instances: new Set(comparisons.map(subjectIdOf)).size }),
+    ...(authors.length > 1 && { authors }),
+  };
+}
+
+/** All lists are sorted oldest first. */
+export function matchProfiles(evidence: ProfileEvidence): ProfileMatches {
+  const matches = matchWaves(evidence);
+  const result: ProfileMatches = { edits: new Map(), origins: new Map(), contested: new Set() };
+  for (const event of evidence.events) {
+    const edit = editOfProfile(event, matches, evidence.checks);
+    if (edit !== undefined) result.edits.set(event, edit);
+  }
+  for (const match of matches) {
+    const isContested = usersOf(match).union(match.users).size > 1;
+    for (const each of match.wave.comparisons) {
+      if (match.origin !== undefined) result.origins.set(each, match.origin);
+      if (isContested) result.contested.add(each);
+    }
+  }
+  return result;
 }

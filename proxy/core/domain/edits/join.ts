@@ -10,6 +10,7 @@ import {
   usesProfile,
 } from './edit-events.ts';
 import {
+  MERGED,
   type Comparison,
   type EditRecord,
   type ObservedEvent,
@@ -19,9 +20,10 @@ import {
   isEditRecord,
   isNear,
   subjectIdOf,
+  userOf,
 } from './evidence.ts';
 import { matchInstance } from './join-instance.ts';
-import { matchProfiles } from './join-profiles.ts';
+import { type PossibleEchoes, matchProfiles } from './join-profiles.ts';
 
 /** An event depends on the comparisons near it, and they depend on the other events near them. */
 export const JOIN_REACH_MS = 2 * PROFILE_EDIT_MS;
@@ -66,6 +68,10 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
   const carriers = new Map<ObservedEvent, EditRecord[]>();
   const carry = (comparison: ObservedEvent, event: EditRecord): void =>
     void carriers.set(comparison, [...(carriers.get(comparison) ?? []), event]);
+  const give = (comparison: Comparison, event: EditRecord, edit: Edit): void => {
+    edits.set(event, edit).set(comparison, null);
+    carry(comparison, event);
+  };
 
   /** Returns what is left to explain, or null if no author can be named. */
   const withoutRenaming = (comparison: Comparison): Comparison | null => {
@@ -81,9 +87,9 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
   };
 
   const echoOf = new Map<Comparison, EditRecord>();
-  const possibleEchoes = new Map<string, EditRecord[]>();
+  const possibleEchoes: PossibleEchoes[] = [];
   const ofInstances = records.filter(({ source }) => source.startsWith('/1.0/instances/'));
-  for (const [id, own] of Map.groupBy(ofInstances, subjectIdOf)) {
+  for (const own of Map.groupBy(ofInstances, subjectIdOf).values()) {
     const originals = new Map(
       own.filter(isComparison).flatMap((each) => {
         const rest = withoutRenaming(each);
@@ -96,38 +102,36 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
       [...originals.keys()],
       profileEvents,
     );
-    if (unexplained.length > 0) possibleEchoes.set(id, unexplained);
-    const give = (comparison: Comparison, event: EditRecord, names: readonly string[] = []): void => {
-      const original = originals.get(comparison) ?? comparison;
-      edits.set(event, {
-        differences: [],
-        ...comparison.edit,
-        ...(names.length > 1 && { authors: [...names] }),
-      });
-      edits.set(original, null);
-      carry(original, event);
-    };
-    for (const [event, origin] of withoutEffect)
-      edits.set(event, { differences: [], ...(origin === 'inherited' && { inherited: true }) });
-    for (const [comparison, echo] of echoes) {
-      give(comparison, echo);
-      echoOf.set(comparison, echo);
-    }
+    const instance = [...originals.keys()].find(({ edit }) => edit?.inherited);
+    if (instance !== undefined) possibleEchoes.push({ instance, ...unexplained });
+    for (const [event, edit] of withoutEffect) edits.set(event, edit);
+    for (const [comparison, echo] of echoes) echoOf.set(comparison, echo);
     for (const [comparison, shared] of authors) {
-      for (const each of shared) edits.set(each, { differences: [], merged: true });
-      const last = shared.at(-1);
+      for (const each of shared) edits.set(each, MERGED);
+      const names = [...new Set(shared.map((each) => actorOf(each) ?? 'an unknown user'))];
+      const [last, edit = MERGED] = [shared.at(-1), comparison.edit];
       if (last)
-        give(comparison, last, [...new Set(shared.map((each) => actorOf(each) ?? 'an unknown user'))]);
+        give(
+          originals.get(comparison) ?? comparison,
+          last,
+          names.length > 1 ? { ...edit, authors: names } : edit,
+        );
     }
   }
 
   const comparisons = records.filter(isComparison);
-  const profiles = matchProfiles(
-    profileEvents,
-    comparisons.filter(({ edit }) => edit?.inherited),
-    { echoOf, possibleEchoes },
-    comparisons.filter(({ action }) => action === PROFILE_CHECKED),
-  );
+  const profiles = matchProfiles({
+    events: profileEvents,
+    inherited: comparisons.filter(({ edit }) => edit?.inherited),
+    echoOf,
+    possibleEchoes,
+    checks: comparisons.filter(({ action }) => action === PROFILE_CHECKED),
+  });
+  for (const [comparison, echo] of echoOf) {
+    // The user of this echo would get the differences of another user's edit too.
+    if (profiles.contested.has(comparison) && userOf(echo) !== '') edits.set(echo, MERGED);
+    else give(comparison, echo, comparison.edit ?? MERGED);
+  }
   for (const [event, edit] of profiles.edits) edits.set(event, edit);
   for (const [comparison, event] of profiles.origins) carry(comparison, event);
 
