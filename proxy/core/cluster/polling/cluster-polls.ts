@@ -5,7 +5,12 @@
 
 import { MAX_WARNINGS } from '#core/domain/activity/limits.ts';
 import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
-import { EVENT_LAG_MS } from '#core/domain/edits/edit-events.ts';
+import {
+  EVENT_LAG_MS,
+  PROFILE_RENAMED,
+  PROFILE_UPDATED,
+  usesProfile,
+} from '#core/domain/edits/edit-events.ts';
 import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
 import { instanceNamesOf, hasSucceeded, mayFreeze } from '#core/domain/instances/instance-requests.ts';
 import { withLocations } from '#core/domain/members/standalone.ts';
@@ -32,7 +37,7 @@ import type { MemberDetails } from '../state/member-details.ts';
 import type { Operations } from '../state/operations.ts';
 import { failedAt, succeededAt, missingExtension } from '../state/part.ts';
 import { withSlowPollState } from '../state/snapshot.ts';
-import { changesInstance, createInstanceFollower } from './instance-follower.ts';
+import { RELOAD_ABOVE, changesInstance, createInstanceFollower } from './instance-follower.ts';
 import { createInstanceReads } from './instance-reads.ts';
 import { type ListName, SCHEDULES, canStallLists, maxIntervalMs } from './list-schedules.ts';
 import type { PollFailures } from './poll-failures.ts';
@@ -288,6 +293,15 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     signal,
   });
 
+  /** A profile can change the options of its instances, including whether they are watched. */
+  const readUsersOf = (profile: LifecycleEvent): void => {
+    if (signal.aborted) return;
+    const users = details.instances.list()?.filter((instance) => usesProfile(instance, profile));
+    // The list can be delayed by its load limit.
+    if (users === undefined || users.length > RELOAD_ABOVE) polls.instances.refreshSoon();
+    else for (const { project, name } of users) follower.refresh({ project, name });
+  };
+
   return {
     poolNames: () => poolNames,
     onEvent(event) {
@@ -295,13 +309,9 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       if (action.startsWith('storage-pool-')) polls.pools.refreshSoon();
       if (action.startsWith('warning-')) polls.warnings.refreshSoon();
       if (action === 'config-updated') placementPoll.refreshNow();
-      // A profile can change the options of many instances, including whether they are watched.
-      if (action === 'profile-updated' || action === 'profile-renamed') polls.instances.refreshSoon();
+      if (action === PROFILE_RENAMED) polls.instances.refreshSoon();
       // A PATCH is saved after its event, and sends none for the instances of other members.
-      if (action === 'profile-updated')
-        clock.setTimeout(() => {
-          if (!signal.aborted) polls.instances.refreshSoon();
-        }, EVENT_LAG_MS);
+      if (action === PROFILE_UPDATED) clock.setTimeout(() => readUsersOf(event), EVENT_LAG_MS);
       if (CHANGES_PLACEMENT.test(action)) placementPoll.refreshSoon();
       if (MOVES_INSTANCES.test(action)) refreshInstancesNow();
       // Events cannot update a list that has not been loaded, and a list in flight may predate the event.

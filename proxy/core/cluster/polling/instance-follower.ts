@@ -41,7 +41,7 @@ export type InstanceFollower = {
  * If more instances than this are pending, the whole list is reloaded. They are still fetched one by one until
  * it arrives, because an expensive list can be delayed for minutes.
  */
-const RELOAD_ABOVE = 8;
+export const RELOAD_ABOVE = 8;
 /** Fetching one instance costs the server about as much as listing this many. */
 const LISTED_PER_FETCH = 20;
 const MIN_BACKLOG = 100;
