@@ -49,6 +49,8 @@ export const ClusterSummary = z.object({
   /** How many more voters may fail. Set only while a member is missing and the database still works. */
   spareVoters: z.exactOptional(z.number()),
   memberCount: z.number(),
+  /** Set for a server that is not clustered. A cluster with one member does not have it. */
+  standalone: z.exactOptional(z.literal(true)),
   /** The number of members in each status, as reported by the cluster. */
   statuses: z.record(z.string(), z.number()),
   /** At most 12 members, worst first. Older proxies omit it. */

@@ -8,6 +8,7 @@ import { briefingOf } from '../briefing/briefing.ts';
 import { isSnapshotCurrent } from '../freshness.ts';
 import { listedMembers, memberStates, memberGroupsOf } from '../members/listed-members.ts';
 import { reportedStatusOf } from '../members/member-status.ts';
+import { isStandalone } from '../members/standalone.ts';
 import { situationOf } from '../problems/situation.ts';
 import { assess, leadingReason } from './assess.ts';
 import { confirmedFaults } from './attention.ts';
@@ -63,6 +64,7 @@ export function summaryOf(
     quorumSentence: quorum.sentence,
     ...(spareVoters !== undefined && { spareVoters }),
     memberCount: members.length,
+    ...(isStandalone(snapshot) && { standalone: true }),
     statuses,
     members: listedMembers(isUnreachable ? memberStates(snapshot, nowMs, verdict, false) : states),
     memberGroups: memberGroupsOf(states),
