@@ -151,6 +151,8 @@ export const IncidentRow = z.object({
   /** The first few of the `downCount` instances that were down. */
   down: z.array(z.string()),
   downCount: z.number(),
+  /** The largest projects among them. Set only if the instances are too many to name. */
+  downByProject: z.exactOptional(z.array(z.object({ project: z.string(), count: z.number() }))),
   /** Counts the instances that were affected in another way. It can be empty. */
   otherInstances: z.string(),
   /** The restore or start that ended the incident. Null if none was recorded. */

@@ -1,7 +1,10 @@
 import { type ReactNode, useState } from 'react';
+import { isListedByProject } from '~domain/account/instance-groups.ts';
+import { totalOf } from '~domain/instances/instance-lists.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { FailureOutcome, FailureScenario } from '~features/resilience/wire/resilience.ts';
+import type { ProjectCount } from '~wire/account.ts';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { Button } from '#web/ui/Button.tsx';
 import { Icon } from '#web/ui/Icon.tsx';
@@ -76,13 +79,23 @@ function ScenarioRow({ scenario, children }: { scenario: FailureScenario; childr
           <Marked shape={shape} text={database} />
         </Cell>
         <Cell label="Stay down">
-          <Names shape="offline" names={outcome?.examples.staysDown} count={downCountOf(scenario)} />
+          <Names
+            shape="offline"
+            names={outcome?.examples.staysDown}
+            projects={outcome?.byProject?.staysDown}
+            count={downCountOf(scenario)}
+          />
           {outcome !== undefined && outcome.unknown > 0 && (
             <Marked shape="unknown" text={`${outcome.unknown} unknown`} />
           )}
         </Cell>
         <Cell label="Restart elsewhere">
-          <Names shape="online" names={outcome?.examples.restarts} count={outcome?.restarts} />
+          <Names
+            shape="online"
+            names={outcome?.examples.restarts}
+            projects={outcome?.byProject?.restarts}
+            count={outcome?.restarts}
+          />
         </Cell>
         <Cell label="Memory">
           {overload === undefined ? (
@@ -126,17 +139,21 @@ const Marked = ({ shape, text }: { shape: StatusShapeKind; text: string }) => (
 type NamesProps = {
   shape: StatusShapeKind;
   names: FailureOutcome['examples']['restarts'] | undefined;
+  projects: readonly ProjectCount[] | undefined;
   count: number | undefined;
 };
 
-function Names({ shape, names = [], count }: NamesProps) {
+function Names({ shape, names = [], projects = [], count }: NamesProps) {
   if (!count) return <span className="text-faint">{count === 0 ? 'None' : 'Unknown'}</span>;
+  const largest = isListedByProject({ total: count, projects }) ? projects.slice(0, names.length) : null;
+  const texts = largest?.map((each) => `${each.count} in ${each.project}`) ?? names.map(qualifiedName);
+  const more = count - (largest === null ? names.length : totalOf(largest));
   return (
     <>
-      {names.map(qualifiedName).map((name) => (
-        <Marked key={name} shape={shape} text={name} />
+      {texts.map((text) => (
+        <Marked key={text} shape={shape} text={text} />
       ))}
-      {count > names.length && <span className="text-soft">+{count - names.length}</span>}
+      {more > 0 && <span className="text-soft">+{more}</span>}
     </>
   );
 }

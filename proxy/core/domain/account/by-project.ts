@@ -1,6 +1,6 @@
 /** Words a list of instances that is too long to name, so that it does not show only the first project. */
 
-import type { InstanceGroup } from '#core/wire/account.ts';
+import type { InstanceGroup, ProjectCount } from '#core/wire/account.ts';
 import { totalOf } from '../instances/instance-lists.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { isListedByProject, projectsOf, tally } from './instance-groups.ts';
@@ -9,8 +9,11 @@ import { isListedByProject, projectsOf, tally } from './instance-groups.ts';
 const MAX_PROJECTS = 10;
 
 /** Returns a phrase such as `30 instances (18 in shop and 12 in lab)`, or null if the names say more. */
-export function countsByProject(groups: readonly InstanceGroup[]): string | null {
-  const [{ total }, projects] = [tally(groups), projectsOf(groups)];
+export const countsByProject = (groups: readonly InstanceGroup[]): string | null =>
+  describeProjectCounts(tally(groups).total, projectsOf(groups));
+
+/** Like `countsByProject`. `projects` are sorted largest first. */
+export function describeProjectCounts(total: number, projects: readonly ProjectCount[]): string | null {
   if (!isListedByProject({ total, projects })) return null;
   // The name of one more project is no longer than its count.
   const shown = projects.length > MAX_PROJECTS + 1 ? projects.slice(0, MAX_PROJECTS) : projects;

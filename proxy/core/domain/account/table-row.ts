@@ -8,7 +8,7 @@ import { counted } from '../summary/phrases.ts';
 import { type Clause, leading, words } from '../text/clause.ts';
 import { hasRebooted, hostEventOf, isHostOutage, isShutdown } from './hosts.ts';
 import { describeOtherInstances, lostInstances } from './instance-counts.ts';
-import { groupOfProblem, isInstanceOutage, tally } from './instance-groups.ts';
+import { groupOfProblem, isInstanceOutage, isListedByProject, projectsOf, tally } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
 import { actorClauses } from './outcome.ts';
 import { clusterOutageOf } from './past-title.ts';
@@ -60,12 +60,14 @@ function causeOf(account: Account): string | null {
 }
 
 export function incidentRowOf(account: Account): IncidentRow {
-  const { names, total } = tally(lostInstances(account));
+  const lost = lostInstances(account);
+  const [{ names, total }, projects] = [tally(lost), projectsOf(lost)];
   const [action] = actorClauses(account);
   return {
     cause: causeOf(account),
     down: names.slice(0, MAX_NAMES),
     downCount: total,
+    ...(isListedByProject({ total, projects }) && { downByProject: projects.slice(0, MAX_NAMES) }),
     otherInstances: describeOtherInstances(account).join(', '),
     action: action ? leading(action) : null,
   };

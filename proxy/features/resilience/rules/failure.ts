@@ -1,6 +1,8 @@
 /** Predicts what happens if the hosts of some members fail, in addition to those that are already down. */
 
+import { MAX_INSTANCE_NAMES } from '#core/domain/account/instance-groups.ts';
 import { quorumWithout } from '#core/domain/conditions.ts';
+import { oneEach, sumByProject } from '#core/domain/instances/instance-lists.ts';
 import type { FailureScenario } from '../wire/resilience.ts';
 import { type IndexedCluster, indexCluster } from './cluster.ts';
 import { type Effects, withHealing, withoutHealing } from './healing.ts';
@@ -89,7 +91,12 @@ function summarize(
       .filter(({ outcome }) => outcome === wanted)
       .slice(0, MAX_EXAMPLES)
       .map(({ project, name }) => ({ project, name }));
+  const projectsOf = (wanted: string) =>
+    sumByProject(oneEach(instances.filter(({ outcome }) => outcome === wanted)));
   const counts = {
+    ...(instances.length > MAX_INSTANCE_NAMES && {
+      byProject: { restarts: projectsOf('restarts'), staysDown: projectsOf('stays-down') },
+    }),
     examples: { restarts: examplesOf('restarts'), staysDown: examplesOf('stays-down') },
     healing,
     restarts: instances.filter(({ outcome }) => outcome === 'restarts').length,

@@ -17,9 +17,21 @@ const down: FailureOutcome = {
   staysDown: [{ cause: 'healing-off', count: 1 }],
   examples: { restarts: [], staysDown: [{ project: 'shop', name: 'db' }] },
 };
+const many: FailureOutcome = {
+  ...down,
+  staysDown: [{ cause: 'healing-off', count: 33 }],
+  byProject: {
+    restarts: [],
+    staysDown: [
+      { project: 'shop', count: 30 },
+      { project: 'analytics', count: 3 },
+    ],
+  },
+};
 
 it.each<[RegExp, FailureOutcome[], FailureScenario['quorum']['state']]>([
   [/fails, shop.db stays down.$/, [down], 'holds'],
+  [/fails, 33 instances \(30 in shop and 3 in analytics\) stay down.$/, [many], 'holds'],
   [/healing is off, shop.db/, [healed, down], 'holds'],
   [/restarts elsewhere/, [healed], 'holds'],
   [/1 instance is unknown/, [{ ...healed, unknown: 1 }], 'holds'],

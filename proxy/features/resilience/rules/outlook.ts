@@ -1,3 +1,4 @@
+import { describeProjectCounts } from '#core/domain/account/by-project.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { instanceCount, nameList } from '#core/domain/problems/phrases.ts';
 import { paragraph } from '#core/domain/text/clause.ts';
@@ -6,11 +7,13 @@ import { conditionOf, conjugate, downCount } from './sentences.ts';
 
 function describeDown(outcome: FailureOutcome | undefined): string {
   if (outcome === undefined) return 'the effect on instances is unknown';
-  const { examples, unknown, restarts } = outcome;
+  const { examples, byProject, unknown, restarts } = outcome;
   const total = downCount(outcome);
   const doubt = unknown === 0 ? '' : `the outcome for ${instanceCount(unknown)} is unknown`;
   if (total > 0) {
-    const names = nameList(examples.staysDown.map(qualifiedName), { total });
+    const names =
+      describeProjectCounts(total, byProject?.staysDown ?? []) ??
+      nameList(examples.staysDown.map(qualifiedName), { total });
     return `${names} ${conjugate(total, 'stay')} down${doubt && `, and ${doubt}`}`;
   }
   if (restarts === 0) return doubt || 'no running instance is affected';

@@ -1,6 +1,7 @@
 /** Schemas for `/api/clusters/:cluster/resilience`. Everything in them is a prediction or advice. */
 
 import * as z from 'zod/mini';
+import { ProjectCount } from '#core/wire/account.ts';
 
 /** Whether the cluster moves the instances of a failed member automatically (`cluster.healing_threshold`). */
 export const Healing = z.object({
@@ -62,6 +63,8 @@ export const FailureOutcome = z.object({
   unknown: z.number(),
   /** The first few instances of each outcome. */
   examples: z.object({ restarts: Names, staysDown: Names }),
+  /** The instances of each outcome by project, largest first. Omitted if they are few enough to name. */
+  byProject: z.exactOptional(z.object({ restarts: z.array(ProjectCount), staysDown: z.array(ProjectCount) })),
   overloads: z.array(Overload),
   /** Set if healing can crash the leader's daemon. */
   leaderCrash: z.exactOptional(z.object({ losesQuorum: z.boolean() })),

@@ -5,7 +5,7 @@ import { useNow } from '#web/core/api/live-context.tsx';
 import { StackedTable } from '#web/core/components/StackedTable.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useClusterName } from '../components/useClusterName.ts';
-import { Cause, Handling, Instances } from './incident-cells.tsx';
+import { Cause, Instances, OperatorAction } from './incident-cells.tsx';
 import type { Staleness } from './useStaleness.tsx';
 
 const COLUMNS = [
@@ -13,7 +13,7 @@ const COLUMNS = [
   { head: 'Start', width: 'w-44 xl:w-56' },
   { head: 'Length', width: 'w-28 xl:w-36' },
   { head: 'Instances down', width: 'w-1/4' },
-  { head: 'Handling', width: 'w-1/6' },
+  { head: 'Operator action', width: 'w-1/6' },
 ];
 
 type IncidentListProps = {
@@ -42,7 +42,7 @@ export function IncidentList({ incidents, staleness, namesCluster, isSearch }: I
         <Timestamp key="start" atMs={incident.startedAtMs} nowMs={nowMs} />,
         describeIncidentLength(incident, asOfMs, stale),
         <Instances key="instances" incident={incident} />,
-        <Handling key="handling" incident={incident} nowMs={nowMs} />,
+        <OperatorAction key="action" incident={incident} nowMs={nowMs} />,
       ],
     }));
   return <StackedTable isInline label="Incidents" columns={COLUMNS} rows={rows} />;

@@ -1,5 +1,6 @@
 /** The cells of an incident's row. */
 
+import { totalOf } from '~domain/instances/instance-lists.ts';
 import { lookOf } from '~domain/verdict/look.ts';
 import type { ListedIncident } from '~wire/incident.ts';
 import { AcknowledgedBy } from '#web/core/components/incidents/AcknowledgedBy.tsx';
@@ -47,15 +48,19 @@ export function Cause({ incident, cluster, stale, isSearch }: CauseProps) {
 
 export function Instances({ incident: { row, impact, endedAtMs } }: CellProps) {
   if (row === undefined) return <UntrustedText text={impact ?? 'Unknown'} className="text-soft" />;
-  const { down, downCount, otherInstances } = row;
-  const more = downCount - down.length;
+  const { down, downByProject, downCount, otherInstances } = row;
+  const names = downByProject?.map(({ project, count }) => `${count} in ${project}`) ?? down;
+  const more = downCount - (downByProject === undefined ? down.length : totalOf(downByProject));
   return (
     <p title={impact} className={downCount > 0 ? "max-md:before:content-['Down:_']" : ''}>
-      <UntrustedText text={down.join(', ')} />
+      <UntrustedText text={names.join(', ')} />
       <span className="text-faint">
         {more > 0 && ` +${more}`}
         {/* A bare count would read as the total, and so would the names during a fault. */}
-        {downCount > 0 && (more > 0 || endedAtMs === null) && otherInstances && ` · ${otherInstances}`}
+        {downCount > 0 &&
+          (downCount > down.length || endedAtMs === null) &&
+          otherInstances &&
+          ` · ${otherInstances}`}
         {downCount === 0 && (otherInstances || <span className="max-md:hidden">–</span>)}
       </span>
     </p>
@@ -63,7 +68,7 @@ export function Instances({ incident: { row, impact, endedAtMs } }: CellProps) {
 }
 
 /** Rollcall does not see what an operator does on a host, so it never says that an incident ended by itself. */
-export function Handling({ incident, nowMs }: CellProps & { nowMs: number }) {
+export function OperatorAction({ incident, nowMs }: CellProps & { nowMs: number }) {
   const { cluster, endedAtMs, acknowledgment, silence, row } = incident;
   const isOpen = endedAtMs === null;
   const acknowledged = acknowledgment && `${acknowledgment.by ?? 'An operator'} acknowledged it`;
