@@ -13,7 +13,8 @@ const NAV_ITEMS = [
   ['Help', 'Help'],
 ] as const;
 
-const UNDER_MORE = new Set(['Resilience', 'Maintenance', 'Wall', 'Add cluster', 'Settings', 'Help']);
+const UNDER_MORE = new Set(['Add cluster', 'Settings', 'Help']);
+const UNDER_MORE_ON_PHONES = new Set(['Resilience', 'Maintenance', 'Wall', ...UNDER_MORE]);
 
 const PHONE = { width: 390, height: 844 };
 
@@ -55,9 +56,10 @@ test(
 
     for (const size of [{ width: 1440, height: 900 }, PHONE]) {
       await page.setViewportSize(size);
-      await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 10);
+      await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 8);
       const reveal = async (label: string): Promise<Locator> => {
-        if (size === PHONE && UNDER_MORE.has(label)) await menu.getByRole('button', { name: 'More' }).click();
+        if ((size === PHONE ? UNDER_MORE_ON_PHONES : UNDER_MORE).has(label))
+          await menu.getByRole('button', { name: 'More' }).click();
         return menu.getByRole('link', { name: label });
       };
       for (const [word, title] of NAV_ITEMS) {
@@ -78,6 +80,7 @@ test(
     for (const place of await menu.getByRole('link').all()) await place.click({ trial: true });
 
     await test.step('the help links to every page', async () => {
+      await menu.getByRole('button', { name: 'More' }).click();
       await menu.getByRole('link', { name: 'Help' }).click();
       const links = page.getByRole('region', { name: 'Pages' }).getByRole('link');
       await expect(links).toHaveText(Object.keys(HELP_LINKS));
@@ -154,9 +157,15 @@ test.describe('direct page loads', () => {
       async ({ board, page, clusters }) => {
         await clusters.get('prod')?.control.kill('node-3');
         await page.goto('/');
-        await expect(board.title).toHaveText('1 cluster degraded.');
-        // Pages that cover all clusters link to the combined timeline and wall.
-        const ofAll = { ...NAV_HREFS, Timeline: '/timeline', Wall: '/wall' };
+        await expect(board.title).toContainText('node-3');
+        // Pages that cover all clusters offer only pages that do so too.
+        const {
+          Instances: _instances,
+          Resilience: _resilience,
+          Maintenance: _maintenance,
+          ...others
+        } = NAV_HREFS;
+        const ofAll = { ...others, Overview: '/', Timeline: '/timeline', Wall: '/wall' };
         for (const path of ['/', '/timeline']) await expectNavItems(board, path, ofAll, 'All clusters');
         // One path of each kind: global page, unknown page, unknown cluster, unknown member and cluster page.
         const kinds = [

@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
-import { Link, useLocation, useParams } from 'react-router';
+import { Link, useParams } from 'react-router';
 import { isFresh } from '~domain/freshness.ts';
 import { lookOfCluster, worstLook } from '~domain/verdict/look.ts';
 import { useConnection, useNow, useViewer } from '#web/core/api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '#web/core/api/queries.ts';
 import { useLevelIcon } from '#web/core/components/frame/useLevelIcon.ts';
+import { useCoversAll } from '#web/core/components/frame/useNavItems.ts';
 import { useIncidentCluster } from '#web/core/components/incidents/useIncidentCluster.ts';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { useCluster } from '#web/core/components/useCluster.tsx';
@@ -44,8 +45,7 @@ export function AppHeader() {
   const clusters = (list?.clusters ?? []).map((summary) =>
     pageSummary(summary, list?.nowMs ?? 0, nowMs, proxyLost),
   );
-  const { pathname } = useLocation();
-  const coversAll = clusters.length > 1 && ['/', '/timeline'].includes(pathname);
+  const coversAll = useCoversAll();
   const listed = clusters.find((summary) => summary.key === key);
   const snapshot = view?.snapshot;
   const name = (snapshot ?? historicalView?.snapshot)?.cluster.name ?? listed?.name;
@@ -116,6 +116,7 @@ export function AppHeader() {
                 : (membersPart?.observedAtMs ?? null)
           }
           freshness={at === 'live' ? freshness : 'past'}
+          isStandalone={listed?.standalone === true}
           nowMs={nowMs}
         />
         {/* These buttons have no click handler: `Keyboard` handles them through `data-shortcut`. */}

@@ -15,6 +15,7 @@ type ClusterMenuProps = { current: string | null; name: string; clusters: readon
 export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
   const paths = usePaths();
   const { canAddCluster } = useInstallation();
+  const isStandalone = clusters.some(({ key, standalone }) => key === current && standalone);
   const more = [
     ...(clusters.length > 1 ? [{ to: paths.home, label: 'All clusters' }] : []),
     ...(canAddCluster ? [{ to: paths.enroll, label: 'Add cluster' }] : []),
@@ -22,7 +23,7 @@ export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
   return (
     <div className="flex min-w-0">
       <Button look="ghost" popoverTarget="cluster-switcher" className="h-7 font-semibold">
-        <span className="sr-only">Cluster: </span>
+        <span className="sr-only">{isStandalone ? 'Server' : 'Cluster'}: </span>
         <UntrustedText text={name} className="one-line" />
         <Icon name="chevron" className="text-faint" />
       </Button>

@@ -10,12 +10,13 @@ type ConnectionNoteProps = {
    * as during a leader election, and `past` if the page shows history.
    */
   freshness: 'live' | 'probes' | 'old' | 'past';
+  isStandalone: boolean;
   nowMs: number;
 };
 
 const FRESHNESS_LABELS = {
   live: 'live',
-  probes: 'probes live',
+  probes: 'partly live',
   old: 'not live',
   past: 'history',
 } as const;
@@ -23,7 +24,7 @@ const FRESHNESS_LABELS = {
 const NOTE = 'mr-1 flex items-center gap-1.5 text-sm md:mr-2 md:gap-2';
 
 /** Shows the state of the connection to the proxy and, if there is room, the age of the data. */
-export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNoteProps) {
+export function ConnectionNote({ observedAtMs, freshness, isStandalone, nowMs }: ConnectionNoteProps) {
   const connection = useConnection();
   if (connection.state === 'lost') {
     return (
@@ -53,7 +54,7 @@ export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNot
         {connection.state === 'opening' ? 'connecting' : FRESHNESS_LABELS[freshness]}
         {age !== null && (
           <span className={freshness === 'probes' ? 'max-[110rem]:sr-only' : 'max-md:sr-only'}>
-            {freshness === 'probes' ? ` · member list ${age}` : ` · ${age}`}
+            {freshness === 'probes' ? ` · ${isStandalone ? 'data' : 'member list'} ${age}` : ` · ${age}`}
           </span>
         )}
       </span>

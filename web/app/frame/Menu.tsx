@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation } from 'react-router';
 import { useConnection } from '#web/core/api/live-context.tsx';
 import { clustersQuery } from '#web/core/api/queries.ts';
-import { type NavItemName, useNavItems } from '#web/core/components/frame/useNavItems.ts';
+import { type NavItem, type NavItemName, useNavItems } from '#web/core/components/frame/useNavItems.ts';
 import { currentNavItem } from '#web/lib/current-nav-item.ts';
 import { Button, ButtonLink } from '#web/ui/Button.tsx';
 import { Icon } from '#web/ui/Icon.tsx';
@@ -11,35 +11,62 @@ import { Popover, closePopover } from '#web/ui/Popover.tsx';
 /** The items of the bottom bar. All other items are under "More". */
 const IN_BOTTOM_BAR: ReadonlySet<NavItemName> = new Set(['overview', 'instances', 'timeline', 'incidents']);
 
-/** The main navigation of wide screens, where it shares the header's row. Global items are icons. */
+/** The main navigation of wide screens, where it shares the header's row. The rarely used pages are under "More". */
 export function HeaderMenu() {
   const { clusterItems, globalItems } = useNavItems();
   const items = [...clusterItems, ...globalItems];
   const current = currentNavItem(items, useLocation().pathname)?.name;
+  const more = globalItems.filter(({ name }) => !IN_BOTTOM_BAR.has(name));
   return (
     <nav
       aria-label="Menu"
       className="flex shrink-0 grow self-stretch text-sm max-[88rem]:hidden print:hidden"
     >
-      {items.map(({ name, label, icon, to }) => {
-        const isIcon = !IN_BOTTOM_BAR.has(name) && globalItems.some((each) => each.name === name);
-        return (
+      {items
+        .filter((item) => !more.includes(item))
+        .map(({ name, label, to }) => (
           <Link
             key={name}
             to={to}
-            title={isIcon ? label : undefined}
             aria-current={name === current ? 'page' : undefined}
             className={`nav-item ${name === 'incidents' ? 'min-w-24' : ''}`}
           >
-            {isIcon && <Icon name={icon} />}
-            <span className={isIcon ? 'sr-only' : undefined}>{label}</span>
+            {label}
             {name === 'incidents' && <OpenCount />}
           </Link>
-        );
-      })}
+        ))}
+      <Button
+        look="ghost"
+        popoverTarget="header-more"
+        aria-current={more.some(({ name }) => name === current) || undefined}
+        className="nav-item rounded-none"
+      >
+        More
+        <Icon name="chevron" className="size-3.5 text-faint" />
+      </Button>
+      <Popover id="header-more" label="More" className="w-48">
+        <MenuLinks items={more} current={current} />
+      </Popover>
     </nav>
   );
 }
+
+type MenuLinksProps = { items: readonly NavItem[]; current: NavItemName | undefined };
+
+const MenuLinks = ({ items, current }: MenuLinksProps) =>
+  items.map(({ name, label, icon, to }) => (
+    <ButtonLink
+      key={name}
+      look="menu"
+      to={to}
+      aria-current={name === current ? 'page' : undefined}
+      onClick={closePopover}
+      className="max-md:h-11"
+    >
+      <Icon name={icon} className="text-soft" />
+      {label}
+    </ButtonLink>
+  ));
 
 /** The main navigation of other screens. On narrow ones it is a bottom bar. */
 export function Menu() {
@@ -74,21 +101,7 @@ export function Menu() {
         More
       </Button>
       <Popover id="more" label="More" className="popover-above-bar w-56 text-base md:hidden">
-        {items
-          .filter(({ name }) => !IN_BOTTOM_BAR.has(name))
-          .map(({ name, label, icon, to }) => (
-            <ButtonLink
-              key={name}
-              look="menu"
-              to={to}
-              aria-current={name === current ? 'page' : undefined}
-              onClick={closePopover}
-              className="h-11"
-            >
-              <Icon name={icon} className="text-soft" />
-              {label}
-            </ButtonLink>
-          ))}
+        <MenuLinks items={items.filter(({ name }) => !IN_BOTTOM_BAR.has(name))} current={current} />
         {/* `Keyboard` opens the dialog through `data-shortcut`. */}
         <Button look="menu" data-shortcut="moment" onClick={closePopover} className="h-11">
           <Icon name="clock" className="text-soft" />

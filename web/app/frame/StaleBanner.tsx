@@ -25,7 +25,7 @@ export function StaleBanner({ board, hasBand }: { board: ClusterDashboard; hasBa
     >
       <StatusShape shape="unknown" className="size-4" />
       <p className="font-semibold">
-        {sinceMs === null ? 'No data from this cluster yet' : 'Stale data: last update '}
+        {sinceMs === null ? 'No data yet' : 'Stale data: last update '}
         {sinceMs !== null && <Timestamp atMs={sinceMs} nowMs={nowMs} />}
       </p>
       <p className="text-soft">

@@ -1,9 +1,12 @@
+import { useQuery } from '@tanstack/react-query';
 import { useLocation } from 'react-router';
 import { useInstallation } from '#web/core/api/installation.ts';
 import { useViewer } from '#web/core/api/live-context.tsx';
+import { clustersQuery } from '#web/core/api/queries.ts';
 import { type PagePaths, usePaths } from '#web/core/url/paths.ts';
 import type { IconName } from '#web/ui/Icon.tsx';
 import { useCluster } from '../useCluster.tsx';
+import { useIsStandalone } from '../useIsStandalone.ts';
 
 /** An item is current on `to`, on the pages below it, and on the paths that match `alsoOn`. */
 const item = <Name extends string>(
@@ -20,9 +23,9 @@ const item = <Name extends string>(
   alsoOn,
 });
 
-/** `scope` is undefined on pages that cover all clusters. */
-const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined) => [
-  item('overview', 'Overview', 'overview', paths.cluster(key)),
+/** `scope` is undefined on pages whose URL names no cluster, and covers all of them. */
+const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined, coversAll: boolean) => [
+  item('overview', 'Overview', 'overview', coversAll ? paths.home : paths.cluster(key)),
   item('instances', 'Instances', 'instances', paths.instances(key)),
   item('timeline', 'Timeline', 'timeline', paths.timeline(scope), /^\/clusters\/[^/]+\/compare$/),
   item('resilience', 'Resilience', 'resilience', paths.resilience(key)),
@@ -40,6 +43,16 @@ const globalItemsOf = (paths: PagePaths) => [
 export type NavItem = ReturnType<typeof clusterItemsOf | typeof globalItemsOf>[number];
 export type NavItemName = NavItem['name'];
 
+const FOR_ONE_CLUSTER: ReadonlySet<NavItemName> = new Set(['instances', 'resilience', 'maintenance']);
+const FOR_SEVERAL_MEMBERS: ReadonlySet<NavItemName> = new Set(['resilience', 'maintenance']);
+
+/** Whether the page is about several clusters at once. */
+export function useCoversAll(): boolean {
+  const { data } = useQuery({ ...clustersQuery(), enabled: false });
+  const { pathname } = useLocation();
+  return (data?.clusters.length ?? 0) > 1 && ['/', '/timeline'].includes(pathname);
+}
+
 /** The navigation items: pages of the current cluster and global pages. */
 export function useNavItems(): { clusterItems: NavItem[]; globalItems: NavItem[] } {
   const paths = usePaths();
@@ -47,11 +60,14 @@ export function useNavItems(): { clusterItems: NavItem[]; globalItems: NavItem[]
   const isViewer = useViewer()?.role === 'viewer';
   const { canAddCluster } = useInstallation();
   const scope = /^\/(timeline|wall)?$/.test(useLocation().pathname) ? undefined : key;
-  return {
+  const [coversAll, isStandalone] = [useCoversAll(), useIsStandalone(key)];
+  const isOffered = ({ name }: NavItem): boolean => {
     // The wall also works without a cluster.
-    clusterItems: clusterItemsOf(paths, key ?? '', scope).filter(
-      ({ name }) => key !== undefined || name === 'wall',
-    ),
+    if (key === undefined) return name === 'wall';
+    return coversAll ? !FOR_ONE_CLUSTER.has(name) : !(isStandalone && FOR_SEVERAL_MEMBERS.has(name));
+  };
+  return {
+    clusterItems: clusterItemsOf(paths, key ?? '', scope, coversAll).filter(isOffered),
     globalItems: globalItemsOf(paths).filter(
       ({ name }) => (name !== 'add' || canAddCluster) && (name !== 'settings' || !isViewer),
     ),
