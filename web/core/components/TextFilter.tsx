@@ -5,6 +5,8 @@ import { Icon } from '#web/ui/Icon.tsx';
 type TextFilterProps = {
   label: string;
   placeholder?: string;
+  /** Explains what can be typed. */
+  hint?: string;
   /** Whether the `/` shortcut focuses this input. */
   shortcut?: boolean;
   text: string;
@@ -18,6 +20,7 @@ type TextFilterProps = {
 export function TextFilter({
   label,
   placeholder = 'Filter',
+  hint,
   shortcut = true,
   text,
   onChange,
@@ -49,6 +52,7 @@ export function TextFilter({
         defaultValue={text}
         onChange={(event) => onChange(event.target.value)}
         placeholder={placeholder}
+        title={hint}
         spellCheck={false}
         className="w-full pl-7"
       />

@@ -322,7 +322,8 @@ function InstanceFilters({ all, counted, filter, onFilter }: InstanceFiltersProp
     <>
       <TextFilter
         label="Filter instances"
-        placeholder="Text or user.KEY=VALUE"
+        placeholder="Filter instances"
+        hint="Type any text in the list, or a user key with its value, such as user.team=web."
         text={filter.text}
         onChange={(text) => onFilter({ ...filter, text })}
       />

@@ -16,7 +16,7 @@ const SERIES: InstanceSeries = {
 };
 
 it.each<[string, Partial<InstanceSeries>, object]>([
-  ['its peak, mean and limit', {}, { peak: 850, mean: 131, 'lowest limit': 1024 }],
+  ['its peak, mean and limit', {}, { peak: 850, mean: 131, limit: 1024 }],
   ['one line for single readings', { stepMs: 60_000 }, { used: 131, limit: 1024 }],
   [
     'no line for a missing peak or limit',
@@ -33,7 +33,7 @@ it.each<[string, Partial<InstanceSeries>, object]>([
 it('the CPU chart draws a limit only if there is one', () => {
   const labelsWith = (limit: number | null) =>
     instanceCharts({ ...SERIES, cpuLimitCores: [limit] }, []).charts[0]?.lines.map(({ label }) => label);
-  expect([labelsWith(0.5), labelsWith(null)]).toEqual([['mean', 'lowest limit'], ['mean']]);
+  expect([labelsWith(0.5), labelsWith(null)]).toEqual([['mean', 'limit'], ['mean']]);
 });
 
 it('a figure has a line and a total for each measured series', () => {

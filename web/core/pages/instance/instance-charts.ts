@@ -56,7 +56,7 @@ export function instanceCharts(
     { label: 'mean', values: lineOf(memoryBytes, MINUTE_MS), color: '--color-chart-2', dash: [3, 2] },
   ];
   const limit = (values: readonly (number | null)[]): ChartLine[] =>
-    optional({ label: isSummarized ? 'lowest limit' : 'limit', values: lineOf(values, MINUTE_MS), ...LIMIT });
+    optional({ label: 'limit', values: lineOf(values, MINUTE_MS), ...LIMIT });
   const chartOf = (figure: FigureName): InstanceChart => {
     const names = seriesOfFigure(figure);
     const [unit = 'count'] = names.map((name) => FIGURE_SERIES[name].unit);

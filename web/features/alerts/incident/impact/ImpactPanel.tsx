@@ -24,7 +24,7 @@ import { useLeadUp } from './useLeadUp.ts';
 
 const RANGES = ['fit', 'hour', 'day'] as const;
 const RANGE = enumParam<LeadUpRange>('range', RANGES, { fit: 'fit', hour: '1h', day: '24h' });
-const RANGE_LABELS = { fit: 'Fit', hour: '1 h', day: '24 h' };
+const RANGE_LABELS = { fit: 'Auto', hour: '1 h', day: '24 h' };
 
 /** The number of charts for each kind of subject. Their space is reserved while they load. */
 const CHART_COUNTS = { cluster: 3, member: 3, instance: 2, pool: 1, network: 0 };

@@ -45,7 +45,7 @@ export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
       className="flex flex-wrap gap-x-4 leading-7 *:flex *:gap-x-4 md:ml-auto print:hidden"
     >
       <div>
-        <span className="text-faint">Dashboard</span>
+        <span>Open the dashboard:</span>
         {link('Before', dashboard(beforeAtMs))}
         {link('During', dashboard(duringAtMs))}
         {isOpen ? link('Now', paths.at('live').cluster(cluster)) : link('After', dashboard(afterAtMs))}

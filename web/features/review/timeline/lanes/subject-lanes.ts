@@ -6,6 +6,7 @@ import { followName, nameAt } from '~domain/members/renames.ts';
 import { overlaps } from '~domain/problems/interval.ts';
 import { instanceDowntime, wasLost } from '~domain/summary/downtime.ts';
 import type { Length } from '~domain/summary/incident-span.ts';
+import { counted } from '~domain/summary/phrases.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
@@ -171,7 +172,7 @@ export function countLanes(members: readonly Member[], down: readonly SubjectLan
     if (instances === null || down.every(({ subject }) => subject.member !== name)) return [];
     const count = totalInstances(instances) - down.filter(({ isNowOn }) => isNowOn === name).length;
     const subject = { kind: 'member', name, member: name } as const;
-    const evidence = `${count} more, not seen down`;
+    const evidence = `${counted(count, 'other instance')}, no outage seen`;
     return count > 0 ? [{ key: `others/${name}`, name, subject, evidence, states: [], events: [] }] : [];
   });
 }
