@@ -93,6 +93,25 @@ it('records and names a watched instance before the others', () => {
   expect(affectedLists(groups)[0]?.instances[0]).toMatchObject({ name: 'app-39' });
 });
 
+it.each([
+  [
+    { analytics: 3, shop: 30 },
+    [
+      { project: 'shop', count: 30 },
+      { project: 'analytics', count: 3 },
+    ],
+  ],
+  [{ analytics: 1, shop: 2 }, undefined],
+  [{ shop: 30 }, undefined],
+])('counts %j by project in a row only if names would mislead', (counts, expected) => {
+  const params = listParams('restarted', namesOf(counts));
+  const problems = [
+    problemInterval('offline', 'h3', 0, MINUTE),
+    problemInterval('workload-down', 'h3', 0, MINUTE, { params }),
+  ];
+  expect(incidentRowOf(accountOf(problems.map(fromRecord))).downByProject).toEqual(expected);
+});
+
 describe('a member that ran 12 instances that must come back, and 4 others', () => {
   const [names, others] = [namesOf({ shop: 12 }), omittedParams(UNAWAITED, [{ project: 'ci', count: 4 }])];
   const outageFrom = (fromMs: number): ProblemRecord[] => [
