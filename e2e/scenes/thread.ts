@@ -10,6 +10,7 @@ import { installVirtualEnvironment } from '../simulation/virtual/install.ts';
 const virtual = installVirtualEnvironment();
 const { LAB_SCENES } = await import('./lab.ts');
 const { site } = await import('./site.ts');
+const { SMALL_SCENES } = await import('./small.ts');
 const { wait } = await import('./stage.ts');
 // The product loads this on demand, and virtual time would pass while its files are read.
 await import('undici');
@@ -19,7 +20,7 @@ const STOP_AT_MS = 500;
 /** Lets the connections of a forwarded request become idle. */
 const DRAIN_MS = 10;
 
-const play = new Map(Object.entries({ ...LAB_SCENES, site })).get(workerData);
+const play = new Map(Object.entries({ ...LAB_SCENES, ...SMALL_SCENES, site })).get(workerData);
 if (play === undefined) throw new Error(`there is no scene "${workerData}"`);
 
 const { rollcall, cookie } = await virtual.run(1, async () => {

@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 
-export type SceneName = 'healthy' | 'failed host' | 'no quorum' | 'resolved' | 'site';
+export type SmallSceneName = 'small site' | 'standalone' | 'dead standalone';
+export type SceneName = 'healthy' | 'failed host' | 'no quorum' | 'resolved' | 'site' | SmallSceneName;
 
 export type Scene = {
   /** Sends the operator's session, unless `init` has a cookie. */

@@ -24,7 +24,36 @@ const CLOSE = press('Escape');
 /** Opens the dialog of an entry in a menu of actions. The steps never confirm, because all pages share the scene. */
 const action = (menu: string, name: string): Step[] => [CLOSE, click(menu), click(name)];
 
+const STANDALONE_PAGES = [
+  '/',
+  ...['', '/usage', '/storage', '/hardware', '/events'].map((tab) => `${MEMBER}${tab}`),
+  `${CLUSTER}/instances`,
+  INSTANCE,
+  TIMELINE,
+  `${TIMELINE}?as=table`,
+  `${CLUSTER}/compare?from=:before&to=now`,
+  '/incidents',
+  INCIDENT,
+  '/wall',
+];
+
+/** None of these pages may use the words of a cluster. */
+export const STANDALONE_VIEWS: readonly View[] = (['standalone', 'dead standalone'] as const).flatMap(
+  (moment) => STANDALONE_PAGES.map((url) => ({ moment, url })),
+);
+
 export const VIEWS: Readonly<Record<string, readonly View[]>> = {
+  'small-site': [
+    ...['/', '/wall', '/timeline', '/clusters/nas', '/wall/nas'].map((url) => at('small site', url)),
+    { ...at('small site', '/'), isFrame: true },
+    at('small site', '/', [loseConnection(20)]),
+  ],
+  standalone: [
+    ...STANDALONE_VIEWS,
+    { ...at('standalone', '/'), isFrame: true },
+    at('standalone', `${CLUSTER}/resilience`),
+    at('standalone', `${CLUSTER}/maintenance`),
+  ],
   frame: [
     ...always(CLUSTER, MOMENTS, { isFrame: true }),
     {

@@ -9,11 +9,12 @@ import { type Destination, destinationOf, linkFaults, subjectPathOf } from './li
 import { type OpenApp, openApp } from './open-app.tsx';
 import { ZONE, clockFaults, errorFaults, valueFaults } from './page-rules.ts';
 import { linesOf } from './page-text.ts';
-import { type Scene, type SceneName, playScene } from './scene.ts';
+import { type Scene, type SceneName, type SmallSceneName, playScene } from './scene.ts';
 import type { Step } from './user-steps.ts';
 
+/** Every route is opened at each of these. */
 export const MOMENTS = ['healthy', 'failed host', 'no quorum', 'resolved', 'past', 'site'] as const;
-export type Moment = (typeof MOMENTS)[number];
+export type Moment = (typeof MOMENTS)[number] | SmallSceneName;
 
 export type View = {
   moment: Moment;
@@ -46,19 +47,27 @@ const EMPTY_STYLE_SHEET = /empty string.*href|href.*empty string/;
 
 const sceneOf = (moment: Moment): SceneName => (moment === 'past' ? 'resolved' : moment);
 
+const LAB = { cluster: 'lab', member: 'node-3', instance: 'shop/db' };
+const NAS = { cluster: 'nas', member: 'nas', instance: 'default/samba' };
+const SUBJECTS: Partial<Record<Moment, typeof LAB>> = {
+  site: { cluster: 'production', member: 'fra1-prod-r3-compute-01', instance: 'shop/shop-301' },
+  'small site': { cluster: 'homelab', member: 'r730', instance: 'default/postgres' },
+  standalone: NAS,
+  'dead standalone': NAS,
+};
+
 /** The values of the placeholders: the subjects that the scene is about. */
 async function subjectsOf(scene: Scene, moment: Moment): Promise<Record<string, string>> {
   const get = async <T>(path: string): Promise<T> => (await scene.fetch(path)).json();
   const { nowMs } = await get<ClustersResponse>('/api/clusters');
   const [incident] = (await get<IncidentsResponse>('/api/incidents')).items;
-  const maintained = moment === 'site' ? 'staging' : 'lab';
+  const subjects = SUBJECTS[moment] ?? LAB;
+  const maintained = moment === 'site' ? 'staging' : subjects.cluster;
   const [run] = (await get<MaintenanceRuns>(`/api/clusters/${maintained}/maintenance`)).runs;
   const startMs = incident?.startedAtMs ?? nowMs;
   const iso = (atMs: number): string => new Date(atMs - (atMs % 1000)).toISOString().replace('.000', '');
   return {
-    ...(moment === 'site'
-      ? { cluster: 'production', member: 'fra1-prod-r3-compute-01', instance: 'shop/shop-301' }
-      : { cluster: 'lab', member: 'node-3', instance: 'shop/db' }),
+    ...subjects,
     maintained,
     incident: incident?.id ?? '',
     run: run?.id ?? '',
