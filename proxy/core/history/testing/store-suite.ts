@@ -342,6 +342,26 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       );
     });
 
+    test('lists the evidence of edits after a row, and counts no comparison as an event', async () => {
+      const plain = lifecycle(DAY_0, 'web-1');
+      const withFields = (fields: object) =>
+        plain.kind === 'lifecycle' ? { ...plain, event: { ...plain.event, ...fields } } : plain;
+      const evidence = { atMs: DAY_0 };
+      await write(1, DAY_0 + 10, {
+        occurrences: [plain, withFields({ evidence }), withFields({ evidence, sinceMs: DAY_0 })],
+      });
+      const idsAfter = async (editRecordsAfterId: number) =>
+        valueOf(await store.occurrences({ ...everything, editRecordsAfterId, limit: 10 })).items.map(
+          ({ id }) => id,
+        );
+      const [newest, oldest = 0, ...others] = await idsAfter(0);
+      expect([await idsAfter(oldest), others]).toEqual([[newest], []]);
+      for (const limit of [0, 10]) {
+        const { counts } = valueOf(await store.digestOccurrences({ ...everything, limit }));
+        expect(counts).toMatchObject([{ category: 'lifecycle', count: 2 }]);
+      }
+    });
+
     test('reads the records of several names, and none for an empty list', async () => {
       const names = Array.from({ length: 600 }, (_, index) => `node-${1000 + index}`);
       await write(1, DAY_0, { facts: names.map((each) => fact(each, DAY_0, 1)) });
