@@ -13,10 +13,14 @@ export const countsByProject = (groups: readonly InstanceGroup[]): string | null
   describeProjectCounts(tally(groups).total, projectsOf(groups));
 
 /** Like `countsByProject`. `projects` are sorted largest first. */
-export function describeProjectCounts(total: number, projects: readonly ProjectCount[]): string | null {
+export function describeProjectCounts(
+  total: number,
+  projects: readonly ProjectCount[],
+  max = MAX_PROJECTS,
+): string | null {
   if (!isListedByProject({ total, projects })) return null;
   // The name of one more project is no longer than its count.
-  const shown = projects.length > MAX_PROJECTS + 1 ? projects.slice(0, MAX_PROJECTS) : projects;
+  const shown = projects.length > max + 1 ? projects.slice(0, max) : projects;
   const smaller = projects.slice(shown.length);
   const unknown = total - totalOf(projects);
   const counts = [

@@ -5,6 +5,9 @@ import { paragraph } from '#core/domain/text/clause.ts';
 import type { FailureOutcome, FailureScenario } from '../wire/resilience.ts';
 import { conditionOf, conjugate, downCount } from './sentences.ts';
 
+/** The prediction shares one line with the member's status. */
+const MAX_PROJECTS = 3;
+
 function describeDown(outcome: FailureOutcome | undefined): string {
   if (outcome === undefined) return 'the effect on instances is unknown';
   const { examples, byProject, unknown, restarts } = outcome;
@@ -12,7 +15,7 @@ function describeDown(outcome: FailureOutcome | undefined): string {
   const doubt = unknown === 0 ? '' : `the outcome for ${instanceCount(unknown)} is unknown`;
   if (total > 0) {
     const names =
-      describeProjectCounts(total, byProject?.staysDown ?? []) ??
+      describeProjectCounts(total, byProject?.staysDown ?? [], MAX_PROJECTS) ??
       nameList(examples.staysDown.map(qualifiedName), { total });
     return `${names} ${conjugate(total, 'stay')} down${doubt && `, and ${doubt}`}`;
   }
