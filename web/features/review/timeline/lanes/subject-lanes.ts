@@ -172,7 +172,7 @@ export function countLanes(members: readonly Member[], down: readonly SubjectLan
     if (instances === null || down.every(({ subject }) => subject.member !== name)) return [];
     const count = totalInstances(instances) - down.filter(({ isNowOn }) => isNowOn === name).length;
     const subject = { kind: 'member', name, member: name } as const;
-    const evidence = `${counted(count, 'other instance')}, no outage seen`;
+    const evidence = `${counted(count, 'other')}, no outage seen`;
     return count > 0 ? [{ key: `others/${name}`, name, subject, evidence, states: [], events: [] }] : [];
   });
 }
