@@ -49,7 +49,7 @@ test('maps a healthy site, and gives the panel to a problem until it is acknowle
 test.describe('with access to instances', () => {
   test.use({
     certificate: 'viewer',
-    plans: { lab: { members: 3, speed: 10, instances: 0 }, prod: { members: 3, speed: 10, instances: 0 } },
+    plans: { lab: { members: 6, speed: 10, instances: 0 }, prod: { members: 3, speed: 10, instances: 0 } },
   });
 
   test('a dead cluster takes the panel as a fault, and shows no old value', async ({ page, clusters }) => {
@@ -63,7 +63,7 @@ test.describe('with access to instances', () => {
     await expect(panel).toContainText(/^lab·Degraded/);
 
     for (const name of ['node-1', 'node-2', 'node-3']) await prod?.cutPower(name);
-    await expect(panel).toContainText(/^prod·Unreachable.*It last had 2 running instances\./);
+    await expect(panel).toContainText(/^Outageprod is unreachable.*It last had 2 running instances\./);
     await expect(page.locator('[data-wall-level=critical]').filter({ has: panel })).toBeVisible();
     await expect(lines).toHaveText([/^lab: .*node-3.*Not acknowledged$/]);
     await expect(cells('prod').and(page.locator('[data-state=offline]'))).toHaveCount(3);

@@ -104,17 +104,17 @@ test(
     await expect(title).toHaveText(HEALTHY);
     const members = await sim.control.members();
     await Promise.all(members.map(({ name }) => sim.control.freeze(name)));
-    await expect(verdict).toContainText(/^prod·Unreachable.*since \d\d:\d\d/);
+    await expect(verdict).toContainText(/^prod·Outage.*unreachable.*since \d\d:\d\d/);
     await expect(page.getByRole('main')).toHaveAttribute('data-wall-level', 'critical');
     await expect(page.locator('main[data-stale], main > .wall-hatched, .tone-online')).toHaveCount(0);
-    await expect(age).toContainText('probes live · member list');
+    await expect(age).toContainText('no response · member list');
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
     for (const { name } of members) await sim.control.thaw(name);
     await expect(title).toHaveText(HEALTHY);
     // The remaining member responds to probes, so only the member list is stale.
     await sim.control.loseQuorum();
     await expect(verdict).toContainText('Critical');
-    await expect(age).toContainText('probes live · member list');
+    await expect(age).toContainText('1 server responds · member list');
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
     // The title names the two unreachable members. The status of the third is not known.
     await expect(title).toContainText(/the daemons of node-\d and node-\d are not running/);
@@ -153,7 +153,7 @@ fakeClustersTest(
     await page.clock.fastForward('40:00');
     await expect(verdict).toContainText(/No fresh data.*since/);
     await expect(age).toContainText('not live');
-    await expect(page.getByText('No member data yet.')).toBeVisible();
+    await expect(page.getByText('No data yet.')).toBeVisible();
   },
 );
 
@@ -327,7 +327,7 @@ test.describe('a proxy whose clock is wrong', { tag: '@slow' }, () => {
     // Set the clock back again just as the cluster hangs. The data must still become stale.
     for (const { name } of await sim.control.members()) await sim.control.freeze(name);
     await setClock(2 * WRONG.behind);
-    await expect(age).toHaveText(/^probes live · member list \d+ s old$/);
+    await expect(age).toHaveText(/^no response · member list \d+ s old$/);
     await expect(page.locator('.tone-online')).toHaveCount(0);
     await expect(page).toHaveTitle(/Unknown/);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { LISTED_BEAT_MS as BEAT_MS, LISTED_MS as NOW_MS, summaryOf } from './testing/summaries.ts';
-import { staleAtMs, levelAppearance, wallSummaries } from './wall-summary.ts';
+import { staleAtMs, levelAppearance, wallSummaries, nounFor } from './wall-summary.ts';
 
 const list = {
   nowMs: NOW_MS,
@@ -49,4 +49,11 @@ describe('clusters on a wall', () => {
     expect(staleAtMs(list)).toBe(NOW_MS + 3 * BEAT_MS);
     expect(staleAtMs({ nowMs: NOW_MS, clusters: [] })).toBe(NOW_MS);
   });
+});
+
+it('does not count a standalone server as a cluster', () => {
+  const [cluster, server] = [{}, { standalone: true }] as const;
+  expect(nounFor([cluster, cluster])).toBe('clusters');
+  expect(nounFor([server, server])).toBe('servers');
+  expect(nounFor([cluster, server])).toBe('clusters and servers');
 });

@@ -22,6 +22,17 @@ export const wallSummaries = (
     return { ...summary, reported, isStale: summary !== reported };
   });
 
+/** Returns the noun for `count` of these entries. It never calls a standalone server a cluster. */
+export function nounFor(
+  entries: readonly Pick<ClusterSummary, 'standalone'>[],
+  count = entries.length,
+): string {
+  const servers = entries.filter(({ standalone }) => standalone).length;
+  if (servers === 0) return count === 1 ? 'cluster' : 'clusters';
+  if (servers === entries.length) return count === 1 ? 'server' : 'servers';
+  return count === 1 ? 'cluster or server' : 'clusters and servers';
+}
+
 /** Returns the time at which the cluster list becomes stale. */
 export const staleAtMs = ({ clusters, nowMs }: ClustersResponse): number =>
   nowMs + Math.max(0, ...clusters.map(staleAfterMs));

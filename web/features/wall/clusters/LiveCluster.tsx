@@ -38,7 +38,7 @@ function ClusterPlaceholder({ summary }: { summary: WallSummary }) {
   );
 }
 
-/** Subscribes to the next cluster in the rotation, so that its data is ready when it is shown. */
+/** Subscribes to a cluster and keeps its data in the cache, for example until its turn in the rotation. */
 export function PreloadCluster({ cluster }: { cluster: string }) {
   useFollow(cluster);
   useQuery({ ...clusterQuery(cluster), enabled: false });

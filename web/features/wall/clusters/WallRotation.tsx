@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
 import { FittingList } from '../text/FittingList.tsx';
 import { FittingText } from '../text/FittingText.tsx';
-import { type WallSummary, levelAppearance } from '../wall-summary.ts';
+import { type WallSummary, levelAppearance, nounFor } from '../wall-summary.ts';
 import { LiveCluster, PreloadCluster } from './LiveCluster.tsx';
 import { responderText } from './responder.ts';
 import { type Interruption, type RotationSlot, findInterruptingCluster, slotAt } from './rotation.ts';
@@ -25,6 +25,7 @@ export function WallRotation({ clusters, periodMs, nowMs }: WallRotationProps) {
       >
         <FittingList
           label="Clusters"
+          overflowSuffix={(shown) => ` ${nounFor(clusters, clusters.length - shown)}`}
           pinnedIndex={clusters.findIndex(({ key }) => key === cluster.key)}
           className="flex flex-1 items-stretch gap-x-[0.75em]"
           entries={clusters.map((each) => (

@@ -4,6 +4,7 @@ import type { InstanceGroup } from '~wire/account.ts';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { formatCount } from '#web/lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
+import { MoreInstances } from '../text/MoreInstances.tsx';
 
 /** A column is as wide as the longest name, within these limits. */
 const COLUMN_LETTERS = { min: 12, max: 48 } as const;
@@ -54,7 +55,7 @@ function Instances({ list, room }: { list: AffectedList; room: ListRoom }) {
       ))}
       {total > shown.length && (
         <p className="font-normal">
-          {shown.length > 0 ? `and ${formatCount(total - shown.length)} more` : formatCount(total)}
+          {shown.length > 0 ? <MoreInstances count={total - shown.length} /> : formatCount(total)}
         </p>
       )}
     </div>
@@ -79,7 +80,9 @@ function Projects({ list: { projects, total }, rows }: { list: AffectedList; row
         <div className="contents font-normal">
           <dt className="text-right">{formatCount(rest)}</dt>
           <dd>
-            {others === 0 ? 'more' : `in ${formatCount(others)} ${shown.length > 0 ? 'other ' : ''}projects`}
+            {others === 0
+              ? `more ${rest === 1 ? 'instance' : 'instances'}`
+              : `in ${formatCount(others)} ${shown.length > 0 ? 'other ' : ''}projects`}
           </dd>
         </div>
       )}

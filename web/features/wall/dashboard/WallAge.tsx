@@ -1,7 +1,9 @@
 import { type CSSProperties, useMemo } from 'react';
 import { isFresh, staleAfterMs } from '~domain/freshness.ts';
+import { probeStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { formatDuration } from '~domain/text/duration.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { useConnection } from '#web/core/api/live-context.tsx';
 import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
 import { useZone } from '#web/core/url/display.tsx';
@@ -11,13 +13,23 @@ import { wallLookOf } from './wall-look.ts';
 /** The member list is overdue after this many poll intervals. */
 const OVERDUE_INTERVALS = 1.5;
 
+/** The probes stay current while the member list does not. */
+function describeResponses(snapshot: ClusterSnapshot, nowMs: number): string {
+  const { length } = snapshot.members.filter(
+    ({ probe }) => probeStatusOf(probe, snapshot, nowMs).state === 'answering',
+  );
+  if (length === 0) return 'no response';
+  if (isStandalone(snapshot)) return 'server responds';
+  return length === 1 ? '1 server responds' : `${length} servers respond`;
+}
+
 /** Shows the age of a cluster's member list. */
 export function WallAge({ board }: { board: ClusterDashboard }) {
   const { view, stale, nowMs, proxyLost } = board;
   const { snapshot } = view;
   const isLive = !stale && isFresh(snapshot.parts.members, snapshot, nowMs);
   const isCutOff = wallLookOf(board).isCutOff || proxyLost;
-  const partly = `probes live · ${isStandalone(snapshot) ? 'data' : 'member list'} `;
+  const partly = `${describeResponses(snapshot, nowMs)} · ${isStandalone(snapshot) ? 'data' : 'member list'} `;
   return (
     <DataAge
       observedAtMs={snapshot.parts.members.observedAtMs}

@@ -14,6 +14,7 @@ import type { ClusterSummary } from '~wire/api.ts';
 import { clusterQuery, clustersQuery } from '#web/core/api/queries.ts';
 import { WALL_DEFAULTS } from '#web/core/url/wall-settings.ts';
 import { renderHtml } from '#web/testing/render-component.tsx';
+import { DEAD_STANDALONE, STANDALONE } from '../testing/standalone.ts';
 import { summaryOf } from '../testing/summaries.ts';
 import { WallDisplayContext, estimateDisplay } from '../wall-display.ts';
 import { WallDashboard } from './WallDashboard.tsx';
@@ -36,9 +37,20 @@ it('stays bright at night while another cluster is critical', () => {
   expect(renderAtNight({}, [summaryOf('lab', 'critical')])).not.toContain('data-dimmed');
 });
 
-it('calls only the probes live while the member list cannot be read', () => {
+it('counts the servers that respond while the member list cannot be read', () => {
   const lost = ['node-2', 'node-3'].map((name) => ({ ...online(name), probe: silent({ forMs: MINUTE }) }));
   const scene = { members: [online('node-1'), ...lost], parts: { members: failed('blocked', MINUTE) } };
   expect(renderAtNight({})).toContain('>live · ');
-  expect(renderAtNight(scene)).toContain('>probes live · member list');
+  expect(renderAtNight(scene)).toContain('>1 server responds · member list');
+});
+
+it('does not say that a dead server responds, or that it was unreachable', () => {
+  const html = renderAtNight(DEAD_STANDALONE);
+  expect(html).toContain('>no response · data');
+  expect(html).not.toContain('was Unreachable');
+});
+
+it('calls only a standalone server a server', () => {
+  expect(renderAtNight(STANDALONE)).toMatch(/>Server prod: OK<.*aria-label="Servers"/s);
+  expect(renderAtNight({ members: [online('node-1')] })).toMatch(/>Cluster prod: .*aria-label="Members"/s);
 });

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { isFaultItem } from '~domain/briefing/statement.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { clustersQuery } from '#web/core/api/queries.ts';
@@ -43,7 +44,7 @@ export function WallDashboard({ cluster }: { cluster: string }) {
         className="absolute inset-0"
       >
         <p role="status" className="sr-only">
-          {`Cluster ${name}: ${label}`}
+          {`${isStandalone(view.snapshot) ? 'Server' : 'Cluster'} ${name}: ${label}`}
         </p>
         <div className="wall-board flex h-full flex-col">
           <div className={`flex min-h-0 flex-1 gap-[inherit] ${portrait || !isBroken ? 'flex-col' : ''}`}>

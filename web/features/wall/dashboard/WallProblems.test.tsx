@@ -1,3 +1,4 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { responseOf } from '~domain/testing/assessed.ts';
@@ -23,7 +24,11 @@ function textOf(scene: SnapshotOverrides, nowMs = NOW_MS): string {
   const { verdict, briefing } = pageAssessment(view, nowMs, stale);
   const look = lookOfCluster({ level: verdict.level, problems: briefing });
   const board = { view, verdict, briefing, stale, look, nowMs, proxyLost: stale };
-  return renderToStaticMarkup(<WallProblems board={board} />)
+  return renderToStaticMarkup(
+    <QueryClientProvider client={new QueryClient()}>
+      <WallProblems board={board} />
+    </QueryClientProvider>,
+  )
     .replaceAll(/<[^>]*>/g, '')
     .replaceAll('\u00a0', ' ');
 }
@@ -73,7 +78,7 @@ it('gives a lower bound for a start that was not observed', () => {
 it('counts the affected instances that it does not name', () => {
   const names = Array.from({ length: 30 }, (_, index) => `web-${index}`);
   const text = textOf(outageOf(names, 50));
-  const rest = Number(/and (\d+) more/.exec(text)?.[1]);
+  const rest = Number(/and (\d+) more instances/.exec(text)?.[1]);
   expect(rest + (text.match(/web-/g)?.length ?? 0)).toBe(50);
 });
 

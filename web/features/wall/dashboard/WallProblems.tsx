@@ -7,7 +7,8 @@ import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { FittingList } from '../text/FittingList.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
-import { Since, LastHad, keepCounts, shortStepOf, Time } from './problem-parts.tsx';
+import { detailOf, useAffected } from './outage.ts';
+import { Since, LastHad, keepCounts, labelBeside, shortStepOf, Time } from './problem-parts.tsx';
 import { wallLookOf } from './wall-look.ts';
 import { WallAffected } from './WallAffected.tsx';
 
@@ -43,7 +44,7 @@ export function WallProblems({ board }: { board: ClusterDashboard }) {
           <span className="flex shrink-0 items-center gap-[0.3em]">
             <StatusShape shape={shape} className="size-[0.8em]" />
             <span className={level === 'critical' ? CRITICAL_LABEL : undefined}>
-              {isCutOff ? 'No fresh data' : label}
+              {isCutOff ? 'No fresh data' : labelBeside(faults[0]?.title ?? '', label)}
             </span>
           </span>
         </p>
@@ -106,6 +107,8 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
   const isLong = title.length > MAX_LARGE_TITLE[item.level === 'critical' ? 'critical' : 'other'];
   const lastListMs = parts.members.observedAtMs;
   const step = shortStepOf(item);
+  const detail = detailOf(item, view.snapshot);
+  const affected = useAffected(cluster.key, item, view.snapshot.members.length === 1);
   return (
     <>
       <h1 className={`wall-title font-semibold ${isLong ? 'wall-title-long' : ''}`}>
@@ -121,12 +124,12 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
         <LastHad standing={item.standing} />
       </div>
       {/* The affected instances say more about a degraded cluster than the detail does. */}
-      {item.detail !== '' && (item.level !== 'degraded' || item.instances.length === 0) && (
+      {detail !== '' && (item.level !== 'degraded' || item.instances.length === 0) && (
         <p className="mt-[1em] text-pretty">
-          <WallSentence text={item.detail} />
+          <WallSentence text={detail} />
         </p>
       )}
-      <WallAffected groups={item.instances} {...LIST_ROOM[isAlone ? 'only' : 'first']} />
+      <WallAffected groups={affected} {...LIST_ROOM[isAlone ? 'only' : 'first']} />
       {step && (
         <p aria-label="Next step" role="note" className="mt-[0.8em] font-semibold text-pretty">
           <WallSentence text={step} />

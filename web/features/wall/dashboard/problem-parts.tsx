@@ -3,6 +3,7 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { BriefingItem, Standing } from '~wire/briefing.ts';
 import { useZone } from '#web/core/url/display.tsx';
+import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import { keepUnits } from '#web/lib/text/keep-units.ts';
 import { formatCount } from '#web/lib/text/units.ts';
 import { formatClock, formatDay, zoneName } from '#web/lib/time/instant.ts';
@@ -13,6 +14,10 @@ const MAX_STEP = 110;
 
 /** Keeps a count on the line of its noun or unit. */
 export const keepCounts = (text: string): string => text.replaceAll(/(?<=(?:^| )\d+) /g, '\u00a0');
+
+/** Returns the label above a problem's title. It does not repeat the title's "unreachable". */
+export const labelBeside = (title: string, label: string): string =>
+  label === LEVEL_STYLES.unreachable.label && title.endsWith(' unreachable') ? 'Outage' : label;
 
 /** Returns the next step, or its first sentence, if that is short enough. */
 export function shortStepOf({ nextStep }: BriefingItem): string | undefined {

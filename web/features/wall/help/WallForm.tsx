@@ -45,7 +45,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
     <form className="flex max-w-[26rem] flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
       <Field
         label="Cluster"
-        hint="All clusters are shown as a map. The problem that needs attention first gets the most space."
+        hint="All clusters share one screen. The problem that needs attention first gets the most space."
       >
         {(ids) => (
           <Select

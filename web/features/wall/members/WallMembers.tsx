@@ -1,157 +1,34 @@
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
 import { productName } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
-import { formatCount } from '#web/lib/text/units.ts';
-import { useSize } from '#web/ui/useSize.ts';
-import { FittingText } from '../text/FittingText.tsx';
 import { useWallDisplay } from '../wall-display.ts';
-import { useLoadTrends } from './useLoadTrends.ts';
-import { useRunningNames } from './useRunningNames.ts';
-import {
-  FORMS,
-  MAX_FONT_UNITS,
-  MAX_NAME_EM,
-  REST_UNITS,
-  type TileGrid,
-  detailedForms,
-  tileGrid,
-  tilesInRow,
-} from './wall-grid.ts';
-import { type WallMember, membersWithProblems, wallMembers } from './wall-members.ts';
-import { longestNameEm, nameShortener } from './wall-names.ts';
-import { WallTile } from './WallTile.tsx';
+import { MemberTiles } from './MemberTiles.tsx';
+import { useWallMembers } from './useWallMembers.ts';
 
 /** The share of the screen that is assumed until the area is measured. */
 const ESTIMATE = { width: 0.97, widthBesideProblems: 0.35, height: 0.75 } as const;
-/** Members with problems that are set apart leave room for the others. */
-const APART_FONT_UNITS = 1.5;
-/** The space between the two groups. */
-const GAP_UNITS = 0.3;
-/** The room that a long name gives up for a high load, on a tile with one line. */
-const LOAD_EM = 4.5;
 
 type WallMembersProps = { board: ClusterDashboard; isBesideProblems: boolean };
 
-/** Fills its area with member tiles. If they have no room for a status, those that need one come first. */
+/** Shows the tiles of one cluster or standalone server. */
 export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   const { snapshot } = board.view;
-  const { area: screen, unitPx, show } = useWallDisplay();
-  const { ref, size } = useSize();
-  const isDetailed = !isBesideProblems && show.includes('numbers');
-  const namesByMember = useRunningNames(snapshot, isDetailed);
-  const trends = useLoadTrends(snapshot, board.nowMs, isDetailed);
+  const { area, unitPx } = useWallDisplay();
+  const members = useWallMembers([board], board.nowMs, isBesideProblems).flat();
   if (snapshot.members.length === 0) {
     const none = `${productName(snapshot.cluster)} lists no members.`;
-    return (
-      <p className="text-soft">{isMemberListCurrent(snapshot, board.nowMs) ? none : 'No member data yet.'}</p>
-    );
+    return <p className="text-soft">{isMemberListCurrent(snapshot, board.nowMs) ? none : 'No data yet.'}</p>;
   }
-  // A member's instances are named only while its count is current.
-  const members = wallMembers(board).map((member) => ({
-    ...member,
-    instances: (member.running.length > 0 && namesByMember?.get(member.name)) || [],
-    overload: show.includes('numbers') ? member.overload : null,
-    trend: trends.get(member.name),
-  }));
   if (members.length === 0) return null;
-
   const widthShare = isBesideProblems ? ESTIMATE.widthBesideProblems : ESTIMATE.width;
-  const width = (size?.widthPx ?? screen.widthPx * widthShare) / unitPx;
-  const height = (size?.heightPx ?? screen.heightPx * ESTIMATE.height) / unitPx;
-  const names = snapshot.members.map(({ server_name }) => server_name);
-  const nameEm = longestNameEm(names);
-  const hasNumbers = members.some(({ running, usage }) => running.length + usage.length > 0);
-  const forms = hasNumbers && show.includes('numbers') ? FORMS.withNumbers : FORMS.withoutNumbers;
-  const grid = tileGrid(members.length, nameEm, { width, height }, [
-    ...detailedForms(Math.max(...members.map(({ instances }) => instances.length)), trends.size > 0),
-    ...forms,
-  ]);
-  const apart = grid.shows === 'name' || grid.shown < members.length ? membersWithProblems(members) : [];
-  const others = members.filter((member) => apart.every(({ name }) => name !== member.name));
-
-  const apartArea = { width, height: others.length === 0 ? height : height - GAP_UNITS - REST_UNITS };
-  const apartGrid = tileGrid(apart.length, nameEm, apartArea, FORMS.labeled, APART_FONT_UNITS);
-  const apartHeight = Math.min(
-    apartArea.height,
-    apartGrid.rows * apartGrid.heightEm * apartGrid.fontUnits +
-      (apartGrid.shown < apart.length ? REST_UNITS : 0),
-  );
-  const othersArea = { width, height: height - apartHeight - GAP_UNITS };
   return (
-    <div ref={ref} style={{ gap: `${GAP_UNITS}em` }} className="flex min-h-0 min-w-0 flex-[37] flex-col">
-      {apart.length > 0 && (
-        <Tiles
-          label="Members with problems"
-          members={apart}
-          grid={apartGrid}
-          names={names}
-          grow={apartHeight}
-        />
-      )}
-      {others.length > 0 && (
-        <Tiles
-          label="Members"
-          members={others}
-          grid={apart.length === 0 ? grid : tileGrid(others.length, nameEm, othersArea, FORMS.unlabeled)}
-          names={names}
-          grow={othersArea.height}
-        />
-      )}
-    </div>
-  );
-}
-
-type TilesProps = {
-  label: string;
-  members: readonly WallMember[];
-  grid: TileGrid;
-  /** The names of all members, including those without a tile here. */
-  names: readonly string[];
-  /** The height, relative to that of the other group. */
-  grow: number;
-};
-
-function Tiles({ label, members, grid, names, grow }: TilesProps) {
-  const { shows, columns, rows, widthEm, heightEm, nameRoomEm, shown } = grid;
-  const shorten = nameShortener(names, nameRoomEm);
-  const shortenBesideLoad =
-    shows === 'name' && nameRoomEm > MAX_NAME_EM ? nameShortener(names, nameRoomEm - LOAD_EM) : shorten;
-  const gap = shows === 'name' ? '0.15em' : '0.3em';
-  // A fraction of a pixel is left over, so that rounding never wraps a tile.
-  const shareOf = (count: number): string => `calc((100% - ${count - 1} * ${gap}) / ${count} - 0.1px)`;
-  const rest = members.slice(shown);
-  const more = `and ${formatCount(rest.length)} more`;
-  const [word, ...otherWords] = new Set(rest.map(({ status }) => status.at(-1)));
-  return (
-    <div style={{ flex: `${Math.max(1, grow)} 1 0` }} className="flex min-h-0 flex-col">
-      <div style={{ containerType: 'size' }} className="relative flex-1">
-        <ul
-          aria-label={label}
-          data-form={shows}
-          hidden={shown === 0}
-          style={{
-            // Container units also size the text of a server-rendered page correctly.
-            fontSize: `min(100cqw / ${columns * widthEm}, 100cqh / ${rows * heightEm}, ${MAX_FONT_UNITS}em)`,
-            gap,
-          }}
-          className="absolute inset-0 flex flex-wrap"
-        >
-          {members.slice(0, shown).map((member, index) => (
-            <WallTile
-              key={member.name}
-              member={member}
-              shortName={(member.overload === null ? shorten : shortenBesideLoad)(member.name)}
-              form={grid}
-              style={{ width: shareOf(tilesInRow(index, grid)), height: shareOf(rows) }}
-            />
-          ))}
-        </ul>
-      </div>
-      {rest.length > 0 && (
-        <p className="wall-small pt-[0.2em] text-soft">
-          <FittingText texts={[otherWords.length === 0 ? `${more}: ${word}` : more, more]} />
-        </p>
-      )}
-    </div>
+    <MemberTiles
+      members={members}
+      names={snapshot.members.map(({ server_name }) => server_name)}
+      noun={isStandalone(snapshot) ? 'server' : 'member'}
+      unitPx={unitPx}
+      estimate={{ widthPx: area.widthPx * widthShare, heightPx: area.heightPx * ESTIMATE.height }}
+    />
   );
 }

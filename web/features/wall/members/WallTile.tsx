@@ -3,6 +3,7 @@ import { Sparkline } from '#web/core/components/charts/Sparkline.tsx';
 import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
 import { formatShare } from '#web/lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
+import { MoreInstances } from '../text/MoreInstances.tsx';
 import type { TileGrid } from './wall-grid.ts';
 import type { MemberShape, WallMember } from './wall-members.ts';
 import { nameLines } from './wall-names.ts';
@@ -15,10 +16,25 @@ const INSTANCE_COLUMN_EM = 5.4;
 /** A member's name and running count, above its memory and storage or any status that needs words. */
 export function WallTile({ member, shortName, form, style }: WallTileProps) {
   const { shows, secondaryEm, instanceLines, hasTrend, isStacked, nameRoomEm, paddingEm } = form;
-  const { name, icon, status, isCalm, running, usage, overload, instances = [], trend } = member;
+  const {
+    name,
+    icon,
+    status,
+    isCalm,
+    running,
+    usage,
+    load,
+    overload,
+    caption,
+    instances = [],
+    trend,
+  } = member;
   const secondary = { fontSize: `${secondaryEm}em` };
   const showsUsage = shows === 'numbers' && isCalm && usage.length > 0;
-  const texts = showsUsage ? usage : status;
+  // A site's wall has no other place for the load, if the trend does not fit.
+  const addsLoad = caption !== undefined && !hasTrend && load !== null && overload === null;
+  const figures = addsLoad ? [...usage.map((text) => `${load} · ${text}`), ...usage] : usage;
+  const texts = showsUsage ? figures : status;
   const showsOverload = overload !== null && !hasTrend;
   const showsRunning = shows === 'numbers' && running.length > 0;
   return (
@@ -27,6 +43,11 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
       style={style}
       className={`flex min-w-0 flex-col gap-[0.15em] overflow-hidden rounded-md px-[0.45em] ${instanceLines === undefined ? 'justify-center' : 'py-[0.3em]'} ${tileClasses(icon)}`}
     >
+      {caption !== undefined && (
+        <p style={secondary} className="-mb-[0.2em] text-soft">
+          <FittingText texts={caption.texts} />
+        </p>
+      )}
       <p className="flex items-center gap-[0.3em]">
         <StatusShape {...icon} className="size-[0.8em]" />
         {form.isWrapped ? (
@@ -111,7 +132,9 @@ function Instances({ names, lines, maxColumns, fontSize }: InstancesProps) {
         </p>
       ))}
       {lines > 0 && names.length > shown.length && (
-        <p className="text-soft">and {names.length - shown.length} more</p>
+        <p className="min-w-0 text-soft">
+          <MoreInstances count={names.length - shown.length} />
+        </p>
       )}
     </div>
   );

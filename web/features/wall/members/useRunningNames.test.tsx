@@ -7,7 +7,7 @@ import { useRunningNames } from './useRunningNames.ts';
 
 function Names(): string | undefined {
   const snapshot = snapshotOf({ members: [distinctMember(1)] });
-  return useRunningNames(snapshot, true)?.get('node-1')?.join();
+  return useRunningNames([snapshot], true)[0]?.get('node-1')?.join();
 }
 
 it('names only the instances that are running', () => {

@@ -100,6 +100,12 @@ export function detailedForms(count: number, hasTrends: boolean): TileForm[] {
   ];
 }
 
+/** Adds a line above the name. */
+export const withCaption = (form: TileForm): TileForm => ({
+  ...form,
+  heightEm: form.heightEm + 1.2 * form.secondaryEm,
+});
+
 /** The tiles are spread evenly over the rows, and those of a shorter row are wider, so that no cell stays empty. */
 export function tilesInRow(index: number, { shown, rows }: TileGrid): number {
   const fewest = Math.floor(shown / rows);

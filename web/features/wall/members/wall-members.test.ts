@@ -18,6 +18,7 @@ import {
 import type { Flapping } from '~wire/flapping.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { pageAssessment } from '#web/lib/status/page-assessment.ts';
+import { DEAD_STANDALONE } from '../testing/standalone.ts';
 import { membersWithProblems, wallMembers } from './wall-members.ts';
 
 function tilesOf(scene: SnapshotOverrides, { nowMs = NOW_MS, flapping = [] as Flapping[] } = {}) {
@@ -108,6 +109,14 @@ describe('stale data', () => {
       [['was Unreachable'], { shape: 'offline', past: true }],
     ]);
     expect(tiles.flatMap(({ running, usage }) => [...running, ...usage])).toEqual([]);
+  });
+
+  it('puts a dead standalone server in the past only once its probe is old', () => {
+    const view = responseOf(snapshotOf(DEAD_STANDALONE));
+    const statusAt = (nowMs: number) =>
+      wallMembers({ view, briefing: [], stale: true, nowMs })[0]?.status.at(-1);
+    expect(statusAt(NOW_MS)).toBe('Unreachable');
+    expect(statusAt(NOW_MS + 10 * MINUTE)).toBe('was Unreachable');
   });
 
   it('does not blame the members if none of them responds', () => {

@@ -1,10 +1,12 @@
 /** Builds the content of the member tiles. */
 
 import { isLimitedToProjects } from '~domain/access/grant.ts';
+import { isProbeFresh } from '~domain/freshness.ts';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { type StatusShapeKind, productName, shapeOf } from '~domain/members/member-status.ts';
 import { type MemberReadings, readingsOf, isInstanceListCurrent } from '~domain/members/readings.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
@@ -30,13 +32,16 @@ export type WallMember = TileStatus & {
   name: string;
   running: string[];
   usage: string[];
+  load: string | null;
   /** The current load, if it exceeds the number of CPU threads. */
   overload: string | null;
+  /** Names the cluster on a wall of several. `key` is the cluster's. */
+  caption?: { key: string; texts: string[] };
   instances?: readonly string[];
   trend?: LoadTrend | undefined;
 };
 
-type Board = Pick<ClusterDashboard, 'view' | 'briefing' | 'stale' | 'nowMs'>;
+export type Board = Pick<ClusterDashboard, 'view' | 'briefing' | 'stale' | 'nowMs'>;
 
 /** A last known Online status is drawn as unknown. */
 const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
@@ -54,18 +59,25 @@ export function wallMembers(board: Board): WallMember[] {
     .toSorted((a, b) => compareNatural(a.server_name, b.server_name))
     .flatMap((member) => {
       const { server_name: name } = member;
-      const status = stale ? lastKnownStatus(member, snapshot) : currentStatus(member, board);
+      // A standalone server has no member list that could be stale, so a fresh probe decides.
+      const isProbed =
+        isStandalone(snapshot) &&
+        conclusionOf(member, snapshot, nowMs).shape === 'offline' &&
+        isProbeFresh(member.probe, snapshot, nowMs);
+      const status = stale && !isProbed ? lastKnownStatus(member, snapshot) : currentStatus(member, board);
       const { shape, past } = status.icon;
       if (shape === 'offline' && !past && stated.has(name)) return [];
       const isLive = !past && shape !== 'unknown' && unreachableSinceMs(member) === null;
       const readings = readingsOf(member, snapshot, nowMs);
       const load = isLive && readings.load?.isCurrent ? loadPerThread(member.vitals) : null;
+      const loadLabel = load === null ? null : `load ${formatShare(load)}`;
       return {
         ...status,
         name,
         running: isLive ? runningLabels(member, snapshot, nowMs) : [],
         usage: isLive ? usageLabels(readings) : [],
-        overload: load !== null && load > 1 ? `load ${formatShare(load)}` : null,
+        load: loadLabel,
+        overload: load !== null && load > 1 ? loadLabel : null,
       };
     });
 }

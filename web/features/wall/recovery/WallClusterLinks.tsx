@@ -16,7 +16,7 @@ export function WallClusterLinks() {
   const rest = clusters.length - MAX_LINKS;
   return (
     <div className="flex flex-wrap gap-x-[0.75em]">
-      <p>Clusters:</p>
+      <p>Walls:</p>
       <ul aria-label="Walls" className="contents">
         {clusters.slice(0, MAX_LINKS).map(({ key, name }) => (
           <li key={key} className="max-w-[14em] min-w-0">
@@ -29,7 +29,11 @@ export function WallClusterLinks() {
             </TextLink>
           </li>
         ))}
-        {rest > 0 && <li>and {rest} more</li>}
+        {rest > 0 && (
+          <li>
+            and {rest} more {rest === 1 ? 'wall' : 'walls'}
+          </li>
+        )}
       </ul>
     </div>
   );

@@ -10,7 +10,8 @@ import { describeHandling } from '#web/lib/status/handling.ts';
 import { assessmentInZone } from '#web/lib/status/in-zone.ts';
 import { pageAssessment } from '#web/lib/status/page-assessment.ts';
 import { useSize } from '#web/ui/useSize.ts';
-import { LastHad, Since, keepCounts, shortStepOf } from '../dashboard/problem-parts.tsx';
+import { detailOf, useAffected } from '../dashboard/outage.ts';
+import { LastHad, Since, keepCounts, labelBeside, shortStepOf } from '../dashboard/problem-parts.tsx';
 import { WallAffected } from '../dashboard/WallAffected.tsx';
 import { longestNameEm } from '../members/wall-names.ts';
 import { FittingText } from '../text/FittingText.tsx';
@@ -51,19 +52,28 @@ function useDetails(cluster: string, { key }: ProblemSummary): BriefingItem | un
   const { data: view } = useQuery({ ...clusterQuery(cluster), enabled: false });
   if (view === undefined) return undefined;
   const { briefing } = assessmentInZone(pageAssessment(view, nowMs, false), view.snapshot.observedAtMs, zone);
-  return briefing.find((item) => item.key === key && item.standing !== undefined);
+  const item = briefing.find((each) => each.key === key && each.standing !== undefined);
+  return item && { ...item, detail: detailOf(item, view.snapshot) };
 }
 
-type ProblemPanelProps = { cluster: WallSummary; problem: ProblemSummary; room: Room; emPx: number };
+type ProblemPanelProps = {
+  cluster: WallSummary;
+  problem: ProblemSummary;
+  room: Room;
+  emPx: number;
+  isSmallSite: boolean;
+};
 
 /** Shows the problem that needs attention first. */
-export function ProblemPanel({ cluster, problem, room, emPx }: ProblemPanelProps) {
+export function ProblemPanel({ cluster, problem, room, emPx, isSmallSite }: ProblemPanelProps) {
   const nowMs = useNow();
   const item = useDetails(cluster.key, problem);
+  const affected = useAffected(cluster.key, item, isSmallSite);
   const { ref, size } = useSize();
   const { label, shape } = styleOfProblem(problem);
   const level = seriousnessOf(problem);
-  const title = outageTitleOf(cluster.name, problem) ?? problem.title;
+  const outageTitle = outageTitleOf(cluster.name, problem);
+  const title = outageTitle ?? problem.title;
   const handling = describeHandling(problem, cluster.incident);
   const step = item && shortStepOf(item);
   const listEm = size === null ? room.heightEm / 3 : size.heightPx / emPx;
@@ -71,17 +81,22 @@ export function ProblemPanel({ cluster, problem, room, emPx }: ProblemPanelProps
     item !== undefined &&
     item.detail !== '' &&
     item.instances.length === 0 &&
-    detailEm(item.detail, room) <= listEm;
+    detailEm(item.detail, room) + (affected.length > 0 ? LIST_LABEL_EM + LIST_ROW_EM : 0) <= listEm;
+  const namesEm = listEm - (hasDetail ? detailEm(item.detail, room) : 0);
   return (
     <section
       aria-label="Verdict"
       className={`site-panel ${level === 'unknown' ? 'hatched border-2 border-dashed border-unknown bg-surface' : 'loud'} ${level === 'critical' ? 'wall-critical-frame' : ''}`}
     >
       <p className="flex items-center gap-[0.5em] text-[1.3em] whitespace-nowrap">
-        <FittingText texts={[cluster.name]} />
-        <span aria-hidden="true">·</span>
+        {outageTitle === null && (
+          <>
+            <FittingText texts={[cluster.name]} />
+            <span aria-hidden="true">·</span>
+          </>
+        )}
         <StatusShape shape={shape} className="size-[0.9em]" />
-        {label}
+        {labelBeside(title, label)}
       </p>
       <h1
         style={{ fontSize: `${titleEm(title, room)}em` }}
@@ -100,8 +115,8 @@ export function ProblemPanel({ cluster, problem, room, emPx }: ProblemPanelProps
           </p>
         )}
         <WallAffected
-          groups={item?.instances ?? []}
-          rows={Math.floor((listEm - LIST_LABEL_EM) / LIST_ROW_EM)}
+          groups={affected}
+          rows={Math.floor((namesEm - LIST_LABEL_EM) / LIST_ROW_EM)}
           letters={(room.widthEm - PADDING_EM) / LIST_LETTER_EM}
         />
       </div>

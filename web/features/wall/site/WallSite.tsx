@@ -18,11 +18,13 @@ import { type SiteHeadline, siteHeadline } from './site-headline.ts';
 import { LENGTHS, shareScreen } from './site-rooms.ts';
 import { SiteFooter } from './SiteFooter.tsx';
 import { SiteMap } from './SiteMap.tsx';
+import { SiteTiles } from './SiteTiles.tsx';
+import { isSmallSite } from './small-site.ts';
 import { useChangedAt } from './useChangedAt.ts';
 
 type WallSiteProps = { clusters: readonly WallSummary[]; listedAtMs: number };
 
-/** The wall of several clusters: a map of the site, beside the problem that needs attention first. */
+/** The wall of several clusters: its tiles or its map, beside the problem that needs attention first. */
 export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
   const display = useWallDisplay();
   const nowMs = useNow();
@@ -51,6 +53,8 @@ export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
   useLevelTitle(worstLook(clusters) ?? 'unknown', 'All clusters');
   const limitMs = Math.max(...clusters.map(staleAfterMs));
   useHeartbeat({ cluster: '', observedAtMs: listedAtMs, fresh: !cutOff, staleAfterMs: limitMs }, nowMs);
+  const isSmall = isSmallSite(clusters);
+  const siteMap = <SiteMap clusters={mapped} {...map} />;
   return (
     <>
       <main data-stale={cutOff && true} style={{ fontSize }} className="site-stack site-wall">
@@ -69,11 +73,27 @@ export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
               style={{ flex: `${LENGTHS.panelShare} 1 0` }}
               className="flex min-h-0 min-w-0 rounded-[0.35em]"
             >
-              <ProblemPanel key={leading.cluster.key} {...leading} room={panel} emPx={emPx} />
+              <ProblemPanel
+                key={leading.cluster.key}
+                {...leading}
+                room={panel}
+                emPx={emPx}
+                isSmallSite={isSmall}
+              />
             </div>
           )}
           <div style={{ flex: `${leading ? 1 - LENGTHS.panelShare : 1} 1 0` }} className="min-h-0 min-w-0">
-            <SiteMap clusters={mapped} {...map} />
+            {isSmall ? (
+              <SiteTiles
+                clusters={clusters}
+                room={map}
+                emPx={emPx}
+                isBesideProblems={leading !== undefined}
+                placeholder={siteMap}
+              />
+            ) : (
+              siteMap
+            )}
           </div>
         </div>
         <ProblemLines

@@ -6,6 +6,7 @@ import { inOrderOfAttention } from '~domain/verdict/attention.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { styleOfProblem } from '#web/lib/status/cluster-style.ts';
 import { formatCount } from '#web/lib/text/units.ts';
+import { nounFor } from '../wall-summary.ts';
 
 export type SiteHeadline = { shape: StatusShapeKind; title: string; detail: string };
 
@@ -36,7 +37,9 @@ function describeInstances(clusters: readonly ClusterSummary[]): string[] {
 }
 
 const namesOf = (clusters: readonly ClusterSummary[]): string =>
-  clusters.length > 2 ? `${clusters.length} clusters` : nameList(clusters.map(({ name }) => name));
+  clusters.length > 2
+    ? `${clusters.length} ${nounFor(clusters)}`
+    : nameList(clusters.map(({ name }) => name));
 
 export function siteHeadline(clusters: readonly ClusterSummary[]): SiteHeadline {
   const total = sumOf(clusters.map(({ memberCount }) => memberCount));

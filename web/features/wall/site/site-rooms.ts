@@ -15,7 +15,7 @@ export const LENGTHS = {
 } as const;
 
 /** A site's wall has less text than a cluster's, so its smallest is larger: 30 px on a screen of 1920x1080. */
-const FONT_EM = 1.25;
+export const FONT_EM = 1.25;
 /** The lines may take this share of the height. */
 const LINES_SHARE = 0.3;
 const MAX_RUNS = 2;

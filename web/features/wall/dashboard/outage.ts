@@ -1,0 +1,37 @@
+/** What a problem's panel says about a server or cluster that is unreachable as a whole. */
+
+import { useQuery } from '@tanstack/react-query';
+import { isRunningStatus } from '~domain/instances/instance.ts';
+import { failureLabel, isSilence } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import type { InstanceGroup } from '~wire/account.ts';
+import type { BriefingItem } from '~wire/briefing.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { instanceStatesQuery } from '../members/instance-states.ts';
+
+/** The proxy's detail for a silent server repeats the title and the duration, so only the evidence is shown. */
+export function detailOf({ detail, standing }: BriefingItem, snapshot: ClusterSnapshot): string {
+  const failure = snapshot.members[0]?.probe.failure ?? null;
+  const isDeadServer = standing?.outage === 'unreachable' && isStandalone(snapshot);
+  return isDeadServer && failure !== null && isSilence(failure)
+    ? `The host or the network may be down (${failureLabel(failure.kind)}).`
+    : detail;
+}
+
+/** Returns the instances that a problem affects. The briefing has none for an outage, so those last seen running are added. */
+export function useAffected(
+  cluster: string,
+  item: BriefingItem | undefined,
+  namesLastRunning: boolean,
+): InstanceGroup[] {
+  const enabled = namesLastRunning && item?.standing?.outage === 'unreachable' && item.instances.length === 0;
+  const { data } = useQuery({ ...instanceStatesQuery(cluster), enabled });
+  if (!enabled) return item?.instances ?? [];
+  const instances = (data?.value ?? [])
+    .filter(({ status, lastKnown }) => isRunningStatus(lastKnown?.status ?? status))
+    .map(({ project, name }) => ({ project, name }));
+  const span = { startedAtMs: item.sinceMs ?? 0, witnessed: item.witnessed !== false, endedAtMs: null };
+  return instances.length === 0
+    ? []
+    : [{ ...span, state: 'unknown', member: null, instances, count: instances.length }];
+}

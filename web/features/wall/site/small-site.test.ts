@@ -1,0 +1,65 @@
+import { describe, expect, it } from 'vitest';
+import type { ClusterSummary } from '~wire/api.ts';
+import type { WallMember } from '../members/wall-members.ts';
+import { problemOf, summaryOf } from '../testing/summaries.ts';
+import { isSmallSite, siteTilesOf } from './small-site.ts';
+
+it.each([
+  [[3, 5], true],
+  [[3, 5, 1], false],
+  [[3, 4, 0], true],
+  [[3, 5, 0], false],
+])('clusters with %j members are a small site: %s', (counts, expected) => {
+  expect(isSmallSite(counts.map((memberCount) => ({ memberCount })))).toBe(expected);
+});
+
+describe('a tile', () => {
+  const member: WallMember = {
+    name: 'node-1',
+    icon: { shape: 'online', past: false },
+    status: ['Online'],
+    isCalm: true,
+    running: ['3 running'],
+    usage: ['memory 88%'],
+    load: 'load 5%',
+    overload: null,
+  };
+  const tileOf = (summary: ClusterSummary, members = [member]): WallMember | undefined =>
+    siteTilesOf({ ...summary, reported: summary, isStale: false }, members)[0];
+
+  it('names its cluster, with any status but OK', () => {
+    expect(tileOf(summaryOf('lab', 'ok'))).toMatchObject({ ...member, caption: { texts: ['lab'] } });
+    expect(tileOf(summaryOf('lab', 'degraded'))?.caption?.texts[0]).toBe('lab · Degraded');
+  });
+
+  it('has the configured name and the status of a standalone server', () => {
+    expect(tileOf({ ...summaryOf('nas', 'degraded'), standalone: true })).toMatchObject({
+      name: 'nas',
+      icon: { shape: 'attention' },
+      caption: { texts: ['standalone · Degraded', 'Degraded'] },
+    });
+  });
+
+  it('marks an online member that has a fault', () => {
+    const shapeIfFaulty = (name: string) =>
+      tileOf({
+        ...summaryOf('lab', 'degraded'),
+        memberGroups: [{ domain: 'default', members: [{ name, state: 'attention' }] }],
+      })?.icon.shape;
+    expect([shapeIfFaulty('node-1'), shapeIfFaulty('node-2')]).toEqual(['attention', 'online']);
+  });
+
+  it('has no figures while its cluster is unreachable', () => {
+    const problems = [problemOf('lab', 'unknown', { outage: 'unreachable' })];
+    expect(tileOf({ ...summaryOf('lab', 'unknown'), problems })).toMatchObject({
+      icon: { shape: 'offline', past: false },
+      status: ['Unreachable'],
+      running: [],
+      usage: [],
+    });
+  });
+
+  it('stands for a cluster that was never read', () => {
+    expect(tileOf(summaryOf('lab', 'unknown'), [])).toMatchObject({ name: 'lab', status: ['Unknown'] });
+  });
+});
