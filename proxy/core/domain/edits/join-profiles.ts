@@ -15,7 +15,6 @@ import {
   MERGED,
   canJoin,
   editOf,
-  isNear,
   subjectIdOf,
   userOf,
 } from './evidence.ts';
@@ -115,7 +114,7 @@ const usersOf = ({ events }: Claims): Set<string> => new Set(events.map(userOf))
 
 /** Whether an edit that sent echoes has not sent its own event yet. */
 const lacksEvent = (claims: Claims): boolean =>
-  claims.events.length < claims.saves || !claims.users.isSubsetOf(usersOf(claims));
+  claims.events.length < claims.saves || [...claims.users].some((user) => !usersOf(claims).has(user));
 
 /** Otherwise, one of several events can be that of a rejected edit, or of an earlier one that a member applied late. */
 function isOneBurst({ events, certainSaves }: Claims): boolean {
@@ -216,7 +215,7 @@ export function matchProfiles(evidence: ProfileEvidence): ProfileMatches {
     if (edit !== undefined) result.edits.set(event, edit);
   }
   for (const match of matches) {
-    const isContested = usersOf(match).union(match.users).size > 1;
+    const isContested = new Set([...usersOf(match), ...match.users]).size > 1;
     for (const each of match.wave.comparisons) {
       if (match.origin !== undefined) result.origins.set(each, match.origin);
       if (isContested) result.contested.add(each);
