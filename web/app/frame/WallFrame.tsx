@@ -96,7 +96,11 @@ function SettingProblems({ problems }: { problems: readonly SettingProblem[] }) 
           is not valid: {remedy}.
         </li>
       ))}
-      {rest > 0 && <li>and {rest} more</li>}
+      {rest > 0 && (
+        <li>
+          and {rest} more invalid {rest === 1 ? 'setting' : 'settings'}
+        </li>
+      )}
     </ul>
   );
 }
