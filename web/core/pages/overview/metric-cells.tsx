@@ -29,25 +29,31 @@ type MetricCellProps = {
   nowMs: number;
   /** Tooltip with more detail. */
   title?: string;
+  /** The share that a bar shows before the figure, from 0 to 1. */
+  bar?: number | undefined;
   children: ReactNode;
 };
 
-function MetricCell({ reading, shared, nowMs, title, children }: MetricCellProps) {
+function MetricCell({ reading, shared, nowMs, title, bar, children }: MetricCellProps) {
   const [age, column] = shared ?? [];
   return (
     <span title={title} className={`md:block ${reading.isCurrent ? '' : 'reading-old'}`}>
-      <span className="flex items-center gap-2 max-md:inline-flex">{children}</span>
+      <span className={`flex items-center gap-x-2 max-md:inline-flex ${age ? 'md:flex-wrap' : ''}`}>
+        {/* The row's age takes the room of the bars, because a second line would lift the figures off the baseline. */}
+        {bar !== undefined && !age && <Meter share={bar} className={BAR} />}
+        {children}
+        {/* Screen readers get the age of each figure instead. */}
+        {age && age.column === column && (
+          <span
+            aria-hidden="true"
+            title="The age of the oldest figure in this row"
+            className="-ml-1 text-xs whitespace-nowrap opacity-100!"
+          >
+            {` ${describeAge(age.reading, nowMs)}`}
+          </span>
+        )}
+      </span>
       <ReadingAge of={reading} nowMs={nowMs} className={age ? 'sr-only' : 'md:block'} />
-      {/* Screen readers get the age of each figure instead. An empty line keeps the figures level. */}
-      {age && (
-        <span
-          aria-hidden="true"
-          title="The age of the oldest figure in this row"
-          className="text-xs whitespace-nowrap opacity-100! md:block md:h-(--line-height)"
-        >
-          {age.column === column && ` ${describeAge(age.reading, nowMs)}`}
-        </span>
-      )}
     </span>
   );
 }
@@ -66,8 +72,7 @@ export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   const threads = cpuThreads === null ? '' : `, on ${cpuThreads} logical CPUs`;
   const title = `${load.value.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
   return (
-    <MetricCell reading={load} nowMs={nowMs} title={title}>
-      {perThread !== null && <Meter share={perThread} className={BAR} />}
+    <MetricCell reading={load} nowMs={nowMs} title={title} bar={perThread ?? undefined}>
       <span
         className={
           load.isCurrent && perThread !== null && perThread > 1 ? 'font-semibold text-attention' : undefined
@@ -100,8 +105,7 @@ export function memoryCell(
   const used = share(usedBytes, totalBytes);
   const title = `${formatBytes(usedBytes)} of ${formatBytes(totalBytes)} used`;
   return (
-    <MetricCell reading={memory} shared={[age, 'memory']} nowMs={nowMs} title={title}>
-      <Meter share={used} className={BAR} />
+    <MetricCell reading={memory} shared={[age, 'memory']} nowMs={nowMs} title={title} bar={used}>
       <Share used={used} limits={memoryLimits(snapshot)} />
     </MetricCell>
   );
@@ -123,12 +127,12 @@ export function storageCell(row: MemberRow, nowMs: number): ReactNode {
   const reading = row.readings.pool;
   if (reading === null) return unknown;
   const pool = reading.value;
+  const used = share(pool.usedBytes, pool.totalBytes);
   const replicas = countsReplicas(row.snapshot, pool.name) ? ', counting replicas' : '';
   const title = `${pool.name}: ${formatBytes(pool.usedBytes)} of ${formatBytes(pool.totalBytes)} used${replicas}`;
   return (
-    <MetricCell reading={reading} shared={[row.age, 'storage']} nowMs={nowMs} title={title}>
-      <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />
-      <Share used={share(pool.usedBytes, pool.totalBytes)} limits={poolLimits(row.snapshot, pool.name)} />
+    <MetricCell reading={reading} shared={[row.age, 'storage']} nowMs={nowMs} title={title} bar={used}>
+      <Share used={used} limits={poolLimits(row.snapshot, pool.name)} />
     </MetricCell>
   );
 }
