@@ -33,7 +33,7 @@ fakeClustersTest(
     await page.setViewportSize({ width: 390, height: 844 });
     await expectNoHorizontalScroll(page, 'a hundred clusters on a phone');
 
-    await main.getByRole('button', { name: 'Find a member or instance' }).click();
+    await main.getByRole('button', { name: 'Find a server or instance' }).click();
     await page.keyboard.type('linz-99 node-7');
     const found = page.locator('[role=option][data-highlighted]');
     await expect(found).toHaveText('node-7linz-99');

@@ -188,3 +188,32 @@ test.describe('with 40 members', () => {
     },
   );
 });
+
+test('explains the database roles on a phone and by keyboard', async ({ board, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await board.open();
+  await page.getByRole('button', { name: /voter, stand-by and spare/ }).press('Enter');
+  const help = page.getByRole('group', { name: 'Database roles' });
+  await expect(help.getByRole('term')).toHaveText(['voter', 'leader', 'stand-by', 'spare']);
+  await expectAccessible(page, 'the database roles');
+  await page.keyboard.press('Escape');
+  await expect(help).toBeHidden();
+});
+
+test("keeps a failed member's figures on the line of its name", async ({ board, sim }) => {
+  await board.open();
+  await expect(board.cell('node-3', 'Storage')).toContainText('%');
+  await sim.control.kill('node-3');
+  await expect(board.cell('node-3', 'Storage')).toContainText('ago');
+  // The band can grow between two measurements.
+  await expect(async () => {
+    const name = await board.table.getByRole('link', { name: 'node-3', exact: true }).boundingBox();
+    for (const column of ['Memory', 'Storage']) {
+      const figure = await board
+        .cell('node-3', column)
+        .getByText(/^\d+%$/)
+        .boundingBox();
+      expect(Math.abs(Number(figure?.y) - Number(name?.y))).toBeLessThan(2);
+    }
+  }).toPass({ timeout: 10_000 });
+});

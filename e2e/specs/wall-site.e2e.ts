@@ -75,8 +75,9 @@ test.describe('with access to instances', () => {
     await expectAccessible(page, 'a dead cluster');
 
     await page.goto('/');
-    const rows = page.getByRole('table', { name: 'Clusters' }).locator('tbody tr');
-    await expect(title).toContainText(/cluster.* unreachable/);
+    const rows = page.getByRole('table', { name: 'Servers' }).locator('tbody tr:first-child');
+    await expect(title).toContainText(/unreachable|respond/);
+    await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(/Unreachable · prod/);
     await expect(rows).toHaveText([/^prodUnreachable.*last had 2/, /^labDegraded/]);
     await expect(rows.first()).not.toContainText('%');
   });

@@ -65,19 +65,20 @@ export const createQueryClient = (): QueryClient =>
 /** Seeds the query cache with the data used for server rendering. */
 export function seedQueryCache(
   queryClient: QueryClient,
-  { url, clusters, cluster, installation }: FirstPage,
+  { url, clusters, cluster, views = [], installation }: FirstPage,
   options: { gcTime?: number } = {},
 ): void {
   queryClient.setQueryData(clustersQuery().queryKey, clusters);
   queryClient.setQueryData(installationQuery().queryKey, installation);
-  if (cluster === null) return;
   const at = parseAt(new URLSearchParams(url.split('?')[1]));
-  // Unlike setQueryData, this applies the query's options, so the entry is garbage-collected as usual.
-  void queryClient.ensureQueryData({
-    ...clusterQuery(cluster.snapshot.cluster.key, at),
-    ...options,
-    initialData: cluster,
-  });
+  for (const view of cluster === null ? views : [cluster]) {
+    // Unlike setQueryData, this applies the query's options, so the entry is garbage-collected as usual.
+    void queryClient.ensureQueryData({
+      ...clusterQuery(view.snapshot.cluster.key, at),
+      ...options,
+      initialData: view,
+    });
+  }
 }
 
 /**

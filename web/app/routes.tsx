@@ -10,6 +10,7 @@ import {
   type ShouldRevalidateFunctionArgs,
   redirect,
 } from 'react-router';
+import { hasServerRows } from '~domain/verdict/server-rows.ts';
 import { enterDisplay } from '../core/api/enter-display.ts';
 import { clusterQuery, clustersQuery } from '../core/api/queries.ts';
 import { ErrorPage } from '../core/pages/ErrorPage.tsx';
@@ -45,7 +46,10 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
     if (only !== undefined && clusters.length === 1) {
       return redirect(urlOf(`/clusters/${encodeURIComponent(only.key)}`, params));
     }
-    await queryClient.ensureQueryData(clustersQuery(at));
+    const { clusters: shown } = await queryClient.ensureQueryData(clustersQuery(at));
+    // A prefetch does not throw, so a cluster whose servers cannot be loaded still gets its own row.
+    if (hasServerRows(shown))
+      await Promise.all(shown.map(({ key }) => queryClient.prefetchQuery(clusterQuery(key, at))));
     return null;
   }
 

@@ -39,8 +39,8 @@ export type RowConfig<Row> = {
 export type TableRowProps<Row> = {
   row: Row;
   rowConfig: RowConfig<Row>;
-  /** The zero-based index in the whole table, including rows that are not rendered. */
-  index: number;
+  /** The zero-based index in the whole table, including rows that are not rendered. Omit it if all rows are. */
+  index?: number;
   /** The row's offset in a virtualized table. Omit it for normal flow. */
   topPx?: number;
   measure?: (row: HTMLElement | null) => void;
@@ -60,7 +60,7 @@ export const TableRow = memo(function TableRow<Row>({
       role="row"
       data-index={index}
       // ARIA row indexes start at 1, and the header is row 1.
-      aria-rowindex={index + 2}
+      aria-rowindex={index === undefined ? undefined : index + 2}
       style={topPx === undefined ? undefined : { transform: `translateY(${topPx}px)` }}
       className={`member-row hover:bg-hover ${rowClassName(row)}`}
     >

@@ -11,6 +11,8 @@ export type FirstPage = {
   clusters: ClustersResponse;
   /** The cluster at the time given in the URL. Null if the page shows only the cluster list. */
   cluster: ClusterResponse | null;
+  /** The live state of every cluster, if the page shows all of their servers. */
+  views?: ClusterResponse[];
   viewer: SessionViewer | null;
   installation: Installation;
   /** The viewer's time zone and theme, from a cookie. Untrusted input. */

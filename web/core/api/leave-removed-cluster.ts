@@ -27,19 +27,25 @@ const keysOnPage = (queryClient: QueryClient): unknown[] =>
 /**
  * Navigates away if the page's cluster was removed: to the start page if the demo ended, otherwise to the
  * not-found page. Call this when the stream fails, because the proxy rejects streams for removed clusters.
- * The enrollment page handles its own navigation.
+ * The home page only drops the cluster, and the enrollment page handles its own navigation.
  */
 export async function leaveRemovedCluster(queryClient: QueryClient, lostForMs: number): Promise<void> {
   const cached = queryClient.getQueryData(clustersQuery().queryKey)?.clusters ?? [];
   const onPage = keysOnPage(queryClient);
   const wasDemo = cached.some(({ demo }) => demo);
-  const mayBeRemoved = onPage.length > 0 && lostForMs >= CHECK_AFTER_MS;
+  // The home page still has other clusters to show, so it must not wait.
+  const isHome = pagePath() === '/';
+  const mayBeRemoved = onPage.length > 0 && (isHome || lostForMs >= CHECK_AFTER_MS);
   if (pagePath() === '/enrol' || (!wasDemo && !mayBeRemoved)) return;
   try {
-    const { clusters } = await get<ClustersResponse>(apiPaths.clusters(), new AbortController().signal);
+    const list = await get<ClustersResponse>(apiPaths.clusters(), new AbortController().signal);
+    const { clusters } = list;
     if (wasDemo && !clusters.some(({ demo }) => demo))
       location.replace(withBasePath(pagePath().startsWith('/wall') ? '/wall' : '/'));
-    else if (onPage.some((key) => !clusters.some((each) => each.key === key))) location.reload();
+    else if (onPage.some((key) => !clusters.some((each) => each.key === key))) {
+      if (isHome) queryClient.setQueryData(clustersQuery().queryKey, list);
+      else location.reload();
+    }
   } catch (error) {
     // Other errors are ignored: the next stream failure calls this function again.
     if (isNotLoggedIn(error)) redirectToLogin();

@@ -1,6 +1,6 @@
 /** The history that the overview summarizes. The stream does not carry it, so it is polled. */
 
-import { queryOptions } from '@tanstack/react-query';
+import { type QueryKey, queryOptions } from '@tanstack/react-query';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { TrendRange } from '~domain/trend-ranges.ts';
 import type { IncidentsResponse } from '~wire/incident.ts';
@@ -24,10 +24,9 @@ export const trendsQuery = (cluster: string, at: At, range: TrendRange) =>
     refetchOnMount: true,
   });
 
-/** `openId` is the open incident. The list changes when that one is resolved. */
-export const recentIncidentsQuery = (cluster: string, at: At, openId: string | undefined) =>
+const resolvedIncidentsQuery = (queryKey: QueryKey, cluster: string | null, at: At) =>
   queryOptions({
-    queryKey: keyOf(at, 'cluster', cluster, 'recent-incidents', openId ?? null),
+    queryKey,
     queryFn({ signal }) {
       const query = { cluster, state: 'resolved', limit: RECENT_INCIDENTS, to: timeParam(at) };
       return get<IncidentsResponse>(urlOf(withBasePath('/api/incidents'), query), signal);
@@ -35,3 +34,11 @@ export const recentIncidentsQuery = (cluster: string, at: At, openId: string | u
     gcTime: 0,
     refetchInterval: at === 'live' && MINUTE_MS,
   });
+
+/** `openId` is the open incident. The list changes when that one is resolved. */
+export const recentIncidentsQuery = (cluster: string, at: At, openId: string | undefined) =>
+  resolvedIncidentsQuery(keyOf(at, 'cluster', cluster, 'recent-incidents', openId ?? null), cluster, at);
+
+/** Like `recentIncidentsQuery`, for all clusters. */
+export const siteIncidentsQuery = (at: At, openIds: readonly string[]) =>
+  resolvedIncidentsQuery(keyOf(at, 'recent-incidents', ...openIds), null, at);

@@ -1,7 +1,7 @@
 import { worstLook } from '~domain/verdict/look.ts';
-import { clustersSentence } from '#web/lib/status/clusters-sentence.ts';
+import { hasServerRows } from '~domain/verdict/server-rows.ts';
+import { describeSite } from '#web/lib/status/clusters-sentence.ts';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
-import { formatCount } from '#web/lib/text/units.ts';
 import { Button, ButtonLink } from '#web/ui/Button.tsx';
 import { DocLink } from '#web/ui/DocLink.tsx';
 import { Select } from '#web/ui/Field.tsx';
@@ -15,11 +15,14 @@ import { useGrouping } from '../url/fleet.ts';
 import { usePaths } from '../url/paths.ts';
 import { ClusterGroups } from './fleet/ClusterGroups.tsx';
 import { labelNames } from './fleet/labels.ts';
+import { SiteBand } from './fleet/SiteBand.tsx';
+import { SiteIncidents } from './fleet/SiteIncidents.tsx';
 import { useClusters } from './fleet/useClusters.ts';
 
-/** Lists all clusters, in the order of attention. */
+/** States the first problem of the site, and lists its clusters and standalone servers in the order of attention. */
 export function HomePage() {
-  const { clusters, proxyLost } = useClusters(useAt());
+  const at = useAt();
+  const { clusters, proxyLost, nowMs } = useClusters(at);
   const [requestedLabel, setGrouping] = useGrouping();
   const labels = labelNames(clusters);
   const label = labels.includes(requestedLabel) ? requestedLabel : '';
@@ -29,19 +32,14 @@ export function HomePage() {
   useLevelIcon(worst ?? 'ok');
 
   if (worst === undefined) return <NoClusters />;
-  const members = clusters.reduce((sum, { memberCount }) => sum + memberCount, 0);
   return (
-    <main className="flex flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
-      <header className="flex flex-wrap items-end gap-x-6 gap-y-3">
-        <div className="min-w-0 flex-1 basis-72">
-          <h1 className="text-verdict font-medium text-pretty">{clustersSentence(clusters, proxyLost)}</h1>
-          <p className="text-soft">
-            {formatCount(clusters.length)} clusters, {formatCount(members)} members
-          </p>
-        </div>
+    <main className="flex flex-col gap-3 px-3 py-3 md:px-6 md:py-4">
+      <SiteBand clusters={clusters} look={worst} proxyLost={proxyLost} nowMs={nowMs} />
+      <div className="flex flex-wrap items-center gap-x-6 gap-y-2">
+        <p className="min-w-0 flex-1 basis-72 text-soft">{describeSite(clusters)}</p>
         <Button data-shortcut="palette" className="whitespace-nowrap max-sm:flex-1">
           <Icon name="search" className="size-3.5" />
-          Find a member or instance
+          Find a server or instance
         </Button>
         {labels.length > 0 && (
           <label className="flex items-center gap-2 text-sm text-soft">
@@ -58,8 +56,9 @@ export function HomePage() {
             </Select>
           </label>
         )}
-      </header>
+      </div>
       <ClusterGroups clusters={clusters} label={label} proxyLost={proxyLost} />
+      {hasServerRows(clusters) && <SiteIncidents key={at} clusters={clusters} nowMs={nowMs} />}
     </main>
   );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clustersSentence } from './clusters-sentence.ts';
+import { clustersSentence, describeSite } from './clusters-sentence.ts';
 
 test.each([
   [['ok', 'ok'], false, 'Both clusters are fine.'],
@@ -25,4 +25,28 @@ test('calls a cluster unreachable once it has an incident', () => {
   expect(clustersSentence([{ level: 'degraded' }, { level: 'unknown', problems }], false)).toBe(
     '1 cluster unreachable, 1 degraded.',
   );
+});
+
+const cluster = { level: 'ok', memberCount: 1 } as const;
+const server = { ...cluster, standalone: true } as const;
+
+test.each([
+  [[server], 'The server is fine.'],
+  [[server, server], 'Both servers are fine.'],
+  [[server, cluster, server], 'The cluster and both standalone servers are fine.'],
+  [[cluster, { ...server, level: 'degraded' }], '1 server degraded.'],
+  [
+    [
+      { ...server, level: 'degraded' },
+      { ...cluster, level: 'critical' },
+    ],
+    '1 cluster critical, 1 server degraded.',
+  ],
+] as const)('does not call a standalone server a cluster (%#)', (site, sentence) =>
+  expect(clustersSentence(site, false)).toBe(sentence),
+);
+
+test('counts standalone servers apart from clusters and members', () => {
+  expect(describeSite([cluster, server, server])).toBe('1 cluster, 1 member, 2 standalone servers');
+  expect(describeSite([server, server])).toBe('2 standalone servers');
 });

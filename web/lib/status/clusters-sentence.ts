@@ -1,26 +1,51 @@
 import { lookOfCluster, worstFirst } from '~domain/verdict/look.ts';
 import type { ClusterSummary } from '~wire/api.ts';
+import { formatCount } from '../text/units.ts';
 import { LEVEL_STYLES } from './levels.ts';
 
-/** Summarizes several clusters in one sentence, worst level first. */
-export function clustersSentence(
-  clusters: readonly Pick<ClusterSummary, 'level' | 'problems'>[],
-  proxyLost: boolean,
-): string {
+type Summarized = Pick<ClusterSummary, 'level' | 'problems' | 'standalone'>;
+
+const countOf = (count: number, noun: string): string =>
+  `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
+
+const nounOf = ({ standalone }: Summarized): string => (standalone ? 'server' : 'cluster');
+
+function healthySentence(clusters: readonly Summarized[]): string {
+  const subjects = [...Map.groupBy(clusters, nounOf)]
+    .toSorted(([a], [b]) => a.localeCompare(b))
+    .map(([noun, { length }], _index, kinds) => {
+      const name = noun === 'server' && kinds.length > 1 ? 'standalone server' : noun;
+      return length === 1 ? `the ${name}` : `${length === 2 ? 'both' : `all ${length}`} ${name}s`;
+    })
+    .join(' and ');
+  return `${subjects.charAt(0).toUpperCase()}${subjects.slice(1)} ${clusters.length === 1 ? 'is' : 'are'} fine.`;
+}
+
+/** Summarizes several clusters and standalone servers in one sentence, worst level first. */
+export function clustersSentence(clusters: readonly Summarized[], proxyLost: boolean): string {
   if (proxyLost && clusters.every(({ level }) => level === 'unknown'))
     return 'No data. This page cannot reach Rollcall.';
   const unhealthy = clusters
-    .map(lookOfCluster)
-    .filter((look) => look !== 'ok')
-    .toSorted(worstFirst)
-    .map((look) => LEVEL_STYLES[look].label.toLowerCase());
-  if (unhealthy.length === 0) {
-    if (clusters.length === 1) return 'The cluster is fine.';
-    return `${clusters.length === 2 ? 'Both' : `All ${clusters.length}`} clusters are fine.`;
-  }
-  const counts = [...Map.groupBy(unhealthy, (level) => level)].map(([level, group], index) => {
-    const noun = index > 0 ? '' : group.length === 1 ? ' cluster' : ' clusters';
-    return `${group.length}${noun} ${level}`;
+    .filter(({ level }) => level !== 'ok')
+    .toSorted((a, b) => worstFirst(lookOfCluster(a), lookOfCluster(b)));
+  if (unhealthy.length === 0) return healthySentence(clusters);
+  const counts = [...Map.groupBy(unhealthy, lookOfCluster)].flatMap(([look, group]) =>
+    [...Map.groupBy(group, nounOf)].map(([noun, { length }]) => ({ look, noun, length })),
+  );
+  const parts = counts.map(({ look, noun, length }, index) => {
+    const subject = noun === counts[index - 1]?.noun ? formatCount(length) : countOf(length, noun);
+    return `${subject} ${LEVEL_STYLES[look].label.toLowerCase()}`;
   });
-  return `${counts.join(', ')}.`;
+  return `${parts.join(', ')}.`;
+}
+
+/** Counts the clusters, their members and the standalone servers. */
+export function describeSite(site: readonly Pick<ClusterSummary, 'memberCount' | 'standalone'>[]): string {
+  const clusters = site.filter(({ standalone }) => !standalone);
+  const counts = [
+    [clusters.length, 'cluster'],
+    [clusters.reduce((sum, { memberCount }) => sum + memberCount, 0), 'member'],
+    [site.length - clusters.length, 'standalone server'],
+  ] as const;
+  return counts.flatMap(([count, noun]) => (count === 0 ? [] : countOf(count, noun))).join(', ');
 }

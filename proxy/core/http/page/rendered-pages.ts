@@ -13,6 +13,9 @@ import { appearanceCookieName } from '#core/domain/access/appearance-cookie.ts';
 import { assessmentAtTime, assessmentOf } from '#core/domain/briefing/assessment.ts';
 import { clustersByAttention, leadingConcern, inOrderOfAttention } from '#core/domain/verdict/attention.ts';
 import { summariesOf } from '#core/domain/verdict/cluster-summary.ts';
+import { hasServerRows } from '#core/domain/verdict/server-rows.ts';
+import type { ClusterResponse } from '#core/wire/api.ts';
+import type { ClusterView } from '#core/wire/delta.ts';
 import type { FirstPage, PageRenderer } from '#core/wire/first-page.ts';
 import type { Installation } from '#core/wire/installation.ts';
 import { parseAtParam } from '../request/at.ts';
@@ -177,8 +180,11 @@ async function firstPageOf(
   const keyInPath = pageKey ?? wallKey;
   const [first, ...others] = clustersByAttention(list.clusters);
   // The home page lists the clusters if there are several, and otherwise shows the only cluster.
-  if (keyInPath === undefined && !isWall && others.length > 0)
-    return requestedTime.value === null ? { ...page, url: request.url, cluster: null } : null;
+  if (keyInPath === undefined && !isWall && others.length > 0) {
+    if (requestedTime.value !== null) return null;
+    const views = hasServerRows(list.clusters) ? visible.map((each) => liveResponseOf(each.view())) : [];
+    return { ...page, url: request.url, cluster: null, views };
+  }
   const key = keyInPath === undefined ? first?.key : decodeURIComponent(keyInPath);
   // The wall of a site needs a cluster's details only for a problem, or for its rotation.
   const isMap = keyInPath === undefined && others.length > 0 && !params.has('rotate');
@@ -188,12 +194,15 @@ async function firstPageOf(
   if (cluster === undefined) return null;
   const url =
     path === '/' ? `/clusters/${encodeURIComponent(cluster.key)}${query && `?${query}`}` : request.url;
-  if (requestedTime.value === null) {
-    const view = cluster.view();
-    return { ...page, url, cluster: { ...view, ...assessmentOf(view.snapshot), moment: null } };
-  }
+  if (requestedTime.value === null) return { ...page, url, cluster: liveResponseOf(cluster.view()) };
   const historical = await cluster.history.view(requestedTime.value);
   if (!historical.ok) return null;
   const { view, moment } = historical.value;
   return { ...page, url, cluster: { ...view, ...assessmentAtTime(view.snapshot, moment), moment } };
 }
+
+const liveResponseOf = (view: ClusterView): ClusterResponse => ({
+  ...view,
+  ...assessmentOf(view.snapshot),
+  moment: null,
+});

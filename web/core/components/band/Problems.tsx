@@ -147,7 +147,7 @@ export function Problems({ board, items: [headline, ...others], member, evidence
 type OpenIncidentProps = { incident: IncidentSummary; stale: boolean; nowMs: number };
 
 /** Links to the cluster's open incident and shows who is working on it. */
-function OpenIncident({ incident, stale, nowMs }: OpenIncidentProps) {
+export function OpenIncident({ incident, stale, nowMs }: OpenIncidentProps) {
   const { id, acknowledgment, silence } = incident;
   return (
     <div role="group" aria-label="Incident" className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1">

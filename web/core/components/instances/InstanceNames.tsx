@@ -91,6 +91,7 @@ export function InstanceNames({
             )}
             <InstanceLink
               instance={each}
+              cluster={snapshot.cluster.key}
               label={qualifiedName(each)}
               className="one-line -outline-offset-2"
             />

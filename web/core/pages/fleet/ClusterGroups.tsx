@@ -1,9 +1,13 @@
-import { type ReactNode, useId } from 'react';
+import { type ReactNode, useId, useRef } from 'react';
+import { hasServerRows } from '~domain/verdict/server-rows.ts';
 import type { ClusterSummary } from '~wire/api.ts';
+import { useAt } from '#web/core/url/at.tsx';
 import { clustersSentence } from '#web/lib/status/clusters-sentence.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { useHeldOrder, usePanelInUse } from '../overview/held-order.ts';
 import { ClusterTable } from './ClusterTable.tsx';
 import { groupByLabel } from './labels.ts';
+import { ServerTable } from './ServerTable.tsx';
 
 type ClusterGroupsProps = {
   /** In the order of attention. */
@@ -14,12 +18,30 @@ type ClusterGroupsProps = {
 };
 
 export function ClusterGroups({ clusters, label, proxyLost }: ClusterGroupsProps) {
-  if (label === '') return <ClusterTable label="Clusters" clusters={clusters} />;
-  return groupByLabel(clusters, label).map(({ value, clusters: groupClusters }) => (
-    <Group key={value} title={value ?? `No ${label}`} sentence={clustersSentence(groupClusters, proxyLost)}>
-      <ClusterTable label={value ?? `No ${label}`} clusters={groupClusters} />
-    </Group>
-  ));
+  const area = useRef<HTMLElement>(null);
+  const at = useAt();
+  const isHeld = usePanelInUse(area) && at === 'live';
+  const shown = useHeldOrder(
+    clusters.map(({ key }) => key),
+    isHeld,
+  ).flatMap((key) => clusters.find((each) => each.key === key) ?? []);
+  const tableOf = (title: string | null, listed: readonly ClusterSummary[]): ReactNode =>
+    hasServerRows(clusters) ? (
+      <ServerTable label={title ?? 'Servers'} clusters={listed} site={clusters} isHeld={isHeld} />
+    ) : (
+      <ClusterTable label={title ?? 'Clusters'} clusters={listed} />
+    );
+  return (
+    <section ref={area} className="flex flex-col gap-5">
+      {label === ''
+        ? tableOf(null, shown)
+        : groupByLabel(shown, label).map(({ value, clusters: listed }) => (
+            <Group key={value} title={value ?? `No ${label}`} sentence={clustersSentence(listed, proxyLost)}>
+              {tableOf(value ?? `No ${label}`, listed)}
+            </Group>
+          ))}
+    </section>
+  );
 }
 
 type GroupProps = { title: string; sentence: string; children: ReactNode };

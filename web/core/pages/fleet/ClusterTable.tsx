@@ -1,24 +1,20 @@
-import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
-import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSummary } from '~wire/api.ts';
-import type { ProblemSummary } from '~wire/briefing.ts';
-import { useNow } from '#web/core/api/live-context.tsx';
 import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
 import { styleOfCluster } from '#web/lib/status/cluster-style.ts';
-import { describeHandling } from '#web/lib/status/handling.ts';
 import { STATE_LABELS } from '#web/lib/status/member-counts.ts';
-import { keepUnits } from '#web/lib/text/keep-units.ts';
 import { formatCount } from '#web/lib/text/units.ts';
 import { Meter } from '#web/ui/Meter.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { ClusterVersion, RunningInstances } from './cluster-facts.tsx';
+import { ClusterStatus } from './ClusterStatus.tsx';
 
 /** The widths are fixed, so that the tables of several groups line up and a fault does not move a column. */
 const COLUMNS = [
-  ['Cluster', 'md:w-[18%]'],
+  ['Name', 'md:w-[18%]'],
   ['Status', ''],
-  ['Members', 'md:w-[19%]'],
+  ['Servers', 'md:w-[19%]'],
   ['Instances', 'md:w-28'],
   ['Memory', 'md:w-24 xl:w-28'],
   ['Fullest pool', 'md:w-24 xl:w-28'],
@@ -55,7 +51,7 @@ export function ClusterTable({ label, clusters }: ClusterTableProps) {
 }
 
 function Row({ cluster }: { cluster: ClusterSummary }) {
-  const { key, name, level, usage, product, serverVersion, demo } = cluster;
+  const { key, name, level, usage } = cluster;
   const { shape } = styleOfCluster(cluster);
   return (
     <tr
@@ -67,13 +63,13 @@ function Row({ cluster }: { cluster: ClusterSummary }) {
         </TextLink>
       </th>
       <td className={`${CELL} max-md:w-full`}>
-        <Status cluster={cluster} />
+        <ClusterStatus cluster={cluster} />
       </td>
       <td className={`${CELL} max-md:w-full`}>
         <MemberCells cluster={cluster} />
       </td>
       <td className={CELL}>
-        <Instances cluster={cluster} />
+        <RunningInstances cluster={cluster} fallback={MISSING} />
       </td>
       <td className={CELL}>
         <Percent label="memory" percent={usage?.memoryPercent ?? null} />
@@ -82,71 +78,11 @@ function Row({ cluster }: { cluster: ClusterSummary }) {
         <Percent label="fullest pool" percent={usage?.poolPercent ?? null} />
       </td>
       <td className={`${CELL} text-soft max-xl:hidden`}>
-        {product === null ? (
-          MISSING
-        ) : (
-          <UntrustedText text={`${product === 'lxd' ? 'LXD' : 'Incus'} ${serverVersion ?? ''}`} />
-        )}
-        {demo && ' (simulated)'}
+        {cluster.product === null && MISSING}
+        <ClusterVersion cluster={cluster} />
       </td>
     </tr>
   );
-}
-
-function Status({ cluster }: { cluster: ClusterSummary }) {
-  const paths = usePaths();
-  const { key, level, sentence, problems = [], omittedProblems = 0, incident, maintenanceRun: run } = cluster;
-  const { shape, label } = styleOfCluster(cluster);
-  const [first] = problems;
-  const more = problems.length + omittedProblems - 1;
-  const [handling] = first ? describeHandling(first, incident) : [];
-  // The headline of a whole cluster's outage already covers the quorum.
-  const isMemberDown =
-    problems.some(({ standing }) => standing.members > 0) &&
-    problems.every(({ standing }) => standing.outage === undefined);
-  const headline = <UntrustedText text={keepUnits(first?.title ?? sentence)} full />;
-  return (
-    <div className={`${TONES[shape]} flex items-baseline gap-2`}>
-      <StatusShape shape={shape} className="mt-1 size-3.5 self-start" />
-      <div className="min-w-0 wrap-anywhere">
-        <p>
-          <strong className={`mr-2 font-semibold ${level === 'ok' ? '' : 'text-tone'}`}>{label}</strong>{' '}
-          {first && incident ? (
-            <TextLink look="subtle" to={paths.incident(incident.id)}>
-              {headline}
-            </TextLink>
-          ) : (
-            <span className={level === 'ok' ? 'text-soft' : undefined}>{headline}</span>
-          )}
-          {first && <Duration problem={first} />}
-          {more > 0 && (
-            <span className="text-soft">{` · ${formatCount(more)} more ${more === 1 ? 'problem' : 'problems'}`}</span>
-          )}
-        </p>
-        {isMemberDown && <p className="text-sm text-soft">{cluster.quorumSentence}</p>}
-        {handling !== undefined && (
-          <p className="text-sm text-soft">
-            <UntrustedText text={handling} />
-          </p>
-        )}
-        {run !== undefined && (
-          <p className="flex items-center gap-1.5 text-sm">
-            <StatusShape shape={runWarning(run) === null ? 'evacuated' : 'attention'} className="size-3" />
-            <TextLink to={paths.maintenance(key, run.id)} className="min-w-0">
-              <UntrustedText text={`${describeRunPosition(run)} · ${describeRunStep(run)}`} />
-            </TextLink>
-          </p>
-        )}
-      </div>
-    </div>
-  );
-}
-
-function Duration({ problem: { sinceMs, witnessed } }: { problem: ProblemSummary }) {
-  const nowMs = useNow();
-  if (sinceMs === null) return null;
-  const length = `${witnessed === false ? 'at least ' : ''}${formatDuration(nowMs - sinceMs)}`;
-  return <span className="text-soft">{` · for ${keepUnits(length)}`}</span>;
 }
 
 /** One icon for each member, by failure domain. */
@@ -182,19 +118,6 @@ function MemberCells({ cluster: { memberGroups = [] } }: { cluster: ClusterSumma
         );
       })}
     </div>
-  );
-}
-
-function Instances({ cluster: { key, usage, problems = [] } }: { cluster: ClusterSummary }) {
-  const paths = usePaths();
-  const running = usage?.running ?? null;
-  const lastHad = problems.find(({ standing }) => standing.outage !== undefined)?.standing.instances ?? null;
-  if (running === null)
-    return lastHad === null ? MISSING : <span className="text-faint">last had {formatCount(lastHad)}</span>;
-  return (
-    <TextLink look="name" to={paths.instances(key)} className="whitespace-nowrap">
-      {formatCount(running)} <span className="text-soft">running</span>
-    </TextLink>
   );
 }
 

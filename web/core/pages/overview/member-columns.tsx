@@ -1,5 +1,5 @@
 import { type ReactNode, lazy } from 'react';
-import { Link, useParams } from 'react-router';
+import { Link } from 'react-router';
 import { type StatusShapeKind, formatLatency, isWaiting } from '~domain/members/member-status.ts';
 import { describeRole } from '~domain/members/readings.ts';
 import { abridge } from '~domain/text/abridge.ts';
@@ -30,6 +30,8 @@ const NARROW_METRIC =
 
 export const nameOf = ({ member }: MemberRow): string => member.server_name;
 
+export const rowClassOf = ({ changed }: MemberRow): string => `steady-row ${changed ? 'just-changed' : ''}`;
+
 type ColumnDefs = Readonly<Record<Column, TableColumn<MemberRow>>>;
 
 export const MEMBER_COLUMN_DEFS: ColumnDefs = {
@@ -38,9 +40,9 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     track: 'minmax(4rem,.5fr)',
     narrow: 'max-md:col-span-full max-md:row-1 max-md:w-(--name-width)',
     nameOf,
-    cell: ({ member, hostsRollcall }) => (
+    cell: ({ member, snapshot, hostsRollcall }) => (
       <>
-        <RowLink name={member.server_name} />
+        <MemberRowLink cluster={snapshot.cluster.key} name={member.server_name} />
         {hostsRollcall && <span className="block text-xs font-normal text-faint"> runs Rollcall</span>}
       </>
     ),
@@ -98,7 +100,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     track: 'minmax(4.5rem,.6fr)',
     narrow: 'max-md:col-span-full max-md:row-2 max-md:ml-18 max-md:h-4 max-md:w-14',
     sortable: false,
-    cell: historyCell,
+    cell: (row, nowMs) => historyCell(row, nowMs, row.snapshot.recording.firstMs),
   },
   roles: {
     label: 'Other roles',
@@ -158,27 +160,42 @@ export function hasRoomForUrl(
   return minWidthRem(sized) <= tableRem;
 }
 
+/** The history column for the period that `snapshot` has recorded, which also applies to rows of other clusters. */
+export function historyColumnFor({
+  recording: { firstMs },
+  observedAtMs,
+}: ClusterSnapshot): TableColumn<MemberRow> {
+  const period = describeTrendPeriod(firstMs, observedAtMs);
+  return {
+    ...MEMBER_COLUMN_DEFS.history,
+    // A period with two units, such as "1 h 24 min", fills the narrowest column by itself.
+    label: period.split(/\s/).length > 2 ? period : `Last ${period}`,
+    cell: (row, nowMs) => historyCell(row, nowMs, firstMs),
+  };
+}
+
 /** Fits the columns to the cluster. No width may depend on a status, or the table would move during a fault. */
 export function columnDefsFor(rows: readonly MemberRow[], columns: readonly Column[]): ColumnDefs {
   const { status, history, url } = MEMBER_COLUMN_DEFS;
   const snapshot = rows[0]?.snapshot;
-  const period = snapshot ? describeTrendPeriod(snapshot.recording.firstMs, snapshot.observedAtMs) : '24 h';
   const isMixed = snapshot !== undefined && versionsDiffer(snapshot);
   return {
     ...MEMBER_COLUMN_DEFS,
-    // A period with two units, such as "1 h 24 min", fills the narrowest column by itself.
-    history: { ...history, label: period.split(/\s/).length > 2 ? period : `Last ${period}` },
+    history: snapshot ? historyColumnFor(snapshot) : history,
     status: { ...status, cell: (row, nowMs) => statusCell(row, nowMs, columns, isMixed) },
     url: snapshot ? { ...url, track: `${Math.max(4, urlRemOf(snapshot))}rem` } : url,
   };
 }
 
+function MemberRowLink({ cluster, name }: { cluster: string; name: string }): ReactNode {
+  return <RowLink to={usePaths().member(cluster, name)} name={name} />;
+}
+
 /** The link's click area covers the whole row. */
-function RowLink({ name }: { name: string }) {
-  const { cluster = '' } = useParams();
+export function RowLink({ to, name }: { to: string; name: string }): ReactNode {
   return (
     <Link
-      to={usePaths().member(cluster, name)}
+      to={to}
       className="outline-none after:absolute after:inset-0 focus-visible:after:outline-2 focus-visible:after:-outline-offset-2 focus-visible:after:outline-accent"
     >
       <UntrustedText text={name} />
@@ -205,7 +222,7 @@ const wrappedCell = (text: string): ReactNode => (
   </span>
 );
 
-function historyCell(row: MemberRow, nowMs: number): ReactNode {
+function historyCell(row: MemberRow, nowMs: number, firstMs: number | null): ReactNode {
   if (row.history === undefined) return null;
   if (row.history === null)
     return (
@@ -215,7 +232,7 @@ function historyCell(row: MemberRow, nowMs: number): ReactNode {
     );
   return (
     <Suspense>
-      <StatusStrip row={row} history={row.history} nowMs={nowMs} />
+      <StatusStrip row={row} history={row.history} firstMs={firstMs} nowMs={nowMs} />
     </Suspense>
   );
 }

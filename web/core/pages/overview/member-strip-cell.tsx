@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { Link, useParams } from 'react-router';
+import { Link } from 'react-router';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { StatusHistory } from '~wire/series.ts';
@@ -19,17 +19,27 @@ const BANDS: readonly { shape: StatusShapeKind; heightPx: number; fill: string }
   { shape: 'offline', heightPx: HEIGHT_PX, fill: 'fill-offline-mark' },
 ];
 
-type StatusStripProps = { row: MemberRow; history: StatusHistory; nowMs: number };
+type StatusStripProps = {
+  row: MemberRow;
+  history: StatusHistory;
+  /** The strip begins no earlier than this. */
+  firstMs: number | null;
+  nowMs: number;
+};
 
 /** A member's status over the last 24 hours. Only a dotted line remains where there is no data. */
-export function StatusStrip({ row: { member, conclusion, snapshot }, history, nowMs }: StatusStripProps) {
-  const { cluster = '' } = useParams();
+export function StatusStrip({
+  row: { member, conclusion, snapshot },
+  history,
+  firstMs,
+  nowMs,
+}: StatusStripProps) {
   const at = useAt();
   const paths = usePaths();
   const period = at === 'live' ? '24h' : { fromMs: at - DAY_MS, toMs: at };
   const states = useMemo(() => recordedStates(history, member.server_name), [history, member.server_name]);
   const toMs = Math.max(nowMs, history.toMs);
-  const fromMs = Math.min(toMs - 1, Math.max(toMs - DAY_MS, snapshot.recording.firstMs ?? 0));
+  const fromMs = Math.min(toMs - 1, Math.max(toMs - DAY_MS, firstMs ?? 0));
   const { segments, description } = stripOf(states, conclusion.shape, { fromMs, toMs });
   return (
     <span className="relative flex h-5 items-center md:mr-3 max-md:h-4 max-md:w-14">
@@ -49,7 +59,7 @@ export function StatusStrip({ row: { member, conclusion, snapshot }, history, no
       </svg>
       {/* A shortcut for the pointer. Each row keeps one tab stop, and the navigation links to the timeline. */}
       <Link
-        to={paths.timeline(cluster, { period, member: member.server_name })}
+        to={paths.timeline(snapshot.cluster.key, { period, member: member.server_name })}
         aria-hidden="true"
         tabIndex={-1}
         title={`${description}. Click to open the timeline.`}

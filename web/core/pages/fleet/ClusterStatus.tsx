@@ -1,0 +1,107 @@
+import type { ReactNode } from 'react';
+import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import type { ClusterSummary } from '~wire/api.ts';
+import type { ProblemSummary } from '~wire/briefing.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
+import { styleOfCluster } from '#web/lib/status/cluster-style.ts';
+import { describeHandling } from '#web/lib/status/handling.ts';
+import { keepUnits } from '#web/lib/text/keep-units.ts';
+import { formatCount } from '#web/lib/text/units.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+
+type ClusterStatusProps = {
+  cluster: ClusterSummary;
+  /** Omits the first problem, because the page's headline states it. */
+  isInHeadline?: boolean;
+  /** Lets the notes continue the line, for a row of a steady height. */
+  isCompact?: boolean;
+  /** False if the row already has a status that says the same. */
+  showsLevel?: boolean;
+};
+
+/** A cluster's level and first problem, with who handles it and any maintenance. */
+export function ClusterStatus({
+  cluster,
+  isInHeadline = false,
+  isCompact = false,
+  showsLevel = true,
+}: ClusterStatusProps): ReactNode {
+  const paths = usePaths();
+  const { key, level, problems: [first] = [], incident, maintenanceRun: run } = cluster;
+  const { shape, label } = styleOfCluster(cluster);
+  const more = countProblems(cluster) - 1;
+  const [handling] = first ? describeHandling(first, incident) : [];
+  const isHandlingShown = isInHeadline && Boolean(incident?.acknowledgment ?? incident?.silence);
+  const notes = [quorumNoteOf(cluster), isHandlingShown ? null : handling].flatMap((note) => note ?? []);
+  return (
+    <div className={`${TONES[shape]} flex items-baseline gap-2`}>
+      <span className="flex h-lh w-3.5 shrink-0 items-center self-start">
+        {showsLevel && <StatusShape shape={shape} className="size-3.5" />}
+      </span>
+      <div className={`min-w-0 wrap-anywhere ${isCompact ? 'flex flex-wrap items-baseline gap-x-3' : ''}`}>
+        <p>
+          {showsLevel && (
+            <strong className={`mr-2 font-semibold ${level === 'ok' ? '' : 'text-tone'}`}>{label}</strong>
+          )}{' '}
+          {!isInHeadline && <Summary cluster={cluster} />}
+          {more > 0 && (
+            <span className="text-soft">{` · ${formatCount(more)} more ${more === 1 ? 'problem' : 'problems'}`}</span>
+          )}
+        </p>
+        {notes.map((note) => (
+          <p key={note} className="text-sm text-soft">
+            <UntrustedText text={note} />
+          </p>
+        ))}
+        {run !== undefined && (
+          <p className="flex items-center gap-1.5 text-sm">
+            <StatusShape shape={runWarning(run) === null ? 'evacuated' : 'attention'} className="size-3" />
+            <TextLink to={paths.maintenance(key, run.id)} className="min-w-0">
+              <UntrustedText text={`${describeRunPosition(run)} · ${describeRunStep(run)}`} />
+            </TextLink>
+          </p>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Summary({ cluster }: { cluster: ClusterSummary }): ReactNode {
+  const paths = usePaths();
+  const { level, sentence, problems: [first] = [], incident } = cluster;
+  const text = <UntrustedText text={keepUnits(first?.title ?? sentence)} full />;
+  return (
+    <>
+      {first && incident ? (
+        <TextLink look="subtle" to={paths.incident(incident.id)} className="relative">
+          {text}
+        </TextLink>
+      ) : (
+        <span className={level === 'ok' ? 'text-soft' : undefined}>{text}</span>
+      )}
+      {first && <Duration problem={first} />}
+    </>
+  );
+}
+
+function Duration({ problem: { sinceMs, witnessed } }: { problem: ProblemSummary }): ReactNode {
+  const nowMs = useNow();
+  if (sinceMs === null) return null;
+  const length = `${witnessed === false ? 'at least ' : ''}${formatDuration(nowMs - sinceMs)}`;
+  return <span className="text-soft">{` · for ${keepUnits(length)}`}</span>;
+}
+
+export const countProblems = ({ problems = [], omittedProblems = 0 }: ClusterSummary): number =>
+  problems.length + omittedProblems;
+
+/** The state of the quorum, if a member is down. The title of a whole cluster's outage already covers it. */
+function quorumNoteOf({ problems = [], quorumSentence, standalone }: ClusterSummary): string | null {
+  const isMemberDown =
+    problems.some(({ standing }) => standing.members > 0) &&
+    problems.every(({ standing }) => standing.outage === undefined);
+  return isMemberDown && !standalone ? quorumSentence : null;
+}
