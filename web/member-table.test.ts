@@ -9,8 +9,8 @@ import { all, one } from './testing/read-page.ts';
 const TABLE = 'table[aria-label="Members"]';
 
 /** Opens the overview of four members, of which node-2 has failed. */
-async function openOverview(): Promise<OpenApp> {
-  const failed = { ...distinctMember(2, 20 * SECOND), probe: silent({ forMs: 20 * SECOND }) };
+async function openOverview(failedForMs = 20 * SECOND): Promise<OpenApp> {
+  const failed = { ...distinctMember(2, failedForMs), probe: silent({ forMs: failedForMs }) };
   const members = [1, 2, 3, 4].map((n) => (n === 2 ? failed : distinctMember(n)));
   const responses: Readonly<Record<string, unknown>> = responsesOf(snapshotOf({ members }));
   const app = await openApp({
@@ -68,4 +68,11 @@ it.each([
   const spoken = all('.sr-only', row);
   for (const each of spoken) each.textContent = '';
   expect(row.textContent.match(/ago/g) ?? []).toHaveLength(count);
+});
+
+it('shortens the age in the row of a failed member to one unit', async () => {
+  await openOverview(84 * 60 * SECOND);
+  const age = one(`${TABLE} [title^="The oldest figure"]`);
+  expect(age.textContent).toMatch(/^ 1\sh ago$/);
+  expect(age.getAttribute('title')).toMatch(/1\sh 2\d\smin ago$/);
 });

@@ -6,6 +6,7 @@ import { type Freshness, describeAge, freshnessOf, isInstanceListCurrent } from 
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
+import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
@@ -38,7 +39,7 @@ function MetricCell({ reading, shared, nowMs, title, bar, children }: MetricCell
   const [age, column] = shared ?? [];
   return (
     <span title={title} className={`md:block ${reading.isCurrent ? '' : 'reading-old'}`}>
-      <span className={`flex items-center gap-x-2 max-md:inline-flex ${age ? 'md:flex-wrap' : ''}`}>
+      <span className={`flex items-center gap-x-2 max-md:inline-flex ${age ? 'with-row-age' : ''}`}>
         {/* The row's age takes the room of the bars, because a second line would lift the figures off the baseline. */}
         {bar !== undefined && !age && <Meter share={bar} className={BAR} />}
         {children}
@@ -46,16 +47,23 @@ function MetricCell({ reading, shared, nowMs, title, bar, children }: MetricCell
         {age && age.column === column && (
           <span
             aria-hidden="true"
-            title="The age of the oldest figure in this row"
+            title={`The oldest figure in this row: ${describeAge(age.reading, nowMs)}`}
             className="-ml-1 text-xs whitespace-nowrap opacity-100!"
           >
-            {` ${describeAge(age.reading, nowMs)}`}
+            {` ${describeShortAge(age.reading, nowMs)}`}
           </span>
         )}
       </span>
       <ReadingAge of={reading} nowMs={nowMs} className={age ? 'sr-only' : 'md:block'} />
     </span>
   );
+}
+
+/** Keeps only the largest unit, because two do not fit beside a figure. */
+function describeShortAge(reading: Freshness, nowMs: number): string {
+  const ageMs = reading.atMs === null ? 0 : nowMs - reading.atMs;
+  const unitMs = [DAY_MS, HOUR_MS].find((each) => ageMs >= each);
+  return describeAge(reading, unitMs === undefined ? nowMs : nowMs - (ageMs % unitMs));
 }
 
 const unknown = <span className="reading-missing text-faint">–</span>;
