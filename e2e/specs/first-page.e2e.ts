@@ -64,7 +64,15 @@ test.describe('without JavaScript', () => {
     await expect(page.getByRole('paragraph').filter({ hasText: AS_OF })).toBeVisible();
 
     await page.goto('/');
-    await expect(page.getByRole('main').getByRole('rowheader')).toHaveText(['prod', 'lab']);
+    await expect(page.getByRole('main').getByRole('rowheader')).toHaveText([
+      'prod',
+      'node-1',
+      'node-2',
+      'node-3',
+      'lab',
+      'node-1',
+      'node-2',
+    ]);
     await page.goto('/wall');
     const { title, names, cells, age } = siteWallOf(page);
     await expect(title).toHaveText('All 5 servers are online');

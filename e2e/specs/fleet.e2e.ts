@@ -27,7 +27,7 @@ fakeClustersTest(
     await expect(main.getByRole('region', { name: 'graz' })).toContainText('2 clusters degraded.');
     await expect(main.getByRole('table', { name: 'graz' }).getByRole('rowheader')).toHaveCount(25);
     await page.reload();
-    await expect(main.getByRole('region')).toHaveCount(4);
+    await expect(main.getByRole('region').getByRole('table')).toHaveCount(4);
     await awaitKeyboard(page);
     await expectAccessible(page, 'in groups');
     await page.setViewportSize({ width: 390, height: 844 });

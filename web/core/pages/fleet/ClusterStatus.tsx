@@ -19,7 +19,7 @@ type ClusterStatusProps = {
   isInHeadline?: boolean;
   /** Lets the notes continue the line, for a row of a steady height. */
   isCompact?: boolean;
-  /** False if the row already has a status that says the same. */
+  /** False if the row already shows the status and its duration. */
   showsLevel?: boolean;
 };
 
@@ -48,6 +48,7 @@ export function ClusterStatus({
             <strong className={`mr-2 font-semibold ${level === 'ok' ? '' : 'text-tone'}`}>{label}</strong>
           )}{' '}
           {!isInHeadline && <Summary cluster={cluster} />}
+          {!isInHeadline && showsLevel && first && <Duration problem={first} />}
           {more > 0 && (
             <span className="text-soft">{` · ${formatCount(more)} more ${more === 1 ? 'problem' : 'problems'}`}</span>
           )}
@@ -74,17 +75,12 @@ function Summary({ cluster }: { cluster: ClusterSummary }): ReactNode {
   const paths = usePaths();
   const { level, sentence, problems: [first] = [], incident } = cluster;
   const text = <UntrustedText text={keepUnits(first?.title ?? sentence)} full />;
-  return (
-    <>
-      {first && incident ? (
-        <TextLink look="subtle" to={paths.incident(incident.id)} className="relative">
-          {text}
-        </TextLink>
-      ) : (
-        <span className={level === 'ok' ? 'text-soft' : undefined}>{text}</span>
-      )}
-      {first && <Duration problem={first} />}
-    </>
+  return first && incident ? (
+    <TextLink look="subtle" to={paths.incident(incident.id)} className="relative">
+      {text}
+    </TextLink>
+  ) : (
+    <span className={level === 'ok' ? 'text-soft' : undefined}>{text}</span>
   );
 }
 
