@@ -1,4 +1,4 @@
-/** A site of four clusters. A rack has failed, a member is in maintenance, one edge server is dead and the other has lost its container. */
+/** A site of four clusters, with too many servers for a row each. A rack has failed, a member is in maintenance, one edge server is dead and the other has lost its container. */
 
 import type { Sim } from '#sim/sim.ts';
 import { acknowledge, startMaintenance } from './operator.ts';
@@ -41,7 +41,7 @@ const CLUSTERS: readonly StagedCluster[] = [
     options: { labels: { tier: 'production' }, watch: { include: ['*/*'], exclude: ['tools/*'] } },
   },
   {
-    sim: { name: 'staging', version: 'lxd-6', members: 3 },
+    sim: { name: 'staging', version: 'lxd-6', members: 5 },
     async prepare(control) {
       await control.createInstance({ member: 'node-2', name: 'preview', status: 'Running', pool: 'local' });
       await control.fillPool('node-1', 'local', 0.86);

@@ -179,17 +179,19 @@ async function firstPageOf(
   if (!requestedTime.ok || (requestedTime.value !== null && viewer.by === 'display')) return null;
   const keyInPath = pageKey ?? wallKey;
   const [first, ...others] = clustersByAttention(list.clusters);
+  const views = (): ClusterResponse[] =>
+    requestedTime.value === null && hasServerRows(list.clusters)
+      ? visible.map((each) => liveResponseOf(each.view()))
+      : [];
   // The home page lists the clusters if there are several, and otherwise shows the only cluster.
-  if (keyInPath === undefined && !isWall && others.length > 0) {
-    if (requestedTime.value !== null) return null;
-    const views = hasServerRows(list.clusters) ? visible.map((each) => liveResponseOf(each.view())) : [];
-    return { ...page, url: request.url, cluster: null, views };
-  }
+  if (keyInPath === undefined && !isWall && others.length > 0)
+    return requestedTime.value === null ? { ...page, url: request.url, cluster: null, views: views() } : null;
   const key = keyInPath === undefined ? first?.key : decodeURIComponent(keyInPath);
-  // The wall of a site needs a cluster's details only for a problem, or for its rotation.
+  // The wall of a large site needs a cluster's details only for a problem, or for its rotation.
   const isMap = keyInPath === undefined && others.length > 0 && !params.has('rotate');
-  if (isMap && leadingConcern(inOrderOfAttention(list.clusters)) === undefined)
-    return { ...page, url: request.url, cluster: null };
+  const tiles = isMap ? views() : [];
+  if (isMap && (tiles.length > 0 || leadingConcern(inOrderOfAttention(list.clusters)) === undefined))
+    return { ...page, url: request.url, cluster: null, views: tiles };
   const cluster = visible.find((each) => each.key === key);
   if (cluster === undefined) return null;
   const url =
