@@ -353,7 +353,7 @@ test.describe('with actions unavailable', () => {
     await page.keyboard.press('Enter');
     const commands = await board.openCommands();
     await expect(commands).toContainText('lxc cluster evacuate node-2');
-    await expect(commands).toContainText('Actions are disabled for this cluster.');
+    await expect(commands).toContainText('Actions are disabled here.');
     await expect(commands.getByRole('link', { name: 'Manual: Actions' })).toHaveAttribute(
       'href',
       '/docs/actions',

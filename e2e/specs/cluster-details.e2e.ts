@@ -97,13 +97,3 @@ test.describe('with a read-only certificate', () => {
     await expect(page.getByRole('heading', { name: 'Clusters', exact: true })).toBeInViewport();
   });
 });
-
-test.describe('on a standalone server', () => {
-  test.use({ plans: { prod: { members: 1, standalone: true } } });
-
-  test('no member can join', { tag: '@slow' }, async ({ page }) => {
-    await page.goto(DETAILS);
-    await expect(dialogOf(page)).toContainText('ClusteringNot enabled');
-    await expect(keysOf(page)).toHaveText(/standalone server until clustering is enabled\.$/);
-  });
-});

@@ -79,7 +79,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
 
   await page.goto('/incidents?q=node-1');
   await expect(panel('Incidents')).toContainText('No incidents match');
-  await page.getByLabel('Member or instance').fill(instance);
+  await page.getByLabel('Host or instance').fill(instance);
   await expect(page).toHaveURL((url) => url.searchParams.get('q') === instance);
   await expect(panel('Incidents')).toContainText(new RegExp(`node-3 had no running daemon.*${instance}`));
 

@@ -34,7 +34,7 @@ export const SHORTCUTS: readonly { title: string; shortcuts: readonly Shortcut[]
   {
     title: 'Global',
     shortcuts: [
-      { keys: 'Mod+k', description: 'Find a member, instance, cluster or page', action: 'palette' },
+      { keys: 'Mod+k', description: 'Find a server, instance or page', action: 'palette' },
       { keys: '?', description: 'Show shortcuts', action: 'help' },
       { keys: 'Escape', description: 'Close dialog or menu' },
     ],
@@ -50,10 +50,10 @@ export const SHORTCUTS: readonly { title: string; shortcuts: readonly Shortcut[]
   {
     title: 'Navigation',
     shortcuts: [
-      { keys: 'g o', description: 'Cluster overview', action: 'overview' },
-      { keys: 'g t', description: 'Cluster timeline', action: 'timeline' },
-      { keys: 'g i', description: 'Cluster instances', action: 'instances' },
-      { keys: 'g r', description: 'Cluster resilience', action: 'resilience' },
+      { keys: 'g o', description: 'Overview', action: 'overview' },
+      { keys: 'g t', description: 'Timeline', action: 'timeline' },
+      { keys: 'g i', description: 'Instances', action: 'instances' },
+      { keys: 'g r', description: 'Resilience', action: 'resilience' },
       { keys: 'g w', description: 'Wall display', action: 'wall' },
       { keys: 'g h', description: 'All clusters', action: 'clusters' },
       { keys: '[', description: 'Previous member', action: 'previous' },

@@ -229,7 +229,7 @@ export const VIEWS: Readonly<Record<string, readonly View[]>> = {
       '/incidents',
       [click('1 silence')],
       [click('1 channel')],
-      [enter('Member or instance', 'node-3')],
+      [enter('Host or instance', 'node-3')],
       [click('Custom')],
       [click('Add silence')],
       [enter('Start', 'Recurring')],

@@ -300,7 +300,7 @@ function defineTests(fixture: () => OutageFixture): void {
         `| ${formatUtc(startedAtMs)} UTC | ${formatUtc(endedAtMs)} UTC | ${duration} |`,
       );
     expect(section('Acknowledgment')).toContain(COMMENT);
-    expect(section('Changes')).toContain('no member list');
+    expect(section('Changes')).toContain('no status');
   });
 
   it('does not contradict the opening in the rest of the report', () => {

@@ -27,7 +27,7 @@ export function refusalFor({ role, by }: Viewer, cluster: Cluster): string | nul
   if (role !== 'operator') return 'Actions require the operator role, and your role is viewer.';
   const actor = cluster.actor();
   if (actor === null)
-    return `Actions are disabled for this cluster. To enable them, run ${INVOCATION.command} setup --actions (docs/actions.md).`;
+    return `Actions are disabled here. To enable them, run ${INVOCATION.command} setup --actions (docs/actions.md).`;
   if (by === 'open' && !actor.withoutLogIn)
     return 'Actions require a login. Configure "access" in rollcall.yaml, or set "withoutLogIn" for local use only (docs/actions.md).';
   return null;

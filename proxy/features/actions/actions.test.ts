@@ -359,7 +359,7 @@ describe('while an action runs', { tags: 'slow' }, () => {
 
 it('requires an actions identity, and a login unless withoutLogIn is set', async () => {
   await start({}, null);
-  expect((await listActions()).refusal).toMatch(/^Actions are disabled for this cluster/);
+  expect((await listActions()).refusal).toMatch(/^Actions are disabled here/);
   expect((await begin(EVACUATE)).statusCode).toBe(403);
   await service.close();
   await serve({});

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { termsOf } from '#core/domain/members/terms.ts';
 import { problemOf } from '#core/domain/testing/problem-records.ts';
 import { MINUTE, NOW_MS } from '#core/domain/testing/snapshots.ts';
 import { instanceTable, problemTable } from './incident-sections.ts';
@@ -23,5 +24,7 @@ it.each([
     effect: 'unknown',
     outcome: 'removed',
   } as const;
-  expect(instanceTable([db], [], [{ kind: 'member-removed', member }])).toContain(`| ${label} |`);
+  expect(instanceTable([db], [], [{ kind: 'member-removed', member }], termsOf(false))).toContain(
+    `| ${label} |`,
+  );
 });

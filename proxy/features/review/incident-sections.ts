@@ -2,6 +2,7 @@
 
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { instanceLabel } from '#core/domain/instances/instance.ts';
+import type { Terms } from '#core/domain/members/terms.ts';
 import { formatLength, pastClause } from '#core/domain/problems/interval.ts';
 import type { EpisodeProblem } from '#core/domain/summary/episodes.ts';
 import { counted } from '#core/domain/summary/phrases.ts';
@@ -12,22 +13,24 @@ import type { AffectedInstance, ReviewLane } from '#core/wire/review.ts';
 import { type Clock, section, table } from './layout.ts';
 import { markdownText } from './markdown-text.ts';
 
-const EFFECT_LABELS: Readonly<Record<AffectedInstance['effect'], string>> = {
-  unknown: 'Last seen running; state unknown while the member was down',
+const effectLabels = ({ member }: Terms): Readonly<Record<AffectedInstance['effect'], string>> => ({
+  unknown: `Last seen running; state unknown while the ${member} was down`,
   'probably-running': 'Last seen running; probably kept running without the daemon',
-  stopped: 'Stopped shortly before the member went down',
+  stopped: `Stopped shortly before the ${member} went down`,
   dependent: 'Depended on an unavailable pool or network',
   problem: 'Stopped or failed',
   degraded: 'Had a problem other than downtime',
-};
+});
 
-const OUTCOME_LABELS: Readonly<Record<NonNullable<AffectedInstance['outcome']>, string>> = {
+const outcomeLabels = ({
+  member,
+}: Terms): Readonly<Record<NonNullable<AffectedInstance['outcome']>, string>> => ({
   keptRunning: 'Kept running',
-  restarted: 'Went down with its member and restarted',
+  restarted: `Went down with its ${member} and restarted`,
   healed: 'Restarted on another member',
-  failed: 'Went down with its member and did not restart by itself',
+  failed: `Went down with its ${member} and did not restart by itself`,
   removed: 'Deleted',
-};
+});
 
 /** A problem that another one replaces needs no note, because that one has a row too. */
 const END_NOTES: Readonly<Record<ProblemEnd['outcome'], string>> = {
@@ -102,6 +105,7 @@ export function instanceTable(
   instances: readonly AffectedInstance[],
   lanes: readonly ReviewLane[],
   changes: readonly Pick<Change, 'kind' | 'member'>[],
+  terms: Terms,
 ): string {
   const removed = new Set(changes.flatMap(({ kind, member }) => (kind === 'member-removed' ? [member] : [])));
   const outages = new Map(
@@ -117,13 +121,13 @@ export function instanceTable(
       markdownText(each.member ?? ''),
       each.outcome === 'removed' && removed.has(each.member)
         ? 'Lost when its member was removed'
-        : effectLabel(each),
+        : effectLabel(each, terms),
       outage === undefined ? notDown : (outage ?? 'still down'),
     ];
   });
-  return rows.length === 0 ? '' : table(['Instance', 'Member', 'Impact', 'Downtime'], rows);
+  return rows.length === 0 ? '' : table(['Instance', terms.Member, 'Impact', 'Downtime'], rows);
 }
 
 /** Describes how an instance was affected, for the report. */
-const effectLabel = ({ effect, outcome }: AffectedInstance): string =>
-  outcome === undefined ? EFFECT_LABELS[effect] : OUTCOME_LABELS[outcome];
+const effectLabel = ({ effect, outcome }: AffectedInstance, terms: Terms): string =>
+  outcome === undefined ? effectLabels(terms)[effect] : outcomeLabels(terms)[outcome];

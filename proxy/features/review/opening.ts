@@ -148,6 +148,6 @@ function describeUnseen(
     findings.instanceAccess === 'none' &&
       'Rollcall could not read the instances, so any impact on them is unknown',
     findings.instanceAccess === 'some-projects' && 'Rollcall could see only the instances of some projects',
-    !findings.hasEvents && "Rollcall had no access to the cluster's events",
+    !findings.hasEvents && 'Rollcall had no access to the events',
   ].filter((clause) => clause !== false);
 }

@@ -5,6 +5,7 @@ import { distinctChanges } from '#core/domain/activity/distinct.ts';
 import { withOutcome } from '#core/domain/activity/problem-changes.ts';
 import { foldMoveOccurrences } from '#core/domain/instances/instance-events.ts';
 import { productName } from '#core/domain/members/member-status.ts';
+import { type Terms, termsOf } from '#core/domain/members/terms.ts';
 import { indexByKey, isReported, problemsWithin } from '#core/domain/problems/interval.ts';
 import { withoutRepeats } from '#core/domain/problems/repeats.ts';
 import {
@@ -41,6 +42,7 @@ import type { Report } from './report-data.ts';
 export async function incidentReport(report: Report): Promise<string> {
   const { fromMs, toMs, zone, rangeHistory, incident } = report;
   const clock = clockOf(zone);
+  const terms = termsFor(report);
   const range = `${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`;
   const sections = [
     `# ${markdownText(report.cluster.name)}: ${incident ? markdownText(headlineOf(report, 0)) : range}`,
@@ -55,6 +57,7 @@ export async function incidentReport(report: Report): Promise<string> {
         report.findings.instances,
         await inTurn(() => lanesOfReport(report)),
         rangeHistory.changes,
+        terms,
       ),
     ),
     section('Changes', await inTurn(() => changes(report, clock))),
@@ -66,6 +69,7 @@ export async function incidentReport(report: Report): Promise<string> {
       availabilitySection(
         await inTurn(() => availability(rangeHistory.statusHistory, fromMs, incident?.endedAtMs ?? toMs)),
         incident === null,
+        terms,
       ),
     ),
     section('Data collection', dataCollection(report, clock)),
@@ -73,22 +77,25 @@ export async function incidentReport(report: Report): Promise<string> {
   return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
 }
 
+const termsFor = ({ cluster }: Pick<Report, 'cluster'>): Terms => termsOf(cluster.clustered === false);
+
 const formatPassage = ({ lead, text }: Passage): string =>
   `${lead === undefined ? '' : `**${markdownText(lead)}**`}${markdownText(text)}`;
 
 function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): string {
+  const terms = termsFor({ cluster });
   const length = incident === null ? formatPreciseDuration(toMs - fromMs) : formatSpan(incident, toMs);
   const version = cluster.serverVersion === null ? '' : ` ${markdownText(cluster.serverVersion)}`;
   const lines = [
     [
-      `- Cluster: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
+      `- ${terms.Cluster}: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
       ...(incident === null ? [] : [`- Incident: ${markdownText(`${incident.id} (${incident.severity})`)}`]),
       `- From: ${clock.both(fromMs)}${incident?.problems[0]?.witnessed === false ? ' or earlier' : ''}`,
       `- To: ${clock.both(incident?.endedAtMs ?? toMs)}, ${length} later`,
       `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,
     ].join('\n'),
   ];
-  if (cluster.demo) lines.push('**This cluster is simulated. None of its data is real.**');
+  if (cluster.demo) lines.push(`**This ${terms.cluster} is simulated. None of its data is real.**`);
   return lines.join('\n\n');
 }
 
@@ -146,13 +153,16 @@ function problemSections(report: Report, clock: Clock): string[] {
 const statusOf = ({ sentence, quorum, reasons }: Verdict): string =>
   reasons[0]?.code === 'quorum-lost' ? sentence : `${sentence} ${quorum.sentence}`;
 
-function verdicts({ start, end, fromMs, toMs }: Report, clock: Clock): string {
+function verdicts({ cluster, start, end, fromMs, toMs }: Report, clock: Clock): string {
   const row = (atMs: number, verdict: Verdict | null): string[] => [
     ...clock.cells(atMs),
     verdict?.level ?? 'none',
     verdict === null ? 'no data: the history starts later' : markdownText(statusOf(verdict)),
   ];
-  return table([...clock.titles, 'Cluster status', 'Description'], [row(fromMs, start), row(toMs, end)]);
+  return table(
+    [...clock.titles, `${termsFor({ cluster }).Cluster} status`, 'Description'],
+    [row(fromMs, start), row(toMs, end)],
+  );
 }
 
 const LISTED_EVENTS: ReadonlySet<EventCategory> = new Set(['action', 'move', 'operation-failed']);
@@ -178,14 +188,15 @@ function changes(report: Report, clock: Clock): string {
     })),
   ];
   if (lines.length === 0) return 'None.';
+  const terms = termsFor(report);
   const rows = lines
     .toSorted((a, b) => a.atMs - b.atMs)
     .map(({ atMs, member, cells }) => [
       ...clock.cells(atMs),
-      ...[member ?? 'cluster', ...cells].map(markdownText),
+      ...[member ?? terms.cluster, ...cells].map(markdownText),
     ]);
   const rest = otherLaterChanges ? `\n\n${countOf(otherLaterChanges)}` : '';
-  const whole = table([...clock.titles, 'Member', 'Change', 'Details'], rows) + rest;
+  const whole = table([...clock.titles, terms.Member, 'Change', 'Details'], rows) + rest;
   return cut
     ? `**The oldest changes are omitted because there are too many for one report. The summary counts all of them.**\n\n${whole}`
     : whole;
@@ -215,7 +226,11 @@ function notes({ notes: all }: RangeHistory, clock: Clock): string {
     .join('\n\n');
 }
 
-function availabilitySection({ members, cluster, allMs }: Availability, isRange: boolean): string {
+function availabilitySection(
+  { members, cluster, allMs }: Availability,
+  isRange: boolean,
+  terms: Terms,
+): string {
   if (cluster.unrecordedMs >= allMs) return 'No data for this time range.';
   const rows = members.map((row) => [
     markdownText(row.member),
@@ -223,13 +238,13 @@ function availabilitySection({ members, cluster, allMs }: Availability, isRange:
     formatDurationShare(row.probe.unknown, row.presentMs),
     formatOnlineShare(row),
   ]);
-  const titles = ['Member', 'Reachable while observed', 'No data for', 'Reported online'];
+  const titles = [terms.Member, 'Reachable while observed', 'No data for', 'Reported online'];
   const { levels, unrecordedMs, unreachableMs } = cluster;
   const unknownMs = levels.unknown - unreachableMs;
   const whole = [
-    `The database was available for ${formatAvailableShare(cluster)} of ${describeMeasuredTime(cluster)}.`,
-    describeCriticalTime(cluster),
-    describeUnreachableTime(cluster),
+    `The ${terms.service} was available for ${formatAvailableShare(cluster)} of ${describeMeasuredTime(cluster)}.`,
+    describeCriticalTime(cluster, terms),
+    describeUnreachableTime(cluster, terms),
     isRange &&
       levels.degraded > 0 &&
       `The dashboard showed Degraded for ${formatPreciseDuration(levels.degraded)}, counted from each detection to the checks after the recovery.`,
@@ -243,16 +258,20 @@ function availabilitySection({ members, cluster, allMs }: Availability, isRange:
 }
 
 function dataCollection(
-  { rangeHistory, rollCallIntervalMs, probeIntervalMs, links, madeAtMs }: Report,
+  { cluster, rangeHistory, rollCallIntervalMs, probeIntervalMs, links, madeAtMs }: Report,
   clock: Clock,
 ): string {
   const { firstMs, fromMs, shortLivedFromMs } = rangeHistory.statusHistory;
+  const [polled, probed] =
+    cluster.clustered === false
+      ? ["the server's status", 'it']
+      : ["the cluster's member list", 'each member'];
   const record =
     firstMs === null
-      ? 'There is no data from this cluster.'
+      ? `There is no data from this ${termsFor({ cluster }).cluster}.`
       : `The history begins at ${clock.both(firstMs)}.`;
   const lines = [
-    `- Rollcall read the cluster's member list every ${seconds(rollCallIntervalMs)}, and probed each member ` +
+    `- Rollcall read ${polled} every ${seconds(rollCallIntervalMs)}, and probed ${probed} ` +
       `every ${seconds(probeIntervalMs)}. Times are from the clock of the Rollcall host.`,
     `- ${record}`,
     ...(shortLivedFromMs !== undefined && fromMs < shortLivedFromMs

@@ -322,7 +322,7 @@ describe('the review of an incident', () => {
       });
     await start({ reader: { view, instances: listing(() => []) } });
     const text = await opening();
-    expect(text).toMatch(/could not read the instances.* no access to the cluster's events/);
+    expect(text).toMatch(/could not read the instances.* no access to the events/);
     expect(text).not.toContain('No instance was');
   });
 

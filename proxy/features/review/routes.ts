@@ -276,7 +276,7 @@ function linksTo(
   const dashboard = (when: string, atMs: number | null): Report['links'] =>
     atMs === null
       ? []
-      : [{ label: `Cluster ${when}`, url: `${base}?at=${formatRfc3339(Math.min(atMs, nowMs))}` }];
+      : [{ label: `Dashboard ${when}`, url: `${base}?at=${formatRfc3339(Math.min(atMs, nowMs))}` }];
   const timeline = {
     label: 'Timeline for this range',
     url: `${base}/timeline?from=${formatRfc3339(fromMs)}&to=${formatRfc3339(toMs)}`,

@@ -2,6 +2,7 @@ import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useState } from 'react';
 import { useReadClock } from '#web/core/api/live-context.tsx';
 import { logOut } from '#web/core/api/login.ts';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { useDisplay } from '#web/core/url/display.tsx';
 import { permalinkAt } from '#web/core/url/permalink.ts';
 import { LazyActionDialog } from '#web/features/actions/LazyActionDialog.tsx';
@@ -34,6 +35,7 @@ export function CommandPalette({ initialQuery, onClose, onCommand }: CommandPale
   const [offer, setOffer] = useState<Offer | null>(null);
   const { index, search } = useEntries(typed);
   const act = useRunCommand(onClose, onCommand, setMessage, setOffer);
+  const { member } = useTerms();
   const results = find(typed, index);
   if (offer !== null) return <LazyActionDialog offer={offer} onClose={onClose} />;
   return (
@@ -54,8 +56,8 @@ export function CommandPalette({ initialQuery, onClose, onCommand }: CommandPale
           <Icon name="search" className="text-faint" />
           <Autocomplete.Input
             autoFocus
-            aria-label="Find a member, instance, cluster, page or action"
-            placeholder="Find a member, instance or page"
+            aria-label={`Find a ${member}, instance, page or action`}
+            placeholder={`Find a ${member}, instance or page`}
             spellCheck={false}
             className="h-12 min-w-0 flex-1 bg-transparent text-lg outline-none placeholder:text-faint"
           />

@@ -238,3 +238,18 @@ describe('the palette', () => {
     expect(new Set(ids).size).toBe(ids.length);
   });
 });
+
+it('offers a standalone server its tabs, and none of the pages of a cluster', () => {
+  const entries = allEntries({
+    clusters: [{ key: 'nas', name: 'nas', members: ['nas'], standalone: true }],
+    instances: [],
+    here: { cluster: 'nas', member: null, past: false },
+    actions: [],
+    loggedIn: null,
+    canAddCluster: false,
+    paths,
+  });
+  const shown = entries.map(({ group, name, context }) => `${group}: ${name} (${context})`);
+  expect(shown).toEqual(expect.arrayContaining(['Pages: Usage (nas)', 'Servers: nas ()']));
+  expect(shown.filter((text) => /cluster|member|resilience|maintenance/i.test(text))).toEqual([]);
+});

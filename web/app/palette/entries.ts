@@ -23,7 +23,7 @@ export type PaletteCommand =
 
 export type SessionCommand = 'log-out' | 'log-out-everywhere';
 
-export type PaletteGroup = 'Pages' | 'Clusters' | 'Members' | 'Instances' | 'Actions';
+export type PaletteGroup = 'Pages' | 'Clusters' | 'Servers' | 'Members' | 'Instances' | 'Actions';
 
 export type PaletteEntry = {
   id: string;
@@ -47,7 +47,7 @@ type PaletteSources = {
    * The clusters to search. `members` is complete for the current cluster, and contains only the search
    * matches for other clusters.
    */
-  clusters: readonly { key: string; name: string; members: readonly string[] }[];
+  clusters: readonly { key: string; name: string; members: readonly string[]; standalone?: boolean }[];
   /** All instances of the current cluster, plus the search results from other clusters. */
   instances: readonly InstanceMatch[];
   here: { cluster: string | null; member: string | null; past: boolean; query?: string };
@@ -93,14 +93,21 @@ function pageEntries({
   });
   const pages: PaletteEntry[] = [];
   if (cluster !== null) {
-    if (member !== null) {
+    const {
+      name = cluster,
+      standalone = false,
+      members = [],
+    } = clusters.find(({ key }) => key === cluster) ?? {};
+    // A standalone server has its tabs on every page, except for the two that the pages below repeat.
+    const host = standalone ? (members[0] ?? null) : member;
+    const tabs = MEMBER_TABS.filter((tab) => !standalone || (tab !== 'overview' && tab !== 'instances'));
+    if (host !== null) {
       pages.push(
-        ...MEMBER_TABS.map((tab) =>
-          page(capitalize(tab), member, paths.member(cluster, member, tab, chosenRange(query))),
+        ...tabs.map((tab) =>
+          page(capitalize(tab), host, paths.member(cluster, host, tab, chosenRange(query))),
         ),
       );
     }
-    const name = clusters.find(({ key }) => key === cluster)?.name ?? cluster;
     pages.push(
       page('Overview', name, paths.cluster(cluster), 'status dashboard'),
       page('Instances', name, paths.instances(cluster), 'containers virtual machines vms'),
@@ -110,9 +117,13 @@ function pageEntries({
         paths.timeline(cluster),
         'history incident export report notes availability uptime',
       ),
-      page('Resilience', name, paths.resilience(cluster), 'what if failures capacity healing findings'),
-      page('Maintenance', name, paths.maintenance(cluster), 'rolling reboot update patch runs'),
-      page('Cluster details', name, paths.clusterDetails(cluster), 'member_config join token leader'),
+      ...(standalone
+        ? [page('Server details', name, paths.clusterDetails(cluster), 'version certificate')]
+        : [
+            page('Resilience', name, paths.resilience(cluster), 'what if failures capacity healing findings'),
+            page('Maintenance', name, paths.maintenance(cluster), 'rolling reboot update patch runs'),
+            page('Cluster details', name, paths.clusterDetails(cluster), 'member_config join token leader'),
+          ]),
       page('Compare two times', name, paths.compare(cluster), 'differences diff'),
       page('Wall', name, paths.wall(cluster)),
     );
@@ -128,7 +139,12 @@ function pageEntries({
     page('Incidents', 'silences, channels', paths.incidents(), 'alerts notifications acknowledge outages'),
     page('Set up a wall display', 'settings, QR code', paths.wallHelp, 'tv kiosk screen alert sound'),
     ...(canAddCluster ? [page('Add cluster', '', paths.enroll, 'token enrol enroll new connect')] : []),
-    page('Settings', 'clusters, access, storage', paths.settings(), 'certificates endpoints actions rights'),
+    page(
+      'Settings',
+      'connections, access, storage',
+      paths.settings(),
+      'clusters certificates endpoints actions rights',
+    ),
     page('Access', 'settings', paths.settings('access'), 'log in login users accounts sso https tls'),
     page('Tokens and displays', 'settings', paths.settings('tokens'), 'api links revoke'),
     page('Storage', 'settings', paths.settings('storage'), 'database retention record history'),
@@ -141,7 +157,10 @@ function pageEntries({
 
 const clusterEntries = ({ clusters, paths }: PaletteSources): PaletteEntry[] =>
   clusters
-    .map(({ key, name }) => ({ ...linkEntry('Clusters', name, '', paths.cluster(key)), cluster: key }))
+    .map(({ key, name, standalone }) => ({
+      ...linkEntry(standalone ? 'Servers' : 'Clusters', name, '', paths.cluster(key)),
+      cluster: key,
+    }))
     .toSorted((a, b) => compareNatural(a.name, b.name));
 
 /** Members of the current cluster come first. */
@@ -153,13 +172,17 @@ function memberEntries({ clusters, here, actions, paths }: PaletteSources): Pale
     (a, b) =>
       Number(b.key === here.cluster) - Number(a.key === here.cluster) || compareNatural(a.name, b.name),
   );
-  return currentFirst.flatMap(({ key, name: context, members }) =>
-    members.toSorted(compareNatural).map((name) => ({
-      ...linkEntry('Members', name, context, paths.member(key, name)),
-      keywords,
-      cluster: key,
-      member: name,
-    })),
+  return currentFirst.flatMap(({ key, name: context, members, standalone }) =>
+    // A standalone server is listed already, unless its host has another name.
+    members
+      .filter((name) => !standalone || name !== context)
+      .toSorted(compareNatural)
+      .map((name) => ({
+        ...linkEntry(standalone ? 'Servers' : 'Members', name, context, paths.member(key, name)),
+        keywords: standalone ? '' : keywords,
+        cluster: key,
+        member: name,
+      })),
   );
 }
 
@@ -230,9 +253,23 @@ export const MAX_RESULTS = 50;
 export type PaletteResults = { groups: { value: PaletteGroup; items: PaletteEntry[] }[]; hidden: number };
 
 /** Breaks ties when results are truncated: small groups take priority over large ones. */
-const GROUP_PRIORITY: readonly PaletteGroup[] = ['Pages', 'Actions', 'Clusters', 'Members', 'Instances'];
+const GROUP_PRIORITY: readonly PaletteGroup[] = [
+  'Pages',
+  'Actions',
+  'Clusters',
+  'Servers',
+  'Members',
+  'Instances',
+];
 /** The display order of groups that match equally well, for example when the query is empty. */
-const GROUP_ORDER: readonly PaletteGroup[] = ['Pages', 'Clusters', 'Members', 'Actions', 'Instances'];
+const GROUP_ORDER: readonly PaletteGroup[] = [
+  'Pages',
+  'Clusters',
+  'Servers',
+  'Members',
+  'Actions',
+  'Instances',
+];
 
 /** Returns the matches, best first within each group. Groups are ordered by their best match. */
 export function find(typed: string, index: PaletteIndex): PaletteResults {

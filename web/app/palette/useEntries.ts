@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { use, useMemo } from 'react';
 import { useLocation, useParams } from 'react-router';
 import { addressesOf } from '~domain/instances/instance.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { actionsQuery } from '#web/core/api/cluster-actions.ts';
 import { useInstallation } from '#web/core/api/installation.ts';
 import { useNow, useViewer } from '#web/core/api/live-context.tsx';
@@ -49,9 +50,10 @@ export function useEntries(typed: string): Entries {
   const memberNames = view?.snapshot.members.map(({ server_name }) => server_name) ?? [];
   // The cluster data changes with every update but the names rarely do, so keep this array stable.
   const clusters = useStableValue(
-    summaries.map(({ key, name }) => ({
+    summaries.map(({ key, name, standalone = false }) => ({
       key,
       name,
+      standalone: key === pageCluster && view ? isStandalone(view.snapshot) : standalone,
       members:
         key === pageCluster
           ? memberNames

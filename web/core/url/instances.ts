@@ -57,3 +57,8 @@ export const CHOSEN_COLUMNS: Param<readonly InstanceColumn[] | null> = {
     columns: formatList(INSTANCE_COLUMNS.filter((column) => columns?.includes(column))),
   }),
 };
+
+/** The columns for instances that are all on one member or on a standalone server. */
+export const HOST_COLUMNS: readonly InstanceColumn[] = INSTANCE_COLUMNS.filter(
+  (column) => column !== 'member',
+);

@@ -1,4 +1,4 @@
-/** The columns and the order of a table, which the browser remembers. Nothing is remembered if `key` is null. */
+/** The columns and the order of a table, which the browser remembers. */
 
 import { useLayoutEffect, useMemo } from 'react';
 import { useLocation } from 'react-router';
@@ -12,13 +12,13 @@ type Remembered<T> = [value: T, set: (value: T) => void];
 function useRemembered<T>(
   name: string,
   param: Param<T>,
-  key: TableKey | null,
+  key: TableKey,
   toSaved: (value: T) => T,
 ): Remembered<T> {
   const display = useDisplay();
   const route = useLocation();
   const [, setInUrl] = useParam(param);
-  const text = new URLSearchParams(route.search).get(name) ?? ((key && display[key]) || null);
+  const text = new URLSearchParams(route.search).get(name) ?? (display[key] || null);
   // A copied address must open the same view. This bypasses the router, which would cancel a pending navigation.
   useLayoutEffect(() => {
     const url = new URL(location.href);
@@ -33,17 +33,15 @@ function useRemembered<T>(
       [param, name, text],
     ),
     (value) => {
-      if (key !== null) display.choose({ [key]: param.write(toSaved(value))[name] });
+      display.choose({ [key]: param.write(toSaved(value))[name] });
       setInUrl(value);
     },
   ];
 }
 
-export const useColumns = <T>(param: Param<T>, key: TableKey | null): Remembered<T> =>
+export const useColumns = <T>(param: Param<T>, key: TableKey): Remembered<T> =>
   useRemembered('columns', param, key, (columns) => columns);
 
 /** An order that was chosen on an earlier visit must not hide what has failed since, so it is saved with `worstFirst`. */
-export const useSort = <T extends Sort<string | null>>(
-  param: Param<T>,
-  key: TableKey | null,
-): Remembered<T> => useRemembered('sort', param, key, (sort) => ({ ...sort, worstFirst: true }));
+export const useSort = <T extends Sort<string | null>>(param: Param<T>, key: TableKey): Remembered<T> =>
+  useRemembered('sort', param, key, (sort) => ({ ...sort, worstFirst: true }));

@@ -1,5 +1,6 @@
 /** The buttons and menus that actions add to the core's pages. */
 
+import { isStandalone } from '~domain/members/standalone.ts';
 import { useCanAct } from '#web/core/api/useCanAct.ts';
 import type { HeaderProps, StepProps } from '#web/core/components/slots.tsx';
 import { useDashboard } from '#web/core/components/useDashboard.ts';
@@ -32,7 +33,12 @@ export function HeaderActions(props: HeaderProps) {
   const { view, verdict, nowMs } = useDashboard(props.cluster);
   const canAct = useCanAct(props.cluster);
   if (props.instance === undefined)
-    return canAct && <ActionsMenu about={props.member} subject={{ kind: 'member', name: props.member }} />;
+    return (
+      canAct &&
+      !isStandalone(view.snapshot) && (
+        <ActionsMenu about={props.member} subject={{ kind: 'member', name: props.member }} />
+      )
+    );
   const { value, stale } = props;
   if (!canAct || value === null) return null;
   const offers = stale ? [] : instanceOffers([value], { snapshot: view.snapshot, verdict, nowMs });

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
+import { isStandalone } from '~domain/members/standalone.ts';
 import type { Resilience } from '~features/resilience/wire/resilience.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
 import { NoHistory } from '#web/core/components/moment/NoHistory.tsx';
@@ -17,6 +18,7 @@ import { resilienceQuery } from './api/resilience.ts';
 import { AssumptionsPanel } from './AssumptionsPanel.tsx';
 import { CapacityPanel } from './CapacityPanel.tsx';
 import { FindingsPanel } from './FindingsPanel.tsx';
+import { NeedsCluster } from './NeedsCluster.tsx';
 import { Pending } from './Pending.tsx';
 import { ResilienceFrame } from './ResilienceFrame.tsx';
 import { ScenariosPanel } from './ScenariosPanel.tsx';
@@ -35,7 +37,18 @@ export function FailuresPage() {
     return <NoHistory firstMs={moment.firstMs} cluster={snapshot.cluster.name} />;
   return (
     <ResilienceFrame title="Resilience">
-      {query.data === undefined ? (
+      {isStandalone(snapshot) ? (
+        <>
+          <NeedsCluster subject="Resilience">
+            This page predicts which instances other servers can take over after a failure. If this server
+            fails, all of its instances are down until it is back.
+          </NeedsCluster>
+          {/* Some findings, such as a pool that is filling up, concern a single server too. */}
+          {query.data !== undefined && query.data.findings.length > 0 && (
+            <FindingsPanel findings={query.data.findings} />
+          )}
+        </>
+      ) : query.data === undefined ? (
         <Pending query={query} subject="the prediction" />
       ) : (
         <Prediction resilience={query.data} error={query.error} />

@@ -30,11 +30,11 @@ export function accessAdvice(
     // Only an identity can join a group. Any other certificate has to be replaced.
     if (trust.grant?.kind === 'identity') {
       const command = joinViewersCommand(trust.grant);
-      return { text, steps: [{ description: 'For read-only access, run on a member', command }] };
+      return { text, steps: [{ description: 'For read-only access, run on the server', command }] };
     }
     const steps = [
       {
-        description: 'For read-only access, run on a member',
+        description: 'For read-only access, run on the server',
         command: `${VIEWERS_GROUP}; ${viewerToken(trust.grant)}`,
       },
       {

@@ -19,7 +19,7 @@ function whyNoData(
   ageMs: number,
   proxyLost: boolean,
 ): string {
-  if (!proxyLost) return 'This page has no current data about the cluster.';
+  if (!proxyLost) return 'This page has no current data.';
   const host = ownHostInMaintenance(maintenanceRun, ageMs);
   return host === null
     ? cannotReach(ownHost)

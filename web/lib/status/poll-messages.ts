@@ -81,7 +81,7 @@ export function pollStatusMessage(
 
 /** Replaces an error that an outage explains. The overview's evidence has the error itself. */
 export const outageMessage = (topic: PollTopic, subject: string = TOPICS[topic].subject): string =>
-  `${capitalize(subject)} could not be read while the cluster was not responding.`;
+  `${capitalize(subject)} could not be read while no server was responding.`;
 
 /** Includes the server's error message, which often names the cause, such as a hung storage pool. */
 const describeFailure = ({ kind, message }: Failure): string =>

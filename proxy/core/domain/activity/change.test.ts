@@ -31,7 +31,7 @@ describe('the description of a change', () => {
     ['pin', PIN, OTHER_PIN, 'pinned certificate changed: aaaaaaaaaaaa → bbbbbbbbbbbb'],
     ['part', 'member list', 'failed', 'member list: failed'],
     ['part', 'member list', 'answered again', 'member list: readable again'],
-    ['verdict', 'ok', 'degraded', 'cluster ok → degraded'],
+    ['verdict', 'ok', 'degraded', 'overall status ok → degraded'],
     ['version', '6.1', '6.2', 'version 6.1 → 6.2'],
   ])('covers %s from %s to %s', (kind, before, after, phrase) => {
     expect(describeChange({ kind, before, after })).toBe(phrase);

@@ -42,7 +42,7 @@ export function describeChange(
     case 'leader':
       return before === null ? 'leads the cluster database' : `took over as leader from ${before}`;
     case 'verdict':
-      return `cluster ${step}`;
+      return `overall status ${step}`;
     case 'certificate':
       return `presents a different certificate: ${shortStep(before, after)}`;
     case 'pin':

@@ -40,7 +40,7 @@ it('lists all entries that overlap a range in chronological order', () => {
     [100, null, 'event', 'warning', 'warning ended: Offline cluster member (low)'],
     [150, null, 'event', 'operation', 'Creating instance: Success'],
     [200, null, 'change', 'status', 'Online → Offline'],
-    [900, null, 'blind', 'unanswered', 'no member list'],
+    [900, null, 'blind', 'unanswered', 'no status'],
   ]);
 });
 

@@ -83,7 +83,7 @@ const gapEntry = (item: DataGap): ChronicleEntry => ({
   untilMs: item.toMs,
   kind: item.cause,
   member: null,
-  text: isUnrecordedGap(item) ? 'no data' : 'no member list',
+  text: isUnrecordedGap(item) ? 'no data' : 'no status',
   evidence: isUnrecordedGap(item) ? DATA_GAP_LABELS[item.cause] : null,
 });
 

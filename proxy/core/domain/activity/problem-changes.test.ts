@@ -27,7 +27,7 @@ it.each<[string, Partial<InstanceProblem>]>([
     { kind: 'not-restarted', cause: { kind: 'healing', member } },
   ],
   [
-    'did not come back after its member restarted',
+    'did not come back after its host restarted',
     { kind: 'not-restarted', cause: { kind: 'outage', member } },
   ],
 ])('logs that an instance %s', (phrase, overrides) => {

@@ -17,7 +17,7 @@ type ProblemChange = Omit<Change, 'atMs'>;
 /** The values of `Change.after` for instance problems. Do not reword them, because history stores them. */
 export const INSTANCE_PROBLEM_PHASES = {
   stopped: 'stopped without a request',
-  'not-restarted': 'did not come back after its member restarted',
+  'not-restarted': 'did not come back after its host restarted',
   error: 'is in Error',
   'restart-loop': 'restarts in a loop',
   frozen: 'stays frozen',

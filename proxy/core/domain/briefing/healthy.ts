@@ -4,6 +4,7 @@ import { NO_SPARE_VOTER, spareVotersOf } from '../account/spare-voters.ts';
 import { hasRestarted } from '../disruptions/phase.ts';
 import { areInstancesLive } from '../freshness.ts';
 import { countOf } from '../instances/instance-lists.ts';
+import { totalInstances } from '../instances/instance.ts';
 import { isStandalone } from '../members/standalone.ts';
 import { instanceCount, leftStoppedClause, namesWithBe } from '../problems/phrases.ts';
 import { isOpenProblem } from '../problems/record.ts';
@@ -16,6 +17,11 @@ import { statementOf } from './statement.ts';
 function describeRunning({ snapshot, nowMs }: Situation): string {
   if (!areInstancesLive(snapshot.rings.instances, nowMs)) return '';
   const running = snapshot.members.reduce((sum, { vitals }) => sum + (vitals.instances?.running ?? 0), 0);
+  const [only] = snapshot.members;
+  // A cluster's overview has the total on a card.
+  const total = isStandalone(snapshot) && only?.vitals.instances ? totalInstances(only.vitals.instances) : 0;
+  if (total > running)
+    return `${running} of ${instanceCount(total)} ${running === 1 || total === 1 ? 'is' : 'are'} running.`;
   return running === 0 ? '' : `${instanceCount(running)} ${running === 1 ? 'is' : 'are'} running.`;
 }
 
@@ -47,7 +53,7 @@ export function leftStoppedSuffix(
 
 function titleOf(situation: Situation): string {
   const { length } = situation.snapshot.members;
-  if (isStandalone(situation.snapshot)) return 'The server is online';
+  if (isStandalone(situation.snapshot)) return `${namesWithBe(situation.snapshot.members)} online`;
   const evacuated = membersWhere(situation, ({ shape }) => shape === 'evacuated');
   if (evacuated.length === 0) return onlineClause(length, length);
   const areBack = evacuated.every((each) => each.disruption?.outage?.planned === true && hasRestarted(each));

@@ -35,7 +35,7 @@ function mainCause({
   unresponsive,
 }: InstanceProblem): string {
   if (kind === 'error')
-    return `${unresponsive ? 'It does not respond, although its' : 'Its'} member is healthy.`;
+    return `${unresponsive ? 'It does not respond, although its' : 'Its'} host is healthy.`;
   if (cause && cause.kind !== 'outage')
     return `It was left stopped ${afterCause(cause.kind, cause.member, cause.failed === true)}.`;
   if (kind === 'frozen') return 'No request or running operation explains it.';

@@ -9,6 +9,7 @@ import type { Level } from '#core/wire/verdict.ts';
 import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { underLastNames } from '../members/renames.ts';
+import type { Terms } from '../members/terms.ts';
 import { indexProblems, problemsWithin } from '../problems/interval.ts';
 import {
   endOf,
@@ -471,12 +472,14 @@ export const timesByLook = ({ levels, unreachableMs }: LevelTimes): [Exclude<Loo
 ];
 
 /** Returns null if no incident confirms an outage of the whole cluster. */
-export const describeUnreachableTime = ({ unreachableMs }: LevelTimes): string | null =>
-  unreachableMs === 0 ? null : `The cluster was unreachable for ${formatPreciseDuration(unreachableMs)}.`;
+export const describeUnreachableTime = ({ unreachableMs }: LevelTimes, terms: Terms): string | null =>
+  unreachableMs === 0
+    ? null
+    : `The ${terms.cluster} was unreachable for ${formatPreciseDuration(unreachableMs)}.`;
 
 /** Returns null if the cluster was never critical. */
-export function describeCriticalTime({ levels, unrecordedMs }: LevelTimes): string | null {
+export function describeCriticalTime({ levels, unrecordedMs }: LevelTimes, terms: Terms): string | null {
   if (levels.critical === 0) return null;
   const bound = levels.unknown + unrecordedMs > 0 ? 'at least ' : '';
-  return `The cluster was critical for ${bound}${formatPreciseDuration(levels.critical)}.`;
+  return `The ${terms.cluster} was critical for ${bound}${formatPreciseDuration(levels.critical)}.`;
 }

@@ -4,7 +4,7 @@ import type { DataGapCause } from '#core/wire/history-point.ts';
 export const DATA_GAP_LABELS: Readonly<Record<DataGapCause, string>> = {
   'not-running': 'Rollcall was stopped',
   reloading: 'Rollcall was reloading its configuration',
-  unanswered: 'the cluster returned no member list',
+  unanswered: 'no server reported its status',
   asleep: "Rollcall's machine was asleep",
   'not-recorded': 'the history could not be written',
 };

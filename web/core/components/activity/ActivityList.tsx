@@ -67,7 +67,7 @@ const EVIDENCE_KINDS: ReadonlySet<ChangeKind> = new Set(['answering', 'status', 
 function summarize(change: RecordedChange): string {
   const [, level] = Object.entries(LEVEL_STYLES).find(([name]) => name === change.after) ?? [];
   return change.kind === 'verdict' && level
-    ? `Cluster status is now ${level.label}`
+    ? `Overall status is now ${level.label}`
     : summarizeChange(change);
 }
 

@@ -24,6 +24,8 @@ type BandProps = ProblemsProps & {
   tools?: ReactNode;
   /** Continues the line below the headline. */
   outlook?: ReactNode;
+  /** A name that the headline does not link, because this is its page. Defaults to `member`. */
+  unlinked?: string;
 };
 
 /** States what is down and what to do about it, at the top of the overview and of a member's page. */
@@ -43,7 +45,7 @@ export function Band(props: BandProps) {
   const look = lookOf(level, board.look === 'unreachable');
   const { label, shape } = LEVEL_STYLES[look];
   const Heading = member === undefined ? 'h1' : 'h2';
-  const names = { members, subjects, unlinked: member };
+  const names = { members, subjects, unlinked: props.unlinked ?? member };
   return (
     <section
       ref={band}

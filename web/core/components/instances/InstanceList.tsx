@@ -2,6 +2,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
 import { instanceId } from '~domain/instances/instance.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
@@ -200,9 +201,10 @@ export function InstanceList({
     </>
   );
   const headline = useMemo(() => headlineOf(all), [all]);
+  const scopeTitle = isStandalone(snapshot) ? 'On this server' : 'On all members';
   const panel = (
     <Panel
-      title={isPage ? 'On all members' : 'Instances'}
+      title={isPage ? scopeTitle : 'Instances'}
       count={hasData && !isDenied ? count : ''}
       tools={hasData && all.length > 0 && tools}
     >

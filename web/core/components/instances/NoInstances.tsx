@@ -17,7 +17,7 @@ export function NoInstances({ title, cluster }: { title: string; cluster: Cluste
       title={title}
       action={
         <div className="flex w-full max-w-md flex-col items-start gap-2 *:first:self-stretch">
-          {isLive && <CommandLine description="To create one, run on a member" command={command} />}
+          {isLive && <CommandLine description="To create one, run on the server" command={command} />}
           <DocLink page="enrollment#which-token">Check which projects Rollcall can read</DocLink>
         </div>
       }

@@ -6,6 +6,7 @@ import { Fact, FactList, TextFact } from '#web/core/components/FactList.tsx';
 import { kindOf } from '#web/core/components/instances/instance-rows.ts';
 import { MemberLink } from '#web/core/components/MemberLink.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { useAt } from '#web/core/url/at.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -44,6 +45,7 @@ export function InstanceFacts({
 }: InstanceFactsProps) {
   const { snapshots, watched, decidedBy = 'default', choice, userConfig = {} } = history;
   const { location, evacuatedFrom, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
+  const terms = useTerms();
   const live = useAt() === 'live';
   // The server omits the configuration of an instance on an unreachable member.
   const hasConfig = createdAtMs !== null;
@@ -69,7 +71,7 @@ export function InstanceFacts({
   return (
     <Panel title="Details" {...(instance.status === 'Unknown' && { count: 'last known' })}>
       <FactList>
-        <Fact label="Member">{location === '' ? null : <MemberLink name={location} />}</Fact>
+        <Fact label={terms.Member}>{location === '' ? null : <MemberLink name={location} />}</Fact>
         {evacuatedFrom !== undefined && (
           <Fact label="Evacuated from">
             <MemberLink name={evacuatedFrom} />
@@ -117,7 +119,7 @@ export function InstanceFacts({
             {!live
               ? 'This is the current setting.'
               : watched
-                ? 'Its problems affect the cluster status.'
+                ? `Its problems affect the ${terms.cluster} status.`
                 : 'Its problems are notices only.'}
           </span>
         </Fact>

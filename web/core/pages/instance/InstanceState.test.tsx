@@ -60,7 +60,7 @@ it('gives the last known state of an instance on an unreachable member', () => {
     status: 'Unknown',
     lastKnown: { status: 'Running', atMs: EARLIER_MS },
   });
-  expect(stateOf({ value })).toMatch(/Its member node-1 is unreachable\. Last known state: Running at /);
+  expect(stateOf({ value })).toMatch(/Its host node-1 is unreachable\. Last known state: Running at /);
 });
 
 it('does not blame a reachable member for an unknown state', () => {

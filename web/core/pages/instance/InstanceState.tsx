@@ -53,7 +53,7 @@ export function InstanceState(props: InstanceStateProps) {
   if (value.status === 'Unknown') {
     return (
       <>
-        {isAway ? <>{onMember(value.location, 'Its member ')} is unreachable.</> : 'The data is out of date.'}
+        {isAway ? <>{onMember(value.location, 'Its host ')} is unreachable.</> : 'The data is out of date.'}
         <LastKnown of={value} nowMs={nowMs} />
       </>
     );

@@ -3,6 +3,7 @@ import type { InstanceHistory } from '~wire/instance-history.ts';
 import { Unknown } from '#web/core/components/FactList.tsx';
 import { MemberLink } from '#web/core/components/MemberLink.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { useAt } from '#web/core/url/at.tsx';
 import { DataTable } from '#web/ui/DataTable.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
@@ -10,6 +11,7 @@ import { placementsOf } from './instance-spans.ts';
 
 /** Lists the members that hosted the instance in the selected range. */
 export function PlacementsPanel({ history, nowMs }: { history: InstanceHistory; nowMs: number }) {
+  const { Member } = useTerms();
   const edge = useAt() === 'live' ? 'now' : 'then';
   const placements = placementsOf(history.spans);
   return (
@@ -18,13 +20,13 @@ export function PlacementsPanel({ history, nowMs }: { history: InstanceHistory; 
         <p className="px-5 py-3 text-soft">No data for this time range.</p>
       ) : (
         <DataTable
-          label="Members, newest first"
+          label={`${Member}s, newest first`}
           rows={placements.toReversed()}
           keyOf={({ fromMs }) => String(fromMs)}
           initialRows={10}
           columns={[
             {
-              head: 'Member',
+              head: Member,
               cell: ({ member }) =>
                 member === '' ? <Unknown /> : <MemberLink name={member} className="whitespace-nowrap" />,
             },

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { usageQuery } from '#web/core/api/instance-queries.ts';
 import { clusterInstancesQuery } from '#web/core/api/member-queries.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
@@ -7,7 +8,7 @@ import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
 import { InstanceList } from '#web/core/components/instances/InstanceList.tsx';
 import { useDashboard } from '#web/core/components/useDashboard.ts';
 import { useAt } from '#web/core/url/at.tsx';
-import { INSTANCE_COLUMNS } from '#web/core/url/instances.ts';
+import { HOST_COLUMNS, INSTANCE_COLUMNS } from '#web/core/url/instances.ts';
 
 export const loadClusterInstances = prefetchLoader(({ queryClient, cluster, at }) => [
   queryClient.prefetchQuery(clusterInstancesQuery(cluster, at)),
@@ -20,6 +21,7 @@ export function InstancesPage() {
   const { view, look, briefing, nowMs } = useDashboard(cluster);
   const at = useAt();
   const identity = view.snapshot.cluster;
+  const standalone = isStandalone(view.snapshot);
   useLevelTitle(look, 'Instances', identity.name);
   return (
     <InstanceList
@@ -28,9 +30,9 @@ export function InstancesPage() {
       snapshot={view.snapshot}
       briefing={briefing}
       nowMs={nowMs}
-      columns={INSTANCE_COLUMNS}
+      columns={standalone ? HOST_COLUMNS : INSTANCE_COLUMNS}
       isPage
-      emptyMessage="There are no instances in this cluster."
+      emptyMessage={`There are no instances ${standalone ? 'on this server' : 'in this cluster'}.`}
     />
   );
 }

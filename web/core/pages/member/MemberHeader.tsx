@@ -1,5 +1,4 @@
 import { isDatabaseFailing } from '~domain/database/reachability.ts';
-import { isStandalone } from '~domain/members/standalone.ts';
 import { Band } from '#web/core/components/band/Band.tsx';
 import { BandOutlook, HeaderNote, HeaderTools } from '#web/core/components/slots.tsx';
 import { splitAtNames } from '#web/lib/text/untrusted-text.ts';
@@ -18,7 +17,7 @@ export function MemberHeader() {
   const isNamed = splitAtNames(items[0]?.title ?? '', [name]).some((part) => part.name);
   const isInService = level === 'ok' && member.status === 'Online' && items[0]?.problems.length === 0;
   // The member is still listed as online in the first seconds without quorum.
-  const isPredictable = !isStandalone(view.snapshot) && !isDatabaseFailing(view.snapshot, board.nowMs);
+  const isPredictable = !isDatabaseFailing(view.snapshot, board.nowMs);
   const outlook = isInService && isPredictable && <BandOutlook cluster={cluster} member={name} />;
   const tools = (
     <>

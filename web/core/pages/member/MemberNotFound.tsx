@@ -1,4 +1,5 @@
 import { Link, useSearchParams } from 'react-router';
+import { isStandalone } from '~domain/members/standalone.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import { ActivityFeed } from '#web/core/components/activity/ActivityFeed.tsx';
 import { NoHistory } from '#web/core/components/moment/NoHistory.tsx';
@@ -28,6 +29,19 @@ export function MemberNotFound({ name, board: { view, nowMs }, at, changes }: Me
   const renamed = view.changes.find(({ kind, before }) => kind === 'member-renamed' && before === name);
   if (view.moment?.state === 'before') {
     return <NoHistory firstMs={view.moment.firstMs} cluster={cluster.name} />;
+  }
+  if (isStandalone(view.snapshot)) {
+    return (
+      <Prose title="Server not found">
+        <p>
+          <UntrustedText text={cluster.name} /> {at === 'live' ? 'is' : 'was'} a standalone server with a name
+          other than <UntrustedText text={name} className="font-medium text-ink" />.
+        </p>
+        <p>
+          <Link to={paths.cluster(cluster.key)}>Go to the overview</Link>
+        </p>
+      </Prose>
+    );
   }
   return (
     <Prose title={titleOf(removal !== undefined, at)}>

@@ -1,5 +1,7 @@
 import { useLocation } from 'react-router';
 import { totalInstances } from '~domain/instances/instance.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { termsOf } from '~domain/members/terms.ts';
 import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
 import { MEMBER_RANGE, RANGE_CHOICES, chosenRange } from '#web/core/url/chart-range.ts';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '#web/core/url/paths.ts';
@@ -20,14 +22,14 @@ const LABELS: Readonly<Record<MemberTab, string>> = {
 const TABS_WITH_RANGE: ReadonlySet<MemberTab> = new Set(['overview', 'usage', 'storage']);
 
 export function MemberTabs() {
-  const { cluster, member } = useMember();
+  const { cluster, member, view } = useMember();
   const paths = usePaths();
   const { pathname, search } = useLocation();
   const current = memberTabOf(pathname);
   const { instances } = member.vitals;
   return (
     <div className="relative flex flex-col gap-3">
-      <Tabs label="About this member">
+      <Tabs label={`About this ${termsOf(isStandalone(view.snapshot)).member}`}>
         {MEMBER_TABS.map((tab) => (
           <Tab
             key={tab}

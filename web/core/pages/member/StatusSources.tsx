@@ -29,7 +29,7 @@ export function StatusSources() {
   return (
     <div className="flex flex-wrap gap-x-12 gap-y-2">
       {isStandalone(snapshot) ? (
-        <p>This server is not clustered, so {productName(cluster)} reports no status for it.</p>
+        <p>{productName(cluster)} reports no status for a standalone server.</p>
       ) : (
         <Source
           name={`${productName(cluster)} status`}

@@ -14,9 +14,9 @@ export type MemberContextValue = ClusterDashboard & {
 
 export const MemberContext = createContext<MemberContextValue | null>(null);
 
-/** Must be called inside `MemberPage`, which provides the context only if the member exists. */
+/** Must be called inside `MemberLayout`. */
 export function useMember(): MemberContextValue {
   const context = use(MemberContext);
-  if (context === null) throw new Error('useMember must be used inside MemberPage.');
+  if (context === null) throw new Error('useMember must be used inside MemberLayout.');
   return context;
 }

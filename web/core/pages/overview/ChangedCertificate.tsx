@@ -64,14 +64,14 @@ function Steps({ snapshot, fingerprint }: { snapshot: ClusterSnapshot; fingerpri
     <ol className="flex list-decimal flex-col gap-2.5 pl-5 marker:text-faint">
       <li>
         <CommandLine
-          description="On a cluster member, show the certificate fingerprint"
+          description="On the server, show the certificate fingerprint"
           command={`${client} info | grep certificate_fingerprint`}
         />
       </li>
       <li>
         <p>
           Check that it matches the presented fingerprint and that your team made the change. If not, another
-          server is responding in place of your cluster. Do not accept the certificate, and investigate.
+          server is responding in place of yours. Do not accept the certificate, and investigate.
         </p>
       </li>
       <li>

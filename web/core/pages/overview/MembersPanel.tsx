@@ -1,8 +1,6 @@
 import { lazy, useRef } from 'react';
 import { useSearchParams } from 'react-router';
-import { isReadingFresh } from '~domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
-import { isStandalone } from '~domain/members/standalone.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
@@ -21,8 +19,6 @@ import {
 } from '#web/core/url/overview.ts';
 import { useParam, withParam } from '#web/core/url/param.ts';
 import { useColumns, useSort } from '#web/core/url/remembered.ts';
-import { isInAccessNotice } from '#web/lib/access/access-topics.ts';
-import { explainingOutage } from '#web/lib/status/explaining-outage.ts';
 import { describeVersions } from '#web/lib/status/member-version.ts';
 import type { PollTopic } from '#web/lib/status/poll-messages.ts';
 import { Button } from '#web/ui/Button.tsx';
@@ -37,17 +33,15 @@ import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useWidthRem } from '#web/ui/useWidthRem.ts';
 import { usePanelInUse } from './held-order.ts';
 import { hasRoomForUrl } from './member-columns.tsx';
-import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
+import { COLUMN_SOURCES, emptyColumns } from './member-empty-columns.ts';
 import { MemberTable } from './MemberTable.tsx';
+import { MissingNotes } from './MissingNotes.tsx';
 import { StatusFilter } from './StatusFilter.tsx';
 import { useShownMembers } from './useShownMembers.ts';
 
 /** Load the menus lazily so that they do not delay the member rows. */
 const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));
 const ColumnsMenu = lazy(async () => ({ default: (await import('./ColumnsMenu.tsx')).ColumnsMenu }));
-const PollStatusNote = lazy(async () => ({
-  default: (await import('#web/core/components/PollStatusNote.tsx')).PollStatusNote,
-}));
 const MemberGroups = lazy(async () => ({ default: (await import('./MemberGroups.tsx')).MemberGroups }));
 
 type MembersPanelProps = {
@@ -59,20 +53,15 @@ type MembersPanelProps = {
 
 export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanelProps) {
   const [filter, setFilter] = useParam(FILTER);
-  const [chosenArrangement, setArrangement] = useParam(ARRANGEMENT);
-  const standalone = isStandalone(snapshot);
-  const [sort, setSort] = useSort(SORT, standalone ? null : 'memberSort');
-  // A standalone server has no Columns menu to undo a choice.
-  const [chosenColumns, setColumns] = useColumns(VISIBLE_COLUMNS, standalone ? null : 'memberColumns');
+  const [arrangement, setArrangement] = useParam(ARRANGEMENT);
+  const [sort, setSort] = useSort(SORT, 'memberSort');
+  const [chosenColumns, setColumns] = useColumns(VISIBLE_COLUMNS, 'memberColumns');
   const empty = emptyColumns(snapshot);
   const ruler = useRef<HTMLDivElement>(null);
   const widthRem = useWidthRem(ruler, USUAL_WIDTH_REM);
-  const wanted = (chosenColumns ?? DEFAULT_COLUMNS.filter((column) => !empty.includes(column))).filter(
-    (column) => !standalone || !CLUSTER_COLUMNS.has(column),
-  );
+  const wanted = chosenColumns ?? DEFAULT_COLUMNS.filter((column) => !empty.includes(column));
   const addsUrl = chosenColumns === null && hasRoomForUrl(snapshot, wanted, widthRem);
   const columns: readonly Column[] = addsUrl ? [...wanted, 'url'] : wanted;
-  const arrangement = standalone ? 'table' : chosenArrangement;
   const isHeld = usePanelInUse(ruler);
   const { members, isSearching } = useShownMembers(snapshot, sort, nowMs, isHeld);
   const all = snapshot.members.length;
@@ -136,12 +125,12 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   );
   return (
     <Panel
-      title={standalone ? 'Server' : 'Members'}
-      count={standalone ? 'standalone' : count}
+      title="Members"
+      count={count}
       tools={
         <>
-          <DetailsLink className={standalone ? '' : besideFilter(filter.text !== '')} />
-          {!standalone && tools}
+          <DetailsLink className={besideFilter(filter.text !== '')} />
+          {tools}
           <Versions snapshot={snapshot} />
         </>
       }
@@ -173,10 +162,10 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           />
         </Suspense>
       )}
-      {/* A standalone server has no Columns menu to explain its hidden columns. */}
       <MissingNotes
+        className="border-t border-line py-2"
         snapshot={snapshot}
-        topics={topicsOf(arrangement, standalone ? (chosenColumns ?? DEFAULT_COLUMNS) : columns)}
+        topics={topicsOf(arrangement, columns)}
         nowMs={nowMs}
       />
     </Panel>
@@ -217,16 +206,6 @@ function Versions({ snapshot }: { snapshot: ClusterSnapshot }) {
   );
 }
 
-/** Columns whose values come from the member list, which a standalone server does not have. */
-const CLUSTER_COLUMNS: ReadonlySet<Column> = new Set([
-  'database',
-  'roles',
-  'failure-domain',
-  'groups',
-  'description',
-  'message',
-]);
-
 const ARRANGEMENT_LABELS = { table: 'Table', domains: 'Failure domains', groups: 'Groups' } as const;
 
 /** Returns the data sources that the current view needs. */
@@ -234,32 +213,4 @@ function topicsOf(arrangement: Arrangement, columns: readonly Column[]): PollTop
   if (arrangement === 'domains') return [];
   if (arrangement === 'groups') return ['groups'];
   return [...new Set(columns.flatMap((column) => COLUMN_SOURCES[column]?.topic ?? []))];
-}
-
-type MissingNotesProps = { snapshot: ClusterSnapshot; topics: readonly PollTopic[]; nowMs: number };
-
-/** Explains why some data is unavailable. Sources that are still loading get no note. */
-function MissingNotes({ snapshot, topics, nowMs }: MissingNotesProps) {
-  const { cluster, rings: slowPolls } = snapshot;
-  const missing = topics
-    .map((topic) => ({ topic, part: pollOf(snapshot, topic) }))
-    .filter(({ part }) => part.status !== 'pending' && (part.status !== 'ok' || part.failure !== null))
-    .filter(({ topic, part }) => !isInAccessNotice(topic, part) && !explainingOutage(part, snapshot))
-    // Skip the note if only some members failed and the others have fresh metrics.
-    .filter(
-      ({ topic, part }) =>
-        topic === 'groups' ||
-        part.status === 'ok' ||
-        !isReadingFresh(part.observedAtMs, slowPolls[topic], nowMs),
-    );
-  if (missing.length === 0) return null;
-  return (
-    <div className="panel-notes shrink-0 border-t border-line px-5 py-2">
-      <Suspense fallback={<p>&nbsp;</p>}>
-        {missing.map(({ topic, part }) => (
-          <PollStatusNote key={topic} topic={topic} part={part} cluster={cluster} nowMs={nowMs} />
-        ))}
-      </Suspense>
-    </div>
-  );
 }

@@ -1,4 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { isStandalone } from '~domain/members/standalone.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { recentIncidentsQuery } from '#web/core/api/overview.ts';
 import { UptimeSummary } from '#web/core/components/UptimeSummary.tsx';
@@ -48,7 +49,8 @@ export function RecentIncidents({ snapshot, nowMs }: { snapshot: ClusterSnapshot
         {isError && <p className="text-soft">The incidents could not be loaded.</p>}
         {!isError && incidents?.length === 0 && <p className="text-soft">No resolved incidents.</p>}
         <p className="text-soft empty:hidden">
-          <UptimeSummary snapshot={snapshot} />
+          {/* A standalone server has no database to lose. Its outages and evidence show its uptime. */}
+          {!isStandalone(snapshot) && <UptimeSummary snapshot={snapshot} />}
         </p>
       </div>
     </Panel>

@@ -8,11 +8,9 @@ import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { maintenanceOperations } from './maintenance-history.ts';
 import type { Offer, OfferContext } from './offer.ts';
 
-/** Disables actions on members and groups if the server is standalone. */
+/** Actions on members and groups can never apply to a standalone server, so it is not offered them. */
 export const requiringCluster = (offers: Offer[], { snapshot }: OfferContext): Offer[] =>
-  isStandalone(snapshot)
-    ? offers.map((offer) => ({ ...offer, disabledReason: 'The server is not clustered.' }))
-    : offers;
+  isStandalone(snapshot) ? [] : offers;
 
 export const whyClusterReadOnly = ({ verdict }: OfferContext): string | null =>
   verdict.quorum.state === 'lost' ? 'The cluster has lost quorum and accepts no changes.' : null;

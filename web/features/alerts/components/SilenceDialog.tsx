@@ -4,6 +4,7 @@ import { HOUR_MS } from '~domain/time.ts';
 import { addSilence } from '#web/core/api/alerts.ts';
 import { useNow, useReadClock } from '#web/core/api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '#web/core/api/queries.ts';
+import { useIsStandalone } from '#web/core/components/useIsStandalone.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { formatDateTimeValue } from '#web/lib/time/date-time-value.ts';
 import { DateTimeField } from '#web/ui/DateTimeField.tsx';
@@ -35,6 +36,7 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
     end: inOneHour,
     why: '',
   });
+  const isStandalone = useIsStandalone(form.cluster);
   const [submitted, setSubmitted] = useState<{ form: SilenceForm; atMs: number } | null>(null);
   const change = (fields: Partial<SilenceForm>): void => setForm({ ...form, ...fields });
   const result = readSilenceForm(form, scope.instance, zone, nowMs);
@@ -73,7 +75,7 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
             )}
           </Field>
         )}
-        {scope.member === undefined && scope.instance === undefined && (
+        {scope.member === undefined && scope.instance === undefined && !isStandalone && (
           <MemberField
             form={form}
             suggested={scope.members ?? []}

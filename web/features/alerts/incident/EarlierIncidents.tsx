@@ -8,6 +8,7 @@ import type { Incident } from '~wire/incident.ts';
 import type { EarlierIncidents as EarlierResponse } from '~wire/lead-up.ts';
 import { get } from '#web/core/api/client.ts';
 import { INCIDENTS_KEY } from '#web/core/api/queries.ts';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { withBasePath } from '#web/core/url/base-path.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
@@ -33,6 +34,7 @@ const earlierQuery = (incident: Incident) =>
 /** Renders nothing without earlier incidents. A failure is shown, because it would otherwise read as none. */
 export function EarlierIncidents({ incident }: { incident: Incident }) {
   const [paths, zone] = [usePaths(), useZone()];
+  const terms = useTerms('live');
   const { data, errorUpdateCount } = useQuery(earlierQuery(incident));
   if (data === undefined && errorUpdateCount > 0)
     return (
@@ -42,7 +44,7 @@ export function EarlierIncidents({ incident }: { incident: Incident }) {
     );
   if (data === undefined || data.items.length === 0) return null;
   const { subjects, items } = data;
-  const { search, label } = fullListOf(subjects);
+  const { search, label } = fullListOf(subjects, terms);
   const all = (
     <TextLink
       to={paths.incidents({ q: search, cluster: incident.cluster })}

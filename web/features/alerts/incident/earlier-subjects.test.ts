@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { termsOf } from '~domain/members/terms.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import { fullListOf } from './earlier-subjects.ts';
 
@@ -9,5 +10,5 @@ it.each<[string, ProblemSubject[], string | null, string]>([
   ['two members', [member('h2'), member('h3')], null, 'this cluster'],
   ['a pool', [{ kind: 'pool', name: 'local', member: 'h2' }], null, 'this cluster'],
 ])('labels the link for %s with the list that it opens', (_, subjects, search, scope) => {
-  expect(fullListOf(subjects)).toEqual({ search, label: expect.stringContaining(scope) });
+  expect(fullListOf(subjects, termsOf(false))).toEqual({ search, label: expect.stringContaining(scope) });
 });

@@ -48,8 +48,8 @@ export function IncidentFilters({ filter, clusters, onChange }: IncidentFiltersP
       className="flex flex-wrap items-center gap-x-3 gap-y-2 border-b border-line px-5 py-2.5"
     >
       <TextFilter
-        label="Member or instance"
-        placeholder="Member or instance"
+        label="Host or instance"
+        placeholder="Host or instance"
         text={filter.q ?? ''}
         onChange={(text) => change({ q: text || null })}
       />

@@ -5,6 +5,7 @@ import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
 import { clusterQuery } from '#web/core/api/queries.ts';
 import { useDashboard } from '#web/core/components/useDashboard.ts';
 import { usePaths } from '#web/core/url/paths.ts';
+import { NeedsCluster } from '#web/features/resilience/NeedsCluster.tsx';
 import { Pending } from '#web/features/resilience/Pending.tsx';
 import { ResilienceFrame } from '#web/features/resilience/ResilienceFrame.tsx';
 import { useSelectedMembers } from '#web/features/resilience/useSelectedMembers.ts';
@@ -24,11 +25,22 @@ export const loadMaintenance = prefetchLoader(({ queryClient, cluster }) => [
   queryClient.prefetchInfiniteQuery(runPagesQuery(cluster)),
 ]);
 
-export const MaintenancePage = () => (
-  <ResilienceFrame namesCluster title="Maintenance">
-    <Maintenance />
-  </ResilienceFrame>
-);
+export function MaintenancePage() {
+  const { cluster = '' } = useParams();
+  const { snapshot } = useDashboard(cluster).view;
+  return (
+    <ResilienceFrame namesCluster title="Maintenance">
+      {isStandalone(snapshot) ? (
+        <NeedsCluster subject="Rolling maintenance">
+          It moves instances to other servers while one is updated, and there is no other server. Before
+          planned work, choose Silence on the overview to pause notifications.
+        </NeedsCluster>
+      ) : (
+        <Maintenance />
+      )}
+    </ResilienceFrame>
+  );
+}
 
 const HOW_IT_WORKS = <DocLink page="maintenance">How rolling maintenance works</DocLink>;
 
@@ -44,22 +56,19 @@ function Maintenance() {
   if (query.data === undefined) return <Pending query={query} subject="the maintenance runs" />;
   const { refusal, runs } = query.data;
   const active = snapshot.maintenanceRun;
-  const unavailable = isStandalone(snapshot) ? (
-    <EmptyState title="Rolling maintenance needs a cluster" action={HOW_IT_WORKS}>
-      This server is not clustered, so it cannot be evacuated.
-    </EmptyState>
-  ) : refusal !== null ? (
-    <EmptyState title="You cannot start a run" action={HOW_IT_WORKS}>
-      <Message text={refusal} />
-    </EmptyState>
-  ) : active !== undefined ? (
-    <EmptyState
-      title="A run is in progress"
-      action={<ButtonLink to={paths.maintenance(cluster, active.id)}>Open the run</ButtonLink>}
-    >
-      A cluster can have one run at a time. Finish or abort it before you start another.
-    </EmptyState>
-  ) : null;
+  const unavailable =
+    refusal !== null ? (
+      <EmptyState title="You cannot start a run" action={HOW_IT_WORKS}>
+        <Message text={refusal} />
+      </EmptyState>
+    ) : active !== undefined ? (
+      <EmptyState
+        title="A run is in progress"
+        action={<ButtonLink to={paths.maintenance(cluster, active.id)}>Open the run</ButtonLink>}
+      >
+        A cluster can have one run at a time. Finish or abort it before you start another.
+      </EmptyState>
+    ) : null;
   return (
     <>
       <div className="grid grid-cols-[minmax(0,1fr)] items-start gap-3 md:grid-cols-[19rem_minmax(0,1fr)]">

@@ -4,6 +4,7 @@ import { ShortLivedNote } from '#web/core/components/moment/ShortLivedNote.tsx';
 import { TimeField } from '#web/core/components/moment/TimeField.tsx';
 import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
 import { useDashboard } from '#web/core/components/useDashboard.ts';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { type At } from '#web/core/url/at.tsx';
 import { useZone } from '#web/core/url/display.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
@@ -24,6 +25,7 @@ type ComparisonSideProps = {
 
 /** One side of the comparison: its time, the quality of the data and the cluster status at that time. */
 export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps) {
+  const terms = useTerms(at);
   const zone = useZone();
   const presentMs = useNow('live');
   const { view, verdict, look, nowMs: atMs } = useDashboard(cluster, at);
@@ -36,7 +38,7 @@ export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps
       title={title}
       tools={
         <TextLink to={paths.cluster(cluster)} className="ml-auto text-sm">
-          View cluster {at === 'live' ? 'now' : 'at this time'}
+          View {terms.cluster} {at === 'live' ? 'now' : 'at this time'}
         </TextLink>
       }
     >
@@ -64,7 +66,7 @@ export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps
         {!hasData && (
           <p className="flex flex-wrap gap-x-3 text-soft">
             {firstMs === null ? (
-              'No data from this cluster yet.'
+              `No data from this ${terms.cluster} yet.`
             ) : (
               <>
                 <span>No data before {formatFull(firstMs, zone)}.</span>

@@ -1,4 +1,6 @@
 import { useMemo, useState } from 'react';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { termsOf } from '~domain/members/terms.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { Button } from '#web/ui/Button.tsx';
 import { LongText } from '#web/ui/LongText.tsx';
@@ -28,7 +30,11 @@ export function Differences(sides: ComparedSides) {
         sides={sides}
         title="Differences"
         groups={facts}
-        emptyMessage="No differences in the cluster or its members."
+        emptyMessage={
+          isStandalone(after.view.snapshot)
+            ? 'No differences in the server.'
+            : 'No differences in the cluster or its members.'
+        }
       />
       <GroupsPanel
         sides={sides}
@@ -79,11 +85,12 @@ function GroupRows({
   group: { member, differences },
   ...sides
 }: ComparedSides & { group: DifferenceGroup }) {
+  const { Cluster } = termsOf(isStandalone(sides.after.view.snapshot));
   const hasLeft = !sides.after.view.snapshot.members.some(({ server_name }) => server_name === member);
   const { paths } = hasLeft ? sides.before : sides.after;
   return (
     <ComparisonGroup
-      title={member === null ? 'Cluster' : <NameLink name={member} to={paths.member(cluster, member)} />}
+      title={member === null ? Cluster : <NameLink name={member} to={paths.member(cluster, member)} />}
     >
       {differences.map(({ path, label, before, after }) => (
         <ComparisonRow

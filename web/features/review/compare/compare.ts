@@ -5,6 +5,8 @@ import { changedCertificate } from '~domain/access/trust.ts';
 import { memberOfWarning } from '~domain/activity/warning.ts';
 import { isFresh } from '~domain/freshness.ts';
 import { readingsOf } from '~domain/members/readings.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { termsOf } from '~domain/members/terms.ts';
 import { share } from '~domain/resources/usage.ts';
 import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
@@ -63,7 +65,7 @@ function verdictFacts({ snapshot, moment = null }: SnapshotAtTime, zone: Zone): 
   return [
     {
       path: ['verdict'],
-      label: 'cluster status',
+      label: `${termsOf(isStandalone(snapshot)).cluster} status`,
       text: `${LEVEL_STYLES[level].label}: ${textInZone(sentence, moment?.atMs ?? snapshot.observedAtMs, zone)}`,
       data: [level, reasons.map(({ code, members }) => [code, members])],
     },
@@ -82,8 +84,8 @@ const PARTS = [
   ['groups', 'cluster group list'],
 ] as const;
 const SLOW_POLLS = [
-  ['state', 'member state'],
-  ['resources', 'member hardware'],
+  ['state', 'host state'],
+  ['resources', 'hardware'],
   ['pools', 'storage pools'],
   ['instances', 'instance list'],
   ['operations', 'operation list'],
@@ -124,6 +126,7 @@ function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
     measured(path, `Rollcall could read the ${subject}`, text);
   const formatExpiry = (atMs: number | null): string | null =>
     atMs === null ? null : formatFull(atMs, zone);
+  const terms = termsOf(isStandalone(snapshot));
   const presented = changedCertificate(snapshot)?.fingerprint ?? trust.pin;
   return [
     fact('cluster.name', 'name', cluster.name),
@@ -131,7 +134,11 @@ function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
     fact('cluster.serverVersion', 'server version', cluster.serverVersion),
     fact('cluster.clustered', 'clustered', yesNo(cluster.clustered)),
     fact('leadership', 'leader', leaderOf(snapshot)),
-    access('parts.members', 'member list', memberListLabel(snapshot)),
+    access(
+      'parts.members',
+      isStandalone(snapshot) ? 'server status' : 'member list',
+      memberListLabel(snapshot),
+    ),
     ...PARTS.map(([part, label]) => access(`parts.${part}`, label, ACCESS_LABELS[parts[part].status])),
     ...SLOW_POLLS.map(([poll, label]) =>
       access(`rings.${poll}`, label, ACCESS_LABELS[slowPolls[poll].status]),
@@ -144,7 +151,11 @@ function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
       trust.grant && describeGrant(trust.grant),
     ),
     fact('certificates.clientNotAfterMs', "Rollcall's certificate expires", formatExpiry(clientNotAfterMs)),
-    fact('certificates.serverNotAfterMs', 'cluster certificate expires', formatExpiry(serverNotAfterMs)),
+    fact(
+      'certificates.serverNotAfterMs',
+      `${terms.cluster} certificate expires`,
+      formatExpiry(serverNotAfterMs),
+    ),
   ];
 }
 

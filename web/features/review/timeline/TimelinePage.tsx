@@ -2,6 +2,8 @@ import { type QueryClient, queryOptions, useQuery } from '@tanstack/react-query'
 import { lazy, useMemo, useState } from 'react';
 import { type LoaderFunction, useParams } from 'react-router';
 import { statusSourceName } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { termsOf } from '~domain/members/terms.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { DAY_MS } from '~domain/time.ts';
 import { rangeIncidentsQuery } from '#web/core/api/incidents.ts';
@@ -139,6 +141,7 @@ export function TimelinePage() {
   const selection = useStableValue(view.selection);
   // Mark demo data in copied summaries too.
   const name = snapshot.cluster.name + (snapshot.cluster.demo ? ' (DEMO)' : '');
+  const standalone = isStandalone(snapshot);
   const product = statusSourceName(snapshot);
   const selectedMs = at === 'live' ? null : at;
   const reviewNowMs = Math.floor(nowMs / REVIEW_STEP_MS) * REVIEW_STEP_MS;
@@ -214,7 +217,8 @@ export function TimelinePage() {
           <p className="min-h-6 text-soft md:text-lg">
             {isLoading
               ? 'Loading the outages…'
-              : levelTimes && keepUnits(describeImpact(timeline.instanceTotals, levelTimes))}
+              : levelTimes &&
+                keepUnits(describeImpact(timeline.instanceTotals, levelTimes, termsOf(standalone)))}
           </p>
         </div>
         <PeriodTools view={view} bounds={bounds} extent={extent}>
@@ -228,7 +232,7 @@ export function TimelinePage() {
           />
         </PeriodTools>
       </header>
-      <Panel title="Members" count={count} tools={tools}>
+      <Panel title={standalone ? 'Server' : 'Members'} count={standalone ? '' : count} tools={tools}>
         {view.form === 'lanes' ? (
           <Lanes
             key={laneHeightPx(names.length)}
@@ -249,6 +253,7 @@ export function TimelinePage() {
             history={history}
             filter={filter}
             bounds={bounds}
+            isStandalone={standalone}
             live={view.period.kind === 'last'}
             nowMs={nowMs}
           />

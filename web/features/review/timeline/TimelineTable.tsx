@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { type Terms, termsOf } from '~domain/members/terms.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MemberLink } from '#web/core/components/MemberLink.tsx';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
@@ -23,6 +24,7 @@ type TimelineTableProps = {
   bounds: Bounds;
   /** Whether `bounds` follows the current time. */
   live: boolean;
+  isStandalone: boolean;
   nowMs: number;
 };
 
@@ -38,16 +40,18 @@ export function TimelineTable({
   filter,
   bounds,
   live,
+  isStandalone,
   nowMs,
 }: TimelineTableProps) {
   const step = (atMs: number, round: (steps: number) => number): number =>
     live ? round(atMs / LIVE_STEP_MS) * LIVE_STEP_MS : atMs;
   const [fromMs, toMs] = [step(bounds.fromMs, Math.floor), step(bounds.toMs, Math.ceil)];
+  const terms = termsOf(isStandalone);
   const names = timeline.rows.map(({ name }) => name).join('\n');
   const entries = useMemo(
-    () => entriesOf(timeline, { fromMs, toMs }, filter),
+    () => entriesOf(timeline, { fromMs, toMs }, filter, isStandalone),
     // oxlint-disable-next-line react/exhaustive-deps -- the timeline data is rebuilt every second, but the entries depend only on these values
-    [history, names, filter, fromMs, toMs],
+    [history, names, filter, fromMs, toMs, isStandalone],
   );
   return (
     <LongTable
@@ -55,7 +59,10 @@ export function TimelineTable({
       rows={entries}
       keyOf={keyOf}
       columns={COLUMNS}
-      columnDefs={useMemo(() => createColumns(cluster, timeline.endMs), [cluster, timeline.endMs])}
+      columnDefs={useMemo(
+        () => createColumns(cluster, timeline.endMs, terms),
+        [cluster, timeline.endMs, terms],
+      )}
       head="who"
       nowMs={nowMs}
       estimateHeightPx={guessPx}
@@ -76,6 +83,7 @@ function UnseenTime({ sinceMs, atMs }: { sinceMs: number; atMs: number }) {
 const createColumns = (
   cluster: string,
   endMs: number,
+  terms: Terms,
 ): Readonly<Record<(typeof COLUMNS)[number], TableColumn<TimelineEvent>>> => ({
   from: {
     label: 'Start',
@@ -84,12 +92,16 @@ const createColumns = (
     cell: ({ atMs }, nowMs) => <Timestamp atMs={atMs} nowMs={nowMs} />,
   },
   who: {
-    label: 'Member',
+    label: terms.Member,
     track: 'minmax(0,1fr)',
     narrow: 'max-md:order-2 max-md:col-span-3',
-    nameOf: ({ member }) => member ?? 'Cluster',
+    nameOf: ({ member }) => member ?? terms.Cluster,
     cell: ({ member }) =>
-      member === null ? <span className="font-normal text-soft">Cluster</span> : <MemberLink name={member} />,
+      member === null ? (
+        <span className="font-normal text-soft">{terms.Cluster}</span>
+      ) : (
+        <MemberLink name={member} />
+      ),
   },
   what: {
     label: 'Event',

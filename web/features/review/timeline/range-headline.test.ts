@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { termsOf } from '~domain/members/terms.ts';
 import { CLUSTER } from '~domain/problems/kind.ts';
 import { problemInterval } from '~domain/testing/problem-intervals.ts';
 import { statusHistoryOf } from '~domain/testing/status-history.ts';
@@ -6,6 +7,11 @@ import type { InstanceSpans, OmittedOutage } from '~wire/instance-history.ts';
 import { type InstanceTotals, instanceTotalsOf } from './instance-totals.ts';
 import type { SubjectLane } from './lanes/subject-lanes.ts';
 import { countIncidents, describeImpact, headlineTimesOf } from './range-headline.ts';
+
+const impactOf = (
+  totals: Parameters<typeof describeImpact>[0],
+  times: Parameters<typeof describeImpact>[1],
+): string => describeImpact(totals, times, termsOf(false));
 
 const BOUNDS = { fromMs: 100_000, toMs: 200_000 };
 
@@ -41,33 +47,29 @@ it('counts the incidents that overlap the range, and claims no total for a list 
 
 it('keeps the bounds of the longest downtime, and states a gap of a minute or more', () => {
   const lanes = [downFor(30_000, 30_000), downFor(2000, 47_000), downFor(0, 0)];
-  expect(describeImpact(totalsOf(lanes), timesOf(60_000))).toBe(
+  expect(impactOf(totalsOf(lanes), timesOf(60_000))).toBe(
     "2 instances were down, the longest for 30 s to 47 s in total. The cluster's status is unknown for 1 min.",
   );
-  expect(describeImpact(totalsOf([]), timesOf(59_000))).toBe('');
+  expect(impactOf(totalsOf([]), timesOf(59_000))).toBe('');
 });
 
 it('counts a lost instance as lost, and not as down', () => {
   const lanes = [{ ...downFor(41_000, 41_000), isLost: true }, downFor(30_000, 30_000)];
-  expect(describeImpact(totalsOf(lanes), timesOf(0))).toBe(
-    '1 instance was lost. 1 instance was down for 30 s.',
-  );
+  expect(impactOf(totalsOf(lanes), timesOf(0))).toBe('1 instance was lost. 1 instance was down for 30 s.');
 });
 
 it('gives the critical time as a lower bound if data is missing', () => {
-  expect(describeImpact(totalsOf([]), timesOf(0, 30_000))).toBe('The cluster was critical for 30 s.');
-  expect(describeImpact(totalsOf([]), timesOf(200, 30_000))).toBe(
-    'The cluster was critical for at least 30 s.',
-  );
-  expect(describeImpact(totalsOf([]), timesOf(0, 30_000, 120_000))).toBe(
+  expect(impactOf(totalsOf([]), timesOf(0, 30_000))).toBe('The cluster was critical for 30 s.');
+  expect(impactOf(totalsOf([]), timesOf(200, 30_000))).toBe('The cluster was critical for at least 30 s.');
+  expect(impactOf(totalsOf([]), timesOf(0, 30_000, 120_000))).toBe(
     'The cluster was critical for at least 30 s. There is no data for 2 min.',
   );
 });
 
 it('does not repeat the time without contact as unknown', () => {
   const cutOff = "Rollcall's host could not reach the cluster for 2 min.";
-  expect(describeImpact(totalsOf([]), { ...timesOf(125_000), cutOffMs: 120_000 })).toBe(cutOff);
-  expect(describeImpact(totalsOf([]), { ...timesOf(180_000), cutOffMs: 120_000 })).toBe(
+  expect(impactOf(totalsOf([]), { ...timesOf(125_000), cutOffMs: 120_000 })).toBe(cutOff);
+  expect(impactOf(totalsOf([]), { ...timesOf(180_000), cutOffMs: 120_000 })).toBe(
     `${cutOff} The cluster's status is unknown for 1 min.`,
   );
 });
@@ -82,7 +84,7 @@ it.each([
     levels: [{ fromMs: 0, level: 'ok' }],
     problems: [problemInterval(code, CLUSTER, 90_000, 148_000, { level: 'critical' })],
   });
-  expect(describeImpact(totalsOf([]), headlineTimesOf(history, BOUNDS))).toBe(sentence);
+  expect(impactOf(totalsOf([]), headlineTimesOf(history, BOUNDS))).toBe(sentence);
 });
 
 it.each<[OmittedOutage['kind'], number, string]>([
@@ -98,11 +100,17 @@ it.each<[OmittedOutage['kind'], number, string]>([
     name: `web-${index}`,
     outages,
   }));
-  expect(describeImpact(totalsOf(lanes, omitted), timesOf(0))).toBe(expected);
+  expect(impactOf(totalsOf(lanes, omitted), timesOf(0))).toBe(expected);
 });
 
 it('does not repeat a confirmed outage as unknown', () => {
-  expect(describeImpact(totalsOf([]), { ...timesOf(120_000), unreachableMs: 120_000 })).toBe(
+  expect(impactOf(totalsOf([]), { ...timesOf(120_000), unreachableMs: 120_000 })).toBe(
     'The cluster was unreachable for 2 min.',
   );
+});
+
+it('calls a standalone server a server', () => {
+  const times = { ...timesOf(300_000, 30_000), unreachableMs: 120_000, cutOffMs: 60_000 };
+  const text = describeImpact(totalsOf([]), times, termsOf(true));
+  expect(text.match(/server|cluster/g)).toEqual(['server', 'server', 'server', 'server']);
 });

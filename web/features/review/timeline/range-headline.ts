@@ -1,5 +1,6 @@
 /** Builds the timeline's headline from the incidents and downtime in its range. */
 
+import type { Terms } from '~domain/members/terms.ts';
 import {
   type LevelTimes,
   availability,
@@ -43,7 +44,11 @@ export function headlineTimesOf(history: StatusHistory, { fromMs, toMs }: Bounds
   };
 }
 
-export function describeImpact({ down, isLowerBound }: InstanceTotals, times: HeadlineTimes): string {
+export function describeImpact(
+  { down, isLowerBound }: InstanceTotals,
+  times: HeadlineTimes,
+  terms: Terms,
+): string {
   const lost = down.filter(({ isLost }) => isLost).length;
   const downtimes = down.flatMap(({ downtime, isLost }) => (!isLost && downtime) || []);
   const count = `${isLowerBound ? 'At least ' : ''}${formatCount(downtimes.length)}`;
@@ -59,10 +64,12 @@ export function describeImpact({ down, isLowerBound }: InstanceTotals, times: He
     lost > 0 && `${lost} ${lost === 1 ? 'instance was' : 'instances were'} lost.`,
     downtimes.length === 1 && `${count} instance was down for ${longest}.`,
     downtimes.length > 1 && `${count} instances were down, the longest for ${longest} in total.`,
-    describeCriticalTime(times),
-    describeUnreachableTime(times),
-    cutOffMs > 0 && `Rollcall's host could not reach the cluster for ${formatPreciseDuration(cutOffMs)}.`,
-    unknownMs >= MINUTE_MS && `The cluster's status is unknown for ${formatPreciseDuration(unknownMs)}.`,
+    describeCriticalTime(times, terms),
+    describeUnreachableTime(times, terms),
+    cutOffMs > 0 &&
+      `Rollcall's host could not reach the ${terms.cluster} for ${formatPreciseDuration(cutOffMs)}.`,
+    unknownMs >= MINUTE_MS &&
+      `The ${terms.cluster}'s status is unknown for ${formatPreciseDuration(unknownMs)}.`,
     unrecordedMs > MINUTE_MS && `There is no data for ${formatPreciseDuration(unrecordedMs)}.`,
   ]
     .filter(Boolean)

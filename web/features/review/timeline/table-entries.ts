@@ -15,7 +15,12 @@ import { type TimelineEvent, eventFromInterval, eventsWithin } from './events/ti
 import { matchesEvent, matchesText } from './filter.ts';
 import type { TimelineData } from './timeline-data.ts';
 
-export function entriesOf(timeline: TimelineData, bounds: Bounds, filter: TimelineFilter): TimelineEvent[] {
+export function entriesOf(
+  timeline: TimelineData,
+  bounds: Bounds,
+  filter: TimelineFilter,
+  isStandalone = false,
+): TimelineEvent[] {
   const { rows, levels, leaders, dataGaps, events } = timeline;
   const toEntries = <T>(
     kind: TimelineKind,
@@ -30,7 +35,8 @@ export function entriesOf(timeline: TimelineData, bounds: Bounds, filter: Timeli
       text: `status ${LEVEL_STYLES[level].label}`,
       shape: levelShape(level),
     })),
-    ...toEntries('leader', leaders, (member) => ({
+    // A standalone server never has a leader, so its leader is not unknown.
+    ...toEntries('leader', isStandalone ? [] : leaders, (member) => ({
       member,
       text: member === null ? 'leader unknown' : 'database leader',
     })),

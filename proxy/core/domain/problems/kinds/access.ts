@@ -19,6 +19,7 @@ import { formatDuration } from '#core/domain/text/duration.ts';
 import type { ProblemParams } from '#core/wire/problem-params.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { ReasonCode } from '#core/wire/verdict.ts';
+import { termsOf } from '../../members/terms.ts';
 import type { Described, Detected, Finding } from '../finding.ts';
 import { CLUSTER, type Predicate, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
 import { crashAdvice, crashParams, crashTitle, followsCrash } from '../own-crash.ts';
@@ -133,11 +134,11 @@ export const notTrusted: ProblemKind = {
   label: 'not trusted',
   name: () => "Rollcall's certificate",
   wording: { present: is('rejected'), past: was('rejected'), resolved: is('accepted again') },
-  sentence: (_group, { snapshot: { parts } }) =>
-    (parts.members.failure ?? parts.server.failure)?.kind === 'forbidden'
+  sentence: (_group, { snapshot }) =>
+    (snapshot.parts.members.failure ?? snapshot.parts.server.failure)?.kind === 'forbidden'
       ? "Rollcall's certificate is not allowed to read the member list."
-      : "The cluster does not trust Rollcall's certificate.",
-  nextStep: () => "Add Rollcall's certificate to the cluster's trust store again, or renew the enrollment.",
+      : `The ${termsOf(isStandalone(snapshot)).cluster} does not trust Rollcall's certificate.`,
+  nextStep: () => "Add Rollcall's certificate to the trust store again, or renew the enrollment.",
 };
 
 export const notClustered: ProblemKind = {

@@ -331,7 +331,7 @@ export const instanceStopped: ProblemKind = {
 };
 
 export const instanceNotRestarted: ProblemKind = {
-  ...instanceKind('not-restarted', 'stopped', ' after a member restart'),
+  ...instanceKind('not-restarted', 'stopped', ' after a host restart'),
   label: 'not restarted',
   nextStep: (problem) =>
     stepForCause(problem) ??

@@ -4,7 +4,8 @@ import { usageQuery } from '#web/core/api/instance-queries.ts';
 import { instancesQuery } from '#web/core/api/member-queries.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
 import { InstanceList } from '#web/core/components/instances/InstanceList.tsx';
-import { INSTANCE_COLUMNS } from '#web/core/url/instances.ts';
+import { useTerms } from '#web/core/components/useTerms.ts';
+import { HOST_COLUMNS } from '#web/core/url/instances.ts';
 import { useMember } from '../member-context.tsx';
 import { useMemberUsage } from '../member-usage.ts';
 
@@ -13,11 +14,10 @@ export const loadInstances = prefetchLoader(({ queryClient, cluster, member, at 
   queryClient.prefetchQuery(usageQuery(cluster, member, at)),
 ]);
 
-const COLUMNS = INSTANCE_COLUMNS.filter((column) => column !== 'member');
-
 export function InstancesTab() {
   const { cluster, member, at, view, briefing, nowMs } = useMember();
   const query = useQuery(instancesQuery(cluster, member.server_name, at));
+  const terms = useTerms();
   const usage = useMemberUsage();
   const hasUnknown = query.data?.value?.some(({ status }) => status === 'Unknown') === true;
   return (
@@ -28,13 +28,14 @@ export function InstancesTab() {
       snapshot={view.snapshot}
       briefing={briefing}
       nowMs={nowMs}
-      columns={COLUMNS}
-      emptyMessage="There are no instances on this member."
+      columns={HOST_COLUMNS}
+      emptyMessage={`There are no instances on this ${terms.member}.`}
       note={
         hasUnknown &&
         unreachableSinceMs(member) !== null && (
           <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
-            This member is unreachable, so the state of its instances is unknown. They may still be running.
+            This {terms.member} is unreachable, so the state of its instances is unknown. They may still be
+            running.
           </p>
         )
       }

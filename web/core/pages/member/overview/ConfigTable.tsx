@@ -10,7 +10,7 @@ export function ConfigTable({ config }: { config: Readonly<Record<string, string
   return (
     <Collapsible title="Configuration" count={counted(entries.length, 'key')}>
       {entries.length === 0 ? (
-        <p className="px-5 pb-3 text-soft">No keys are set on this member.</p>
+        <p className="px-5 pb-3 text-soft">No keys are set.</p>
       ) : (
         <table className="w-full table-fixed">
           <thead className="sr-only">

@@ -41,8 +41,15 @@ const EXPENDABLE: readonly Expendable[] = [
   { column: 'history', shortensNames: true },
 ];
 
+type InstancesPanelProps = {
+  count?: string;
+  trend?: ReactNode;
+  /** Shown below a list that has loaded. */
+  note?: ReactNode;
+};
+
 /** Lists the member's first instances: those in trouble and then the largest, unless a column is sorted. */
-export function InstancesPanel() {
+export function InstancesPanel({ count = '', trend, note }: InstancesPanelProps) {
   const { cluster, member, at, view, briefing, nowMs } = useMember();
   const { snapshot } = view;
   const name = member.server_name;
@@ -81,7 +88,7 @@ export function InstancesPanel() {
     </TextLink>
   );
   const tools = (
-    <p className="ml-auto flex gap-4">
+    <p className={`flex gap-4 ${trend ? 'max-sm:ml-auto' : 'ml-auto'}`}>
       {last !== null &&
         last.running > 0 &&
         linkAt(
@@ -94,7 +101,16 @@ export function InstancesPanel() {
     </p>
   );
   return (
-    <Panel title="Instances" tools={tools}>
+    <Panel
+      title="Instances"
+      count={count}
+      tools={
+        <>
+          {trend}
+          {tools}
+        </>
+      }
+    >
       <div ref={ruler} />
       {!instances && <MemberQueryNote query={query} part={snapshot.rings.instances} topic="instances" />}
       {instances?.length === 0 && <p className="px-5 py-2.5 text-soft">No visible instances.</p>}
@@ -117,6 +133,7 @@ export function InstancesPanel() {
           className="border-t border-line px-5 py-1.5 text-sm text-soft"
         />
       )}
+      {instances && note}
     </Panel>
   );
 }

@@ -8,17 +8,20 @@ import { serverQuery } from '#web/core/api/member-queries.ts';
 import { Fact, FactList, TextFact } from '#web/core/components/FactList.tsx';
 import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { CertificateFact } from '#web/core/pages/overview/details/CertificateFact.tsx';
 import { useZone } from '#web/core/url/display.tsx';
 import { describeVersions } from '#web/lib/status/member-version.ts';
 import { formatInstant } from '#web/lib/time/instant.ts';
 import { Panel } from '#web/ui/Panel.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useMember } from '../member-context.tsx';
+import { hasServerSummary } from '../server-summary.ts';
 import { Commands } from './Commands.tsx';
 import { ConfigTable } from './ConfigTable.tsx';
 
 export function MemberFacts() {
-  const { cluster, member, at, view, nowMs } = useMember();
+  const board = useMember();
+  const { cluster, member, at, view, nowMs } = board;
   const { snapshot } = view;
   const { ownHost } = snapshot.cluster;
   const server = useQuery(serverQuery(cluster, member.server_name, at)).data;
@@ -33,12 +36,13 @@ export function MemberFacts() {
         <TextFact label="URL" text={member.url} />
         {!isStandalone(snapshot) && <ReportedFacts />}
         {!isStandalone(snapshot) && <PlacementFacts />}
-        <TextFact label="Version" text={describeVersions(snapshot, [member])} />
+        {!hasServerSummary(board) && <TextFact label="Version" text={describeVersions(snapshot, [member])} />}
         <TextFact
           label="System"
           text={[...system, member.architecture].filter((part) => part.trim()).join(', ')}
         />
         <Fact label="Booted">{bootAtMs && <Timestamp atMs={bootAtMs} nowMs={nowMs} />}</Fact>
+        {isStandalone(snapshot) && <CertificateFact label="Certificate" snapshot={snapshot} nowMs={nowMs} />}
         {ownHost?.member === member.server_name && (
           <TextFact
             label="Rollcall"

@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react';
 import { Link, useLocation, useSearchParams } from 'react-router';
 import { probeStatusOf } from '~domain/members/member-status.ts';
 import { type Freshness, readingsOf } from '~domain/members/readings.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import { seriesQuery, sysinfoQuery } from '#web/core/api/member-queries.ts';
@@ -44,6 +45,11 @@ function useFigures(): Record<ChartKey, Figure | null> {
   const { isCurrent } = useFreshness('state', member.vitals.stateAtMs);
   // The card shows only the age of the memory, so an old swap must not stand beside a current memory.
   const swap = sysinfo && (isCurrent || !memory?.isCurrent) ? describeFullSwap(sysinfo) : null;
+  // A cluster has this figure on its overview.
+  const available =
+    memory &&
+    isStandalone(snapshot) &&
+    `${formatBytes(memory.value.totalBytes - memory.value.usedBytes)} available`;
   return {
     load:
       load &&
@@ -52,7 +58,7 @@ function useFigures(): Record<ChartKey, Figure | null> {
         : [formatLoad(load.value[0]), '', load]),
     memory: memory && [
       formatUsage(memory.value),
-      `of ${formatBytes(memory.value.totalBytes)}${swap === null ? '' : `, ${swap}`}`,
+      [`of ${formatBytes(memory.value.totalBytes)}`, available, swap].filter(Boolean).join(', '),
       memory,
     ],
     storage: pool && [

@@ -4,6 +4,7 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import { detailQuery, hardwareQuery, instancesQuery } from '#web/core/api/member-queries.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { memberApiPaths } from '#web/core/url/member-paths.ts';
 import { apiPaths } from '#web/core/url/paths.ts';
 import { CopyButton } from '#web/ui/CopyButton.tsx';
@@ -22,6 +23,7 @@ export const loadRaw = prefetchLoader(({ queryClient, cluster, member, at }) => 
 /** Shows the member's raw data and the API endpoints that return it. */
 export function RawTab() {
   const { cluster, member, at, nowMs, view } = useMember();
+  const terms = useTerms();
   const name = member.server_name;
   const detail = useQuery(detailQuery(cluster, name, at));
   const hardware = useQuery(hardwareQuery(cluster, name, at));
@@ -31,7 +33,7 @@ export function RawTab() {
       <Panel title="API endpoints">
         {at !== 'live' && (
           <p className="border-b border-line px-5 py-3 text-soft">
-            Raw cluster responses are not stored. This is the data that Rollcall had recorded as of{' '}
+            Raw {terms.cluster} responses are not stored. This is the data that Rollcall had recorded as of{' '}
             <Timestamp atMs={at} nowMs={nowMs} />.
           </p>
         )}
@@ -43,10 +45,12 @@ export function RawTab() {
             </>
           )}
           {at === 'live' && (
-            <Endpoint path={memberApiPaths.lxdResources(cluster, name)}>Hardware (cluster API)</Endpoint>
+            <Endpoint path={memberApiPaths.lxdResources(cluster, name)}>
+              Hardware ({terms.cluster} API)
+            </Endpoint>
           )}
           <Endpoint path={memberApiPaths.member(cluster, name, at)}>
-            {at === 'live' ? 'Member (Rollcall API)' : 'Member (Rollcall history)'}
+            {`${terms.Member} (Rollcall ${at === 'live' ? 'API' : 'history'})`}
           </Endpoint>
         </ul>
       </Panel>

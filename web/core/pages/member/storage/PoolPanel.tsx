@@ -1,4 +1,5 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import type { Terms } from '~domain/members/terms.ts';
 import { REPLICAS_NOTE, countsReplicas } from '~domain/resources/pools.ts';
 import { isNearlyFull, poolLimits } from '~domain/resources/thresholds.ts';
 import { currentUnavailable } from '~domain/resources/unavailable.ts';
@@ -13,6 +14,7 @@ import { Unknown } from '#web/core/components/FactList.tsx';
 import { UnsizedPoolsNote } from '#web/core/components/instances/UnsizedPoolsNote.tsx';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { formatBytes, formatCount, formatShare } from '#web/lib/text/units.ts';
 import { Panel } from '#web/ui/Panel.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -78,6 +80,7 @@ type PoolProps = { pool: MemberPool; total: PoolTotal | undefined; isStale: bool
 
 function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total, isStale }: PoolProps) {
   const { member, view, nowMs } = useMember();
+  const terms = useTerms();
   const shared = remote ?? total?.remote ?? null;
   const limits = poolLimits(view.snapshot, name);
   const unavailable = member.unavailable?.find((each) => each.kind === 'pool' && each.name === name);
@@ -102,7 +105,7 @@ function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total
             <UntrustedText text={pool.description} />
           </p>
         )}
-        <p className="text-sm text-faint">{describePoolScope(shared, total)}</p>
+        <p className="text-sm text-faint">{describePoolScope(shared, total, terms)}</p>
         {countsReplicas(view.snapshot, name) && <p className="text-sm text-soft">{REPLICAS_NOTE}</p>}
         {isUnread && (
           <p className="text-sm text-soft">
@@ -119,10 +122,10 @@ function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total
 }
 
 /** Describes whether the pool is shared or local and, if local, its cluster-wide usage. */
-function describePoolScope(shared: boolean | null, total: PoolTotal | undefined): string {
+function describePoolScope(shared: boolean | null, total: PoolTotal | undefined, terms: Terms): string {
   if (shared === null) return 'It is not known whether this pool is shared.';
   if (shared) return 'Shared remote storage. All members report the same usage.';
-  if (total === undefined || total.members < 2) return 'Local to this member.';
+  if (total === undefined || total.members < 2) return `Local to this ${terms.member}.`;
   const all = `${formatBytes(total.usedBytes)} of ${formatBytes(total.totalBytes)}`;
   return `Local to this member. ${all} used across ${total.members} members.`;
 }

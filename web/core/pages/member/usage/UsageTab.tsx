@@ -38,8 +38,7 @@ export function UsageTab() {
     return (
       <div className={PANEL}>
         <EmptyState title="No usage by instance in this time range">
-          {missing ||
-            'Rollcall reads the usage of running instances once a minute, and recorded none on this member.'}
+          {missing || 'Rollcall reads the usage of running instances once a minute, and recorded none here.'}
         </EmptyState>
       </div>
     );

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { productName } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
+import { termsOf } from '~domain/members/terms.ts';
 import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
 import { thresholdsQuery } from '#web/core/api/cluster-details.ts';
 import { Fact, FactList, TextFact } from '#web/core/components/FactList.tsx';
@@ -11,6 +12,7 @@ import { describeVersions } from '#web/lib/status/member-version.ts';
 import { formatFull } from '#web/lib/time/instant.ts';
 import { DocLink } from '#web/ui/DocLink.tsx';
 import { Modal } from '#web/ui/Modal.tsx';
+import { CertificateFact } from './CertificateFact.tsx';
 import {
   describeHealing,
   describeLeader,
@@ -25,16 +27,16 @@ type ClusterDetailsProps = { snapshot: ClusterSnapshot; nowMs: number; onClose()
 export function ClusterDetails({ snapshot, nowMs, onClose }: ClusterDetailsProps) {
   const at = useAt();
   const zone = useZone();
-  const { cluster, members, certificates } = snapshot;
+  const { cluster, members } = snapshot;
   const standalone = members.length === 0 ? cluster.clustered === false : isStandalone(snapshot);
-  const expiresAtMs = certificates.serverNotAfterMs;
+  const { Cluster } = termsOf(standalone);
   const reported = cluster.product && `${productName(cluster)} ${cluster.serverVersion ?? ''}`;
   return (
-    <Modal label="Cluster details" onClose={onClose}>
+    <Modal label={`${Cluster} details`} onClose={onClose}>
       <div
         data-modal="wide"
         role="group"
-        aria-label="Cluster facts"
+        aria-label={`${Cluster} facts`}
         tabIndex={0}
         className="overflow-y-auto wrap-anywhere -outline-offset-2"
       >
@@ -42,23 +44,17 @@ export function ClusterDetails({ snapshot, nowMs, onClose }: ClusterDetailsProps
           {/* The dialog covers the banner that names the selected time. */}
           {at !== 'live' && <TextFact label="As of" text={formatFull(at, zone)} />}
           <TextFact label="Version" text={describeVersions(snapshot, members) ?? reported} />
-          <TextFact
-            label="Clustering"
-            text={cluster.clustered === null ? null : standalone ? 'Not enabled' : 'Enabled'}
-          />
+          {standalone ? (
+            <TextFact label="Type" text="Standalone server" />
+          ) : (
+            <TextFact label="Clustering" text={cluster.clustered === null ? null : 'Enabled'} />
+          )}
           {!standalone && <TextFact label="Reported by" text={describeResponder(snapshot, nowMs)} />}
           {!standalone && <TextFact label="Leader" text={describeLeader(snapshot, nowMs)} />}
-          <TextFact
-            label="Cluster certificate"
-            text={
-              expiresAtMs === null
-                ? null
-                : `${expiresAtMs > nowMs ? 'Expires' : 'Expired'} ${formatFull(expiresAtMs, zone)}`
-            }
-          />
+          <CertificateFact label={`${Cluster} certificate`} snapshot={snapshot} nowMs={nowMs} />
           {!standalone && <ThresholdFacts cluster={cluster} />}
         </FactList>
-        <MemberConfig cluster={cluster} isStandalone={standalone} nowMs={nowMs} />
+        {!standalone && <MemberConfig cluster={cluster} nowMs={nowMs} />}
       </div>
     </Modal>
   );

@@ -23,17 +23,15 @@ const COLUMNS = [
   { head: 'Description', width: 'w-80' },
 ];
 
-type MemberConfigProps = { cluster: ClusterIdentity; isStandalone: boolean; nowMs: number };
+type MemberConfigProps = { cluster: ClusterIdentity; nowMs: number };
 
 /** Lists the cluster's `member_config`, which is requested only while this section is shown. */
-export function MemberConfig({ cluster, isStandalone, nowMs }: MemberConfigProps) {
+export function MemberConfig({ cluster, nowMs }: MemberConfigProps) {
   const isPast = useAt() !== 'live';
   return (
     <section aria-label={TITLE} className="flex flex-col gap-2 border-t border-line py-3">
       <h3 className="px-5 font-semibold">{TITLE}</h3>
-      {isStandalone ? (
-        <StandaloneNote />
-      ) : isPast ? (
+      {isPast ? (
         <Note>Rollcall does not store this list. Go back to live to see the current one.</Note>
       ) : (
         <>
@@ -54,8 +52,6 @@ export function MemberConfig({ cluster, isStandalone, nowMs }: MemberConfigProps
 }
 
 const Note = ({ children }: { children: ReactNode }) => <p className="px-5 text-soft">{children}</p>;
-
-const StandaloneNote = () => <Note>No member can join a standalone server until clustering is enabled.</Note>;
 
 function CurrentKeys({ cluster, nowMs }: { cluster: string; nowMs: number }) {
   const { data, error, isFetching, refetch } = useQuery(memberConfigQuery(cluster));
@@ -82,7 +78,7 @@ function CurrentKeys({ cluster, nowMs }: { cluster: string; nowMs: number }) {
       </Note>
     );
   const { enabled, server_name, member_config: keys, observedAtMs } = data;
-  if (!enabled) return <StandaloneNote />;
+  if (!enabled) return <Note>No member can join a standalone server until clustering is enabled.</Note>;
   return (
     <>
       <Note>

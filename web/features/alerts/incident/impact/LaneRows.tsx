@@ -35,7 +35,7 @@ function pathOf(
 }
 
 function labelOf({ kind, name, project = 'default' }: ProblemSubject): string {
-  if (name === null) return 'Cluster';
+  if (name === null) return 'Overall';
   return `${qualifiedName({ project, name })}${kind === 'pool' || kind === 'network' ? ` (${kind})` : ''}`;
 }
 

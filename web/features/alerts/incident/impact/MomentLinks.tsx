@@ -1,5 +1,6 @@
 import type { Incident } from '~wire/incident.ts';
 import type { IncidentMoments } from '~wire/review.ts';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
@@ -14,6 +15,7 @@ type MomentLinksProps = { incident: Incident; moments: IncidentMoments | undefin
 /** Links to what the cluster looked like. An open incident has the present in place of an afterward. */
 export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
   const paths = usePaths();
+  const terms = useTerms('live');
   const { cluster } = incident;
   const { beforeAtMs = null, duringAtMs = null, afterAtMs = null } = moments ?? {};
   const isOpen = incident.endedAtMs === null;
@@ -41,7 +43,7 @@ export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
   const first = [...members].slice(0, MAX_FIRST_MEMBERS).join('/');
   return (
     <nav
-      aria-label="The cluster at the time"
+      aria-label={`The ${terms.cluster} at the time`}
       className="flex flex-wrap gap-x-4 leading-7 *:flex *:gap-x-4 md:ml-auto print:hidden"
     >
       <div>

@@ -73,7 +73,7 @@ export const linesWithInstance = (lines: readonly PlotLine[]): readonly PlotLine
         .slice(0, 1);
 
 export function nameOf({ kind, name, project = 'default', member }: ProblemSubject): string {
-  if (name === null) return 'Cluster';
+  if (name === null) return 'Overall';
   const isLocal = (kind === 'pool' || kind === 'network') && member !== null;
   return `${qualifiedName({ project, name })}${isLocal ? ` on ${member}` : ''}`;
 }

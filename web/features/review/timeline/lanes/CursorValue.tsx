@@ -3,6 +3,7 @@ import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { intervalAt } from '#web/core/components/lanes/member-lanes.ts';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import { type Zone, formatClock, formatDay, formatInstant } from '#web/lib/time/instant.ts';
@@ -93,6 +94,7 @@ const EMPTY_LABELS = {
 
 function Row({ row, atMs, near, timeline }: RowProps) {
   const { nowMs, headRows, lanes, levels, leaders } = timeline;
+  const { Cluster } = useTerms('live');
   const head = headRows[row];
   if (head !== undefined && head !== 'verdict') {
     const placeholder =
@@ -110,7 +112,7 @@ function Row({ row, atMs, near, timeline }: RowProps) {
   const isLeader = lane?.subject.kind === 'member' && intervalAt(leaders, atMs)?.value === lane.name;
   return (
     <>
-      <UntrustedText text={lane?.name ?? 'Cluster status'} className="one-line max-w-80 font-medium" />
+      <UntrustedText text={lane?.name ?? `${Cluster} status`} className="one-line max-w-80 font-medium" />
       {lane?.evidence !== undefined && <span className="text-soft">{lane.evidence}</span>}
       <EntryList entries={state} placeholder="No data for this time." nowMs={nowMs} />
       {isLeader && <span>database leader</span>}

@@ -1,4 +1,5 @@
 import { type ReactNode, memo } from 'react';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { zoneName } from '#web/lib/time/instant.ts';
 import type { Tick } from '#web/lib/time/time-ticks.ts';
@@ -11,9 +12,8 @@ import { AXIS_PX, DOWNTIME_PX, HEAD_ROW_PX, type HeadRow, headHeightPx } from '.
 import { IncidentRow } from './IncidentRow.tsx';
 import { VerdictRow } from './VerdictRow.tsx';
 
-const ROW_LABELS: Readonly<Record<HeadRow, string>> = {
+const ROW_LABELS: Readonly<Record<Exclude<HeadRow, 'verdict'>, string>> = {
   incidents: 'Incidents',
-  verdict: 'Cluster status',
   events: 'Events',
   warnings: 'Warnings',
   notes: 'Notes',
@@ -34,6 +34,7 @@ type HeadRowsProps = {
 export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
   const { drawn, moving, timeline, ticks, stepMs, labelPx, activeRow, notes } = props;
   const line = { bounds: drawn.bounds, widthPx: drawn.widthPx };
+  const { Cluster } = useTerms('live');
   const zone = useZone();
   const contentOf = (row: HeadRow): ReactNode => {
     if (row === 'verdict') return <VerdictRow {...line} levels={timeline.levels} gaps={timeline.gaps} />;
@@ -62,7 +63,7 @@ export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
           className={`flex ${activeRow === index ? 'bg-hover' : ''}`}
         >
           <span style={{ width: labelPx }} className="flex shrink-0 items-center pl-5 text-soft max-sm:pl-3">
-            {ROW_LABELS[row]}
+            {row === 'verdict' ? `${Cluster} status` : ROW_LABELS[row]}
           </span>
         </div>
       ))}

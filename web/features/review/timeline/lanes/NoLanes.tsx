@@ -1,9 +1,11 @@
+import { useTerms } from '#web/core/components/useTerms.ts';
 import type { TimelineView } from '#web/features/review/url/period.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { EmptyState } from '#web/ui/EmptyState.tsx';
 
 /** Explains why no member is shown. `hasData` is true if the range has members that a filter hides. */
 export function NoLanes({ view, hasData }: { view: TimelineView; hasData: boolean }) {
+  const { member } = useTerms('live');
   if (!hasData) {
     return (
       <EmptyState
@@ -17,15 +19,15 @@ export function NoLanes({ view, hasData }: { view: TimelineView; hasData: boolea
   if (view.lanes === 'changed') {
     return (
       <EmptyState
-        title="No problems recorded for these members in this time range."
-        action={<Button onClick={() => view.setLanes('all')}>Include healthy members</Button>}
+        title="No problems recorded in this time range."
+        action={<Button onClick={() => view.setLanes('all')}>Include healthy {member}s</Button>}
       />
     );
   }
   const clear = (): void => view.setFilter((current) => ({ ...current, member: '' }));
   return (
     <EmptyState
-      title="No member matches the filter."
+      title={`No ${member} matches the filter.`}
       action={<Button onClick={clear}>Clear filter</Button>}
     />
   );

@@ -10,6 +10,7 @@ import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { useParam } from '#web/core/url/param.ts';
 import { AVAILABILITY_FORM, AVAILABILITY_FORMS, AVAILABILITY_SORT } from '#web/features/review/url/review.ts';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
@@ -73,14 +74,15 @@ export function AvailabilityPanel({ cluster, statusHistory, range, product, nowM
 
 /** Shows the availability of the whole cluster, computed from its recorded health levels. */
 function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
+  const { service } = useTerms('live');
   const { levels, unrecordedMs, availableShare } = stats;
   const allMs = Object.values(levels).reduce((sum, ms) => sum + ms, unrecordedMs);
   if (availableShare === null) return null;
   return (
     <p className="flex flex-wrap items-center gap-x-5 gap-y-1 border-b border-line px-5 py-2.5">
       <span>
-        The database was <strong className="font-semibold">available {formatAvailableShare(stats)}</strong> of{' '}
-        {describeMeasuredTime(stats)}
+        The {service} was <strong className="font-semibold">available {formatAvailableShare(stats)}</strong>{' '}
+        of {describeMeasuredTime(stats)}
       </span>
       {unrecordedMs > 0 && <span className="text-soft">no data for {formatShare(unrecordedMs / allMs)}</span>}
       {timesByLook(stats)

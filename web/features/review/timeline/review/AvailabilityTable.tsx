@@ -1,8 +1,10 @@
 import { type ReactNode, useMemo } from 'react';
+import type { Terms } from '~domain/members/terms.ts';
 import { type MemberAvailability, formatOnlineShare } from '~domain/summary/availability.ts';
 import { formatShare } from '~domain/text/share.ts';
 import { MemberLink } from '#web/core/components/MemberLink.tsx';
 import { TONES } from '#web/core/components/StatusShape.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { AVAILABILITY_COLUMNS, type AvailabilityColumn } from '#web/features/review/url/review.ts';
 import type { Sort } from '#web/lib/rows.ts';
 import { LongTable } from '#web/ui/LongTable.tsx';
@@ -24,13 +26,14 @@ type AvailabilityTableProps = {
 
 /** Shows probe results and reported status side by side. Time without data has its own column. */
 export function AvailabilityTable({ members, product, sort, onSort }: AvailabilityTableProps) {
+  const terms = useTerms('live');
   return (
     <LongTable
       label="Availability"
       rows={useMemo(() => availabilityRows(members, sort), [members, sort])}
       keyOf={nameOf}
       columns={AVAILABILITY_COLUMNS}
-      columnDefs={useMemo(() => createColumns(product), [product])}
+      columnDefs={useMemo(() => createColumns(product, terms), [product, terms])}
       head="name"
       sort={sort}
       onSort={onSort}
@@ -46,6 +49,7 @@ const guessPx = (_row: MemberAvailability, stacked: boolean): number => (stacked
 
 function createColumns(
   product: string,
+  terms: Terms,
 ): Readonly<Record<AvailabilityColumn, TableColumn<MemberAvailability>>> {
   /** On narrow screens, each cell includes its column label and empty cells are hidden. */
   const textColumn = (label: string, textOf: (row: MemberAvailability) => string) => ({
@@ -64,7 +68,7 @@ function createColumns(
   });
   return {
     name: {
-      label: 'Member',
+      label: terms.Member,
       track: 'minmax(8rem,1.4fr)',
       narrow: 'max-md:col-span-3',
       nameOf,

@@ -6,6 +6,7 @@ import { type Availability, availabilityByDay } from '~domain/summary/availabili
 import { rangeStatusHistoryQuery } from '#web/core/api/history-queries.ts';
 import { statusBands } from '#web/core/components/lanes/bands.ts';
 import { Track } from '#web/core/components/lanes/Track.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
 import { compareNatural } from '#web/lib/text/natural.ts';
@@ -45,6 +46,7 @@ type Row = { name: string | null; shapes: readonly (StatusShapeKind | null)[] };
 export function Calendar({ cluster, product, nowMs }: CalendarProps) {
   const paths = usePaths();
   const zone = useZone();
+  const { Cluster } = useTerms('live');
   const navigate = useNavigate();
   const scroller = useRef<HTMLDivElement>(null);
   const { ref, size } = useSize();
@@ -108,7 +110,7 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
         ref={scroller}
         role="application"
         aria-roledescription="calendar"
-        aria-label="Days: use the left and right arrows to move between days, up and down to move between members, and Enter to open a day"
+        aria-label="Days: use the left and right arrows to move between days, up and down to move between rows, and Enter to open a day"
         tabIndex={0}
         onKeyDown={(event) => {
           const isOwnEvent = event.target === event.currentTarget;
@@ -145,7 +147,7 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
                 className={`absolute inset-x-0 flex items-center ${position?.row === index ? 'bg-hover' : ''}`}
               >
                 <span style={{ width: labelPx }} className="one-line shrink-0 pr-3 pl-5 text-sm">
-                  {row.name === null ? 'Cluster' : <UntrustedText text={row.name} />}
+                  {row.name === null ? Cluster : <UntrustedText text={row.name} />}
                 </span>
                 <svg aria-hidden="true" width={widthPx} height={ROW_PX} className="shrink-0">
                   {position?.row === index && (
@@ -222,6 +224,7 @@ type DayDetailsProps = { day: Availability; name: string | null; product: string
 
 function DayDetails({ day, name, product, to }: DayDetailsProps) {
   const zone = useZone();
+  const { Cluster } = useTerms('live');
   const member = name === null ? undefined : day.members.find((each) => each.member === name);
   const label =
     name === null
@@ -232,7 +235,7 @@ function DayDetails({ day, name, product, to }: DayDetailsProps) {
   return (
     <>
       <span className="font-medium whitespace-nowrap">{formatCalendarDay(day.fromMs, zone)}</span>
-      <span className="one-line max-w-48">{name === null ? 'Cluster' : <UntrustedText text={name} />}</span>
+      <span className="one-line max-w-48">{name === null ? Cluster : <UntrustedText text={name} />}</span>
       <span className="text-soft">{label}</span>
       <TextLink to={to} className="ml-auto">
         Show this day

@@ -7,6 +7,7 @@ import { Leadership } from '#web/core/components/lanes/Leadership.tsx';
 import { levelShape, wasMember } from '#web/core/components/lanes/member-lanes.ts';
 import { Grid } from '#web/core/components/lanes/Overlays.tsx';
 import { PatternScope, TrackTextures } from '#web/core/components/lanes/Track.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import { compareNatural } from '#web/lib/text/natural.ts';
 import { shortenNames, textWidthRem } from '#web/lib/text/short-names.ts';
 import { type Bounds, endedAt, within } from '#web/lib/time/intervals.ts';
@@ -57,6 +58,7 @@ export function PrintLanes({ statusHistory, bounds }: { statusHistory: StatusHis
     ...within(gaps, bounds).map(() => 'unknown' as const),
   ]);
   const hasLeader = within(leaders, bounds).some(({ value }) => value !== null && names.includes(value));
+  const { Cluster } = useTerms('live');
   return (
     <PatternScope value="paper">
       <TrackTextures />
@@ -64,7 +66,7 @@ export function PrintLanes({ statusHistory, bounds }: { statusHistory: StatusHis
       <Row label="" widthPx={widthPx}>
         <Axis {...line} ticks={ticks} stepMs={stepMs} />
       </Row>
-      <Row label="Cluster status" widthPx={widthPx}>
+      <Row label={`${Cluster} status`} widthPx={widthPx}>
         <VerdictRow {...line} levels={levels} gaps={gaps} />
       </Row>
       <ShortNamesContext value={shortenNames(names, labelRem)}>

@@ -1,4 +1,7 @@
+import { useParams } from 'react-router';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { TextFilter } from '#web/core/components/TextFilter.tsx';
+import { useDashboard } from '#web/core/components/useDashboard.ts';
 import { LANE_CHOICES, type TimelineView } from '#web/features/review/url/period.ts';
 import {
   TIMELINE_KINDS,
@@ -26,11 +29,16 @@ const KIND_LABELS: Readonly<Record<TimelineKind, string>> = {
   alerts: 'Incidents',
 };
 
-const LANE_LABELS = { all: 'All members', changed: 'With problems' } as const;
+/** A standalone server has no such entries. */
+const CLUSTER_KINDS: ReadonlySet<TimelineKind> = new Set(['leader', 'members', 'roles']);
 
 export function FilterTools({ view }: { view: TimelineView }) {
   const { filter, setFilter: onChange } = view;
   const { kinds } = filter;
+  const { cluster = '' } = useParams();
+  const standalone = isStandalone(useDashboard(cluster, 'live').view.snapshot);
+  const offered = TIMELINE_KINDS.filter((kind) => !standalone || !CLUSTER_KINDS.has(kind));
+  const chosen = offered.filter((kind) => includesKind(filter, kind));
   return (
     <div
       role="group"
@@ -38,8 +46,8 @@ export function FilterTools({ view }: { view: TimelineView }) {
       className="timeline-option flex min-w-0 flex-wrap items-center gap-2 *:[label]:flex-none sm:*:[label:has([type=search])]:w-44 max-sm:order-1"
     >
       <TextFilter
-        label="Filter by member"
-        placeholder="Member"
+        label={standalone ? 'Filter by name' : 'Filter by member'}
+        placeholder={standalone ? 'Name' : 'Member'}
         text={filter.member}
         onChange={(member) => onChange((current) => ({ ...current, member }))}
       />
@@ -53,17 +61,17 @@ export function FilterTools({ view }: { view: TimelineView }) {
       <div className="timeline-rare">
         <Button look="tool" popoverTarget="timeline-kinds">
           <Icon name="columns" className="size-3.5" />
-          {kinds.length === 0 ? 'All types' : `${kinds.length} of ${TIMELINE_KINDS.length} types`}
+          {kinds.length === 0 ? 'All types' : `${chosen.length} of ${offered.length} types`}
         </Button>
         <Popover id="timeline-kinds" label="Event types">
-          {TIMELINE_KINDS.map((kind) => (
+          {offered.map((kind) => (
             <Checkbox
               key={kind}
               checked={includesKind(filter, kind)}
               onChange={() => onChange((current) => toggleKind(current, kind))}
               className="rounded-sm px-2.5 py-1 hover:bg-hover"
             >
-              {KIND_LABELS[kind]}
+              {kind === 'verdict' && standalone ? 'Server status' : KIND_LABELS[kind]}
             </Checkbox>
           ))}
           <div className="mt-1 border-t border-line pt-1">
@@ -74,9 +82,9 @@ export function FilterTools({ view }: { view: TimelineView }) {
         </Popover>
       </div>
       <Choice
-        label="Members to show"
+        label={standalone ? 'Lanes to show' : 'Members to show'}
         options={LANE_CHOICES}
-        labels={LANE_LABELS}
+        labels={{ all: standalone ? 'All' : 'All members', changed: 'With problems' }}
         selected={view.lanes}
         onSelect={view.setLanes}
         className="timeline-rare"
@@ -86,7 +94,7 @@ export function FilterTools({ view }: { view: TimelineView }) {
         onChange={({ target }) => view.setTicks(target.checked ? 'on' : 'off')}
         className="timeline-rare text-sm"
       >
-        Events and leader changes
+        {standalone ? 'Event marks' : 'Events and leader changes'}
       </Checkbox>
     </div>
   );

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { useTerms } from '#web/core/components/useTerms.ts';
 import type { At } from '#web/core/url/at.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
 import type { Selection, TimelineView } from '#web/features/review/url/period.ts';
@@ -16,6 +17,7 @@ type SelectionBarProps = { cluster: string; at: At; view: TimelineView; extent: 
  */
 export function SelectionBar({ cluster, at, view, extent }: SelectionBarProps) {
   const paths = usePaths();
+  const terms = useTerms();
   const { nowMs } = extent;
   if (at === 'live' && view.selection === null) return null;
   return (
@@ -26,7 +28,7 @@ export function SelectionBar({ cluster, at, view, extent }: SelectionBarProps) {
         <Line label="Selected time" className="max-sm:hidden">
           <Timestamp atMs={at} nowMs={nowMs} />
           <ButtonLink look="link" to={paths.cluster(cluster)}>
-            View cluster at this time
+            View {terms.cluster} at this time
           </ButtonLink>
           <ClearButton label="Clear selected time" onClick={() => view.setAt('live')} />
         </Line>
