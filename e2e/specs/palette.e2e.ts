@@ -53,7 +53,7 @@ test(
       await expect(pages).toContainText(['Overviewnode-2', 'Rawnode-2', 'Overviewprod', 'Help']);
       await expectAccessibleInBothThemes(page, 'the palette');
       await page.keyboard.press('ArrowDown');
-      await expect(highlighted(page)).toHaveText('Instancesnode-2');
+      await expect(highlighted(page)).toHaveText('Usagenode-2');
       await page.keyboard.press('ArrowUp');
       await page.keyboard.press('ArrowUp');
       await expect(highlighted(page)).toHaveText('Keyboard shortcutshelp');

@@ -17,7 +17,8 @@ async function wordsOf(page: Page): Promise<string> {
 test.use({ certificate: 'admin', plans: { prod: { members: 1, standalone: true } } });
 
 test('the overview is the page of the server', async ({ board, page }) => {
-  await board.open(HOME);
+  await page.goto(HOME);
+  await board.started();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('node-1 is online');
   for (const name of ['Trends', 'Instances', 'Recent incidents', 'Activity', 'Outages', 'Details'])
     await expect(panelOf(page, name)).toBeVisible();
@@ -27,7 +28,8 @@ test('the overview is the page of the server', async ({ board, page }) => {
 });
 
 test('the tabs keep their place and the focus', async ({ board, page }) => {
-  await board.open(HOME);
+  await page.goto(HOME);
+  await board.started();
   await expect(board.header).toContainText('live');
   await expect(page.getByRole('button', { name: 'Silence' })).toBeVisible();
   const before = await tabsOf(page).boundingBox();
@@ -81,14 +83,16 @@ test('the pages do not use the words of a cluster', { tag: '@slow' }, async ({ b
     }
   }
   await expectServerWords();
-  await board.open(HOME);
+  await page.goto(HOME);
+  await board.started();
   await sim.control.cutPower('node-1');
   await expect(board.verdict).toContainText('unreachable');
   await expectServerWords();
 });
 
 test('a server that forms a cluster gets its pages, and keeps its past', async ({ board, page, sim }) => {
-  await board.open(HOME);
+  await page.goto(HOME);
+  await board.started();
   await expect(tabsOf(page)).toBeVisible();
   await expect(board.header).toContainText('live');
   const before = new Date().toISOString();
