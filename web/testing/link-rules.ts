@@ -15,6 +15,7 @@ type Rules = Readonly<Record<string, RegExp>>;
 
 const TABLE: Rules = { q: NAMES, status: NAMES, sort: NAMES, columns: NAMES };
 const CHART_RANGE: Rules = { range: exactly('1h|24h|7d|30d') };
+const MEMBER_OVERVIEW: Rules = { ...CHART_RANGE, sort: NAMES, chart: exactly('load|memory|storage|latency') };
 const TIMELINE: Rules = {
   range: exactly('15m|1h|6h|24h|7d|30d|all'),
   from: TIME,
@@ -38,6 +39,8 @@ const QUERY_RULES: Readonly<Record<string, Rules>> = {
   '/': { group: NAMES },
   '/clusters/:cluster': {
     ...TABLE,
+    // The overview of a standalone server is that of its only member.
+    ...MEMBER_OVERVIEW,
     view: exactly('domains|groups'),
     details: exactly('cluster'),
     activity: exactly('changes|events'),
@@ -53,11 +56,7 @@ const QUERY_RULES: Readonly<Record<string, Rules>> = {
   },
   '/clusters/:cluster/instances/:project/:instance': CHART_RANGE,
   '/clusters/:cluster/maintenance': { members: NAMES },
-  '/clusters/:cluster/members/:member': {
-    ...CHART_RANGE,
-    sort: NAMES,
-    chart: exactly('load|memory|storage|latency'),
-  },
+  '/clusters/:cluster/members/:member': MEMBER_OVERVIEW,
   '/clusters/:cluster/members/:member/events': CHART_RANGE,
   '/clusters/:cluster/members/:member/hardware': CHART_RANGE,
   '/clusters/:cluster/members/:member/instances': { ...CHART_RANGE, ...TABLE },

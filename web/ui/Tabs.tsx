@@ -1,5 +1,5 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
-import { Link, useLocation, useNavigationType } from 'react-router';
+import { Link, NavigationType, useLocation, useNavigationType } from 'react-router';
 
 /** The sections of a page. Each has its own URL, so the tabs are links. They scroll if they do not fit. */
 export const Tabs = ({ label, children }: { label: string; children: ReactNode }) => (
@@ -18,7 +18,7 @@ type TabProps = { to: string; isCurrent: boolean; count?: string | undefined; ch
 
 export function Tab({ to, isCurrent, count, children }: TabProps) {
   const link = useRef<HTMLAnchorElement>(null);
-  const isPush = useNavigationType() === 'PUSH';
+  const isPush = useNavigationType() === NavigationType.Push;
   const wasChosen = useLocation().state === FROM_TAB && isPush;
   useLayoutEffect(() => {
     const tab = link.current;

@@ -25,7 +25,9 @@ const Unrecorded = lazy(async () => ({
 const ClusterDetails = lazy(async () => ({
   default: (await import('./details/ClusterDetails.tsx')).ClusterDetails,
 }));
-const ServerPage = lazy(async () => ({ default: (await import('../member/ServerPage.tsx')).ServerPage }));
+const ServerOverview = lazy(async () => ({
+  default: (await import('../member/ServerOverview.tsx')).ServerOverview,
+}));
 
 /** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
 export function OverviewPage() {
@@ -50,7 +52,7 @@ export function OverviewPage() {
         <ClusterOverview board={board} />
       ) : (
         <Suspense>
-          <ServerPage board={board} server={server} />
+          <ServerOverview board={board} server={server} />
         </Suspense>
       )}
       {showsDetails && (

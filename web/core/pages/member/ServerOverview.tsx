@@ -4,7 +4,7 @@ import { MemberLayout } from './MemberLayout.tsx';
 import { OverviewTab } from './overview/OverviewTab.tsx';
 
 /** The overview of a standalone server, which is the same page as at the URL of its only member. */
-export const ServerPage = ({ board, server }: { board: ClusterDashboard; server: Member }) => (
+export const ServerOverview = ({ board, server }: { board: ClusterDashboard; server: Member }) => (
   <MemberLayout board={board} member={server}>
     <OverviewTab />
   </MemberLayout>
