@@ -13,9 +13,9 @@ import { Installation } from './proxy/core/wire/installation.ts';
 const proxyAddress = process.env['ROLLCALL_DEV_PROXY'] ?? 'http://127.0.0.1:8484';
 const proxyPaths = ['/api', '/1.0', '/lxd', '/healthz', '/readyz', '/metrics'];
 
-/** Parts of the frame that a live page rarely shows, and that are useless without the proxy. */
+/** Parts that the live pages of a cluster rarely or never show, and that are useless without the proxy. */
 const ON_DEMAND =
-  /\/(?:HistoryBanner|NoHistory|ReloadBanner|ActionRuns|SilenceNote|MemberOutlook|ActionItems|ChangedCertificate|AccessNotice|NoMembersNotice|actions\/slots)\.tsx$/;
+  /\/(?:HistoryBanner|NoHistory|ReloadBanner|ActionRuns|SilenceNote|MemberOutlook|ActionItems|ChangedCertificate|AccessNotice|NoMembersNotice|ServerOverview|actions\/slots)\.tsx$/;
 
 export default defineConfig({
   plugins: [
