@@ -1,5 +1,7 @@
 import { lazy } from 'react';
 import { Outlet, useMatch, useParams } from 'react-router';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { termsOf } from '~domain/members/terms.ts';
 import type { Recording } from '~wire/history-point.ts';
 import { useFollow } from '#web/core/api/live-context.tsx';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
@@ -39,7 +41,7 @@ export function ClusterFrame() {
       className="cluster-frame flex w-full flex-1 flex-col gap-4 px-3 py-3 md:px-6 md:py-4"
     >
       <p role="status" className="sr-only">
-        {`Cluster ${identity.name}: ${LEVEL_STYLES[dashboard.look].label}`}
+        {`${termsOf(isStandalone(snapshot)).Cluster} ${identity.name}: ${LEVEL_STYLES[dashboard.look].label}`}
       </p>
       {live && !isUnreachable && <StaleBanner board={dashboard} hasBand={hasBand} />}
       {live && isUnreachable && !hasBand && <OutageBanner board={dashboard} />}

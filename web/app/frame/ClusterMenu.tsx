@@ -1,3 +1,4 @@
+import { termsOf } from '~domain/members/terms.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { useInstallation } from '#web/core/api/installation.ts';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
@@ -23,7 +24,7 @@ export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
   return (
     <div className="flex min-w-0">
       <Button look="ghost" popoverTarget="cluster-switcher" className="h-7 font-semibold">
-        <span className="sr-only">{isStandalone ? 'Server' : 'Cluster'}: </span>
+        <span className="sr-only">{termsOf(isStandalone).Cluster}: </span>
         <UntrustedText text={name} className="one-line" />
         <Icon name="chevron" className="text-faint" />
       </Button>

@@ -3,6 +3,7 @@ import { type DomainLossEffect, type VoterSpread, voterSpread } from '~domain/da
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
+import { DatabaseRolesHelp } from '#web/core/components/DatabaseRolesHelp.tsx';
 import { RowTools } from '#web/core/components/slots.tsx';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import type { Arrangement } from '#web/core/url/overview.ts';
@@ -65,6 +66,9 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
             );
           })}
         </ul>
+      </div>
+      <div className="flex min-h-7 shrink-0 items-center border-t border-line px-5 print:hidden">
+        <DatabaseRolesHelp />
       </div>
     </>
   );

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
+import { termsOf } from '~domain/members/terms.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { clustersQuery } from '#web/core/api/queries.ts';
@@ -44,7 +45,7 @@ export function WallDashboard({ cluster }: { cluster: string }) {
         className="absolute inset-0"
       >
         <p role="status" className="sr-only">
-          {`${isStandalone(view.snapshot) ? 'Server' : 'Cluster'} ${name}: ${label}`}
+          {`${termsOf(isStandalone(view.snapshot)).Cluster} ${name}: ${label}`}
         </p>
         <div className="wall-board flex h-full flex-col">
           <div className={`flex min-h-0 flex-1 gap-[inherit] ${portrait || !isBroken ? 'flex-col' : ''}`}>

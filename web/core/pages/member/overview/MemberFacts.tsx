@@ -5,6 +5,7 @@ import { describeFact, readingsOf } from '~domain/members/readings.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import { serverQuery } from '#web/core/api/member-queries.ts';
+import { DatabaseRolesHelp } from '#web/core/components/DatabaseRolesHelp.tsx';
 import { Fact, FactList, TextFact } from '#web/core/components/FactList.tsx';
 import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
@@ -52,6 +53,11 @@ export function MemberFacts() {
           />
         )}
       </FactList>
+      {!isStandalone(snapshot) && (
+        <div className="px-5 pb-2">
+          <DatabaseRolesHelp />
+        </div>
+      )}
       <ConfigTable config={member.config} />
       <Commands />
     </Panel>
