@@ -133,7 +133,7 @@ export const VIEWS: Readonly<Record<string, readonly View[]>> = {
       `${CLUSTER}/instances`,
       [click('Memory')],
       [click('Unknown')],
-      [enter('Text or', 'shop')],
+      [enter('Filter instances', 'shop')],
       [click('Columns')],
     ),
     at('healthy', `${CLUSTER}/instances?columns=name,project,type,created,profiles&sort=-name`),

@@ -8,7 +8,7 @@ import ROUTES from '../../e2e/browsers/routes.txt?raw';
 import { appRoutes } from '../app/routes.tsx';
 import { abridge } from '../testing/abridge.ts';
 import { destinationOf } from '../testing/link-rules.ts';
-import { VIEWS } from '../testing/transcribed-views.ts';
+import { STANDALONE_VIEWS, VIEWS } from '../testing/transcribed-views.ts';
 import { MOMENTS, type Reading, createTranscriber } from '../testing/transcriber.ts';
 
 const transcriber = createTranscriber();
@@ -34,6 +34,18 @@ test.each(MOMENTS)('the views of "%s" cover every route', (moment) => {
     ({ url }) => destinationOf(url.replace(':instance', 'project/name'), routes).route,
   );
   expect([...new Set(covered)].toSorted()).toEqual(ROUTES.trim().split('\n'));
+});
+
+test("a standalone server's pages do not use the words of a cluster", { timeout: 120_000 }, async () => {
+  const found: string[] = [];
+  for (const view of STANDALONE_VIEWS) {
+    const { sections } = await transcriber.read(view);
+    const lines = sections
+      .flatMap(({ lines: own }) => own)
+      .map((line) => line.replaceAll(/]\([^)]*\)/g, ']'));
+    found.push(...lines.filter((line) => /\b(?:member|voter|database|cluster)s?\b/i.test(line)));
+  }
+  expect(found).toEqual([]);
 });
 
 test('an open incident links to the present, while the menu keeps the viewed time', async () => {
