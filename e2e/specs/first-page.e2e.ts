@@ -74,10 +74,13 @@ test.describe('without JavaScript', () => {
       'node-2',
     ]);
     await page.goto('/wall');
-    const { title, names, cells, age } = siteWallOf(page);
+    const { title, age } = siteWallOf(page);
     await expect(title).toHaveText('All 5 servers are online');
-    await expect(names).toHaveText(['prod', 'lab']);
-    await expect(cells('prod')).toHaveCount(3);
+    await expect(page.getByRole('list', { name: /^Servers/ }).getByRole('listitem')).toHaveText(
+      ['prodnode-1', 'prodnode-2', 'prodnode-3', 'labnode-1', 'labnode-2'].map(
+        (start) => new RegExp(`^${start}`),
+      ),
+    );
     await expect(age).toContainText(AS_OF);
   });
 
