@@ -27,6 +27,23 @@ test('the overview is the page of the server', async ({ board, page }) => {
   await expectAccessibleInBothThemes(page, 'the server page');
 });
 
+test('the overview shows a pool that will soon be full', async ({ page }) => {
+  const finding = {
+    code: 'pool-filling',
+    members: [],
+    text: 'Pool local will be full.',
+    fix: 'Enlarge it.',
+    command: null,
+  };
+  // A forecast needs days of history.
+  await page.route('**/api/clusters/prod/resilience', async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, json: { ...(await response.json()), findings: [finding] } });
+  });
+  await page.goto(HOME);
+  await expect(page.getByRole('region', { name: /^Findings/ })).toContainText(finding.text);
+});
+
 test('the tabs keep their place and the focus', async ({ board, page }) => {
   await page.goto(HOME);
   await board.started();

@@ -41,4 +41,7 @@ export const SLOTS: Slots = {
   ),
   // An error would be repeated in every row.
   RowTools: onDemand(async () => (await import('../features/actions/RowActions.tsx')).RowActions, null),
+  ServerFindings: onDemand(
+    async () => (await import('../features/resilience/ServerFindings.tsx')).ServerFindings,
+  ),
 };

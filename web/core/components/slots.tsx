@@ -44,6 +44,7 @@ export type Slots = {
   HeaderTools: ComponentType<HeaderProps>;
   HeaderNote: ComponentType<{ cluster: string; member: string | null; instance?: InstanceRef }>;
   RowTools: ComponentType<RowProps>;
+  ServerFindings: ComponentType<{ cluster: string }>;
 };
 
 const Empty = () => null;
@@ -56,6 +57,7 @@ export const SlotsContext = createContext<Slots>({
   HeaderTools: Empty,
   HeaderNote: Empty,
   RowTools: Empty,
+  ServerFindings: Empty,
 });
 
 function slot<Name extends keyof Slots>(name: Name): (props: ComponentProps<Slots[Name]>) => ReactNode {
@@ -72,3 +74,4 @@ export const BandOutlook = slot('BandOutlook');
 export const HeaderTools = slot('HeaderTools');
 export const HeaderNote = slot('HeaderNote');
 export const RowTools = slot('RowTools');
+export const ServerFindings = slot('ServerFindings');

@@ -22,6 +22,7 @@ import { NeedsCluster } from './NeedsCluster.tsx';
 import { Pending } from './Pending.tsx';
 import { ResilienceFrame } from './ResilienceFrame.tsx';
 import { ScenariosPanel } from './ScenariosPanel.tsx';
+import { ServerFindings } from './ServerFindings.tsx';
 import { shapeOfScenario, worstFirst } from './severity.ts';
 
 export const loadFailures = prefetchLoader(({ queryClient, cluster, at }) => [
@@ -43,10 +44,7 @@ export function FailuresPage() {
             This page predicts which instances other servers can take over after a failure. If this server
             fails, all of its instances are down until it is back.
           </NeedsCluster>
-          {/* Some findings, such as a pool that is filling up, concern a single server too. */}
-          {query.data !== undefined && query.data.findings.length > 0 && (
-            <FindingsPanel findings={query.data.findings} />
-          )}
+          <ServerFindings cluster={snapshot.cluster.key} />
         </>
       ) : query.data === undefined ? (
         <Pending query={query} subject="the prediction" />

@@ -2,6 +2,7 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import { usageQuery } from '#web/core/api/instance-queries.ts';
 import { instancesQuery, serverQuery } from '#web/core/api/member-queries.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
+import { ServerFindings } from '#web/core/components/slots.tsx';
 import { MissingNotes } from '#web/core/pages/overview/MissingNotes.tsx';
 import { OverviewLists } from '#web/core/pages/overview/OverviewLists.tsx';
 import { useMember } from '../member-context.tsx';
@@ -38,6 +39,7 @@ export function OverviewTab() {
           className="text-sm text-soft"
         />
         <ServerInstances />
+        <ServerFindings cluster={board.cluster} />
         <OverviewLists board={board} />
         <div className="grid grid-cols-[minmax(0,1fr)] items-start gap-3 xl:grid-cols-[minmax(0,1fr)_22.5rem]">
           <MemberOutages {...history} />
