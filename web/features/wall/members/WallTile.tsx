@@ -4,9 +4,9 @@ import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
 import { formatShare } from '#web/lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { MoreInstances } from '../text/MoreInstances.tsx';
-import type { TileGrid } from './wall-grid.ts';
+import { type TileGrid, lineShareOf } from './wall-grid.ts';
 import type { MemberShape, WallMember } from './wall-members.ts';
-import { nameLines } from './wall-names.ts';
+import { longestNameEm, nameLines } from './wall-names.ts';
 
 type WallTileProps = { member: WallMember; shortName: string; form: TileGrid; style: CSSProperties };
 
@@ -50,7 +50,7 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
       )}
       <p className="flex items-center gap-[0.3em]">
         <StatusShape {...icon} className="size-[0.8em]" />
-        {form.isWrapped ? (
+        {form.isWrapped && longestNameEm([shortName]) > nameRoomEm * lineShareOf(form) ? (
           <span className="min-w-0 font-semibold">
             {nameLines(shortName).map((line, index) => (
               <FittingText key={index} texts={[line]} />
@@ -122,7 +122,8 @@ function Instances({ names, lines, maxColumns, fontSize }: InstancesProps) {
   const shown = names.slice(0, names.length > cells ? Math.max(0, cells - 1) : cells);
   return (
     <div
-      style={{ fontSize, gridTemplateRows: `repeat(${lines}, 1.4em)` }}
+      // The browser ignores `repeat(0, …)`, and would keep the previous rows.
+      style={{ fontSize, gridTemplateRows: lines === 0 ? 'none' : `repeat(${lines}, 1.4em)` }}
       className="grid shrink-0 grow auto-cols-fr grid-flow-col gap-x-[0.6em] leading-[1.4]"
     >
       {shown.map((name) => (

@@ -121,7 +121,7 @@ export const MAX_NAME_EM = 9;
 const EMPTY_CELL_PENALTY = 0.5;
 
 /** The share of a name's width that its longest line takes. Two lines are rarely equal. */
-const lineShareOf = ({ isWrapped }: TileForm): number => (isWrapped ? 0.6 : 1);
+export const lineShareOf = ({ isWrapped }: TileForm): number => (isWrapped ? 0.6 : 1);
 
 const widthFor = (form: TileForm, nameEm: number): number => nameEm * lineShareOf(form) + form.paddingEm;
 
