@@ -61,6 +61,26 @@ test('omits the figures if `show` does', async ({ page }) => {
 test.describe('without the proxy', () => {
   test.use({ failedRequestsExpected: true });
 
+  test(
+    "a restart does not lose a dead server's instances",
+    { tag: '@slow' },
+    async ({ page, rollcall, clusters }) => {
+      const { panel } = siteWallOf(page);
+      const nas = clusters.get('nas')?.control;
+      await nas?.createInstance({ name: 'samba', member: 'node-1', status: 'Running' });
+      await page.goto('/wall?shift=off');
+      await expect(tilesOf(page).last()).toContainText('samba');
+      await nas?.cutPower('node-1');
+      await expect(panel).toContainText('samba');
+      // A request for recent history waits for the pending writes.
+    await page.request.get('/api/clusters/nas/events');
+    await rollcall.kill();
+      await rollcall.start();
+      await page.reload();
+      await expect(panel).toContainText(/nas is unreachable.*samba/);
+    },
+  );
+
   test('the tiles show no old value as current', { tag: '@slow' }, async ({ page, rollcall }) => {
     const tiles = tilesOf(page);
     await page.goto('/wall?shift=off');
