@@ -113,8 +113,16 @@ test('the member page and the member table work by keyboard', { tag: '@slow' }, 
     await expect(page.getByRole('link', { name: 'Timeline' }).last()).toBeVisible();
     const stops = await tabThrough(page);
     const head = [/Previous member: node-1/, /Next member: node-3/, 'Silence', /Evidence/];
-    const tabs = [/Overview/, /Instances/, /Storage/, /Hardware/, /Events/, /Raw/];
-    const trends = ['Load', 'Memory', 'Fullest pool', 'Response time'].map((title) => `${title} chart`);
+    const tabs = [/Overview/, /Usage/, /Instances/, /Storage/, /Hardware/, /Events/, /Raw/];
+    const trends = [
+      'Load chart',
+      'Load by instance',
+      'Memory chart',
+      'Memory by instance',
+      'Fullest pool chart',
+      'Storage by instance',
+      'Response time chart',
+    ];
     const own = [...head, ...tabs, '1 h', '24 h', '7 d', '30 d', ...trends];
     const first = stops.findIndex((stop) => stop.includes('Previous member'));
     expectStops(stops.slice(first, first + own.length), own);
