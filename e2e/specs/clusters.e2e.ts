@@ -94,7 +94,7 @@ test.describe('with a standalone server', () => {
   test('the server has one row under its configured name', async ({ page }) => {
     await page.goto('/');
     const names = page.getByRole('table', { name: 'Servers' }).getByRole('rowheader');
-    await expect(names).toHaveText([/^nas LXD/, 'prod', 'node-1', 'node-2', 'node-3']);
+    await expect(names).toHaveText([/^nas\s+LXD/, 'prod', 'node-1', 'node-2', 'node-3']);
     await expect(names.first().getByRole('link')).toHaveAttribute('href', '/clusters/nas');
   });
 

@@ -17,9 +17,14 @@ type RecentIncidentListProps = {
   nowMs: number;
 };
 
+/** The title of a standalone server's outage already begins with its name. */
+const withName = (title: string, name: string | undefined): string =>
+  name === undefined || title.startsWith(`${name} `) ? title : `${name}: ${title}`;
+
 /** Lists resolved incidents with their day, or says why there are none. */
 export function RecentIncidentList({ items, isError, clusters, nowMs }: RecentIncidentListProps): ReactNode {
   const [paths, zone, at] = [usePaths(), useZone(), useAt()];
+  const nameOf = (cluster: string): string => clusters?.find(({ key }) => key === cluster)?.name ?? cluster;
   // In a past view, an incident that ended later was still open.
   const incidents = items?.filter(
     ({ endedAtMs }) => at === 'live' || (endedAtMs !== null && endedAtMs <= at),
@@ -37,13 +42,7 @@ export function RecentIncidentList({ items, isError, clusters, nowMs }: RecentIn
               {formatDay(startedAtMs, zone, nowMs) ?? 'Today'}
             </time>
             <TextLink to={paths.incident(id)} look="name" className="line-clamp-2 w-fit font-medium">
-              {clusters && (
-                <>
-                  <UntrustedText text={clusters.find(({ key }) => key === cluster)?.name ?? cluster} />
-                  {': '}
-                </>
-              )}
-              <UntrustedText text={pastTitle ?? title} />
+              <UntrustedText text={withName(pastTitle ?? title, clusters && nameOf(cluster))} />
             </TextLink>
           </li>
         ))}

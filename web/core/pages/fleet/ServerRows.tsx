@@ -100,7 +100,7 @@ function MemberRows({ cluster, columns, isInHeadline, isHeld }: ServerRowsProps)
           <ClusterStatus
             cluster={cluster}
             isInHeadline={isInHeadline}
-            showsLevel={isInHeadline || !row.unreachable}
+            showsLevel={isInHeadline || !(row.unreachable || cluster.level === 'unknown')}
             isCompact
           />
         </td>
@@ -130,9 +130,12 @@ function StandaloneName({ cluster, row }: { cluster: ClusterSummary; row: Member
       <span className="font-semibold">
         <RowLink to={usePaths().cluster(cluster.key)} name={cluster.name} />
       </span>{' '}
-      <span className="one-line block text-xs font-normal text-faint">
-        <ClusterVersion cluster={cluster} />
-        {row.hostsRollcall && ' · runs Rollcall'}
+      <span className="flex gap-x-2 text-xs font-normal whitespace-nowrap text-faint">
+        <RunningInstances cluster={cluster} />{' '}
+        <span className="one-line">
+          <ClusterVersion cluster={cluster} />
+          {row.hostsRollcall && ' · runs Rollcall'}
+        </span>
       </span>
     </>
   );

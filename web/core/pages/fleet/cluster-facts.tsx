@@ -32,7 +32,11 @@ export function RunningInstances({
   const running = usage?.running ?? null;
   const lastHad = problems.find(({ standing }) => standing.outage !== undefined)?.standing.instances ?? null;
   if (running === null)
-    return lastHad === null ? fallback : <span className="text-faint">last had {formatCount(lastHad)}</span>;
+    return lastHad === null ? (
+      fallback
+    ) : (
+      <span className="text-faint">last had {formatCount(lastHad)} running</span>
+    );
   return (
     <TextLink look="name" to={paths.instances(key)} className="whitespace-nowrap">
       {formatCount(running)} <span className="text-soft">running</span>

@@ -41,7 +41,7 @@ export function RunPage() {
           title="Run not found"
           action={<ButtonLink to={paths.maintenance(cluster)}>Show all runs</ButtonLink>}
         >
-          This cluster has no maintenance run with this ID.
+          There is no maintenance run with this ID.
         </EmptyState>
       ) : query.data === undefined ? (
         <Pending query={query} subject="the run" />
