@@ -12,6 +12,7 @@ export const GUIDE: readonly ManualEntry[] = [
   ['instances', 'Which instance problems are reported'],
   ['alerts', 'Get notified of failures'],
   ['incidents', 'Messages, planned downtime and silences'],
+  ['incident-review', 'From an alert to its cause and a report'],
   ['wall', 'An unattended status screen'],
   ['maintenance', 'Reboot members one at a time'],
   ['history', 'Backups, upgrades and retention'],
@@ -23,7 +24,6 @@ export const REFERENCE: readonly { title: string; pages: readonly ManualEntry[] 
     title: 'Monitoring',
     pages: [
       ['problems', 'What each status message means'],
-      ['incident-review', 'From the timeline to a report'],
       ['actions', 'Evacuate, restore and edit members'],
       ['resilience', 'What happens if a member fails'],
       ['ceph', 'Monitor the health of Ceph'],
