@@ -33,6 +33,7 @@ const TITLES = {
   store: 'History store',
   troubleshooting: 'Troubleshooting',
   tutorial: 'Tutorial',
+  usage: 'Resource usage',
   wall: 'Wall display',
 } as const;
 
