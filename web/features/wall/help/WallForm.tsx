@@ -68,7 +68,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
       <Field
         label="Rotate"
         error={errorOf('rotate')}
-        hint="Cycles through all clusters. If any has a problem, healthy clusters are skipped."
+        hint="Cycles through all clusters. While a problem is unacknowledged, healthy clusters are skipped."
       >
         {(ids) => (
           <Select
