@@ -45,7 +45,7 @@ const MOVED: ReadonlyMap<string, string> = new Map([
   ['instances#limits', 'instances#reduced-coverage'],
   ['instances#missed-events', 'instances#reduced-coverage'],
   ['instances#outdated-lists', 'instances#reduced-coverage'],
-  ['instances#renames', 'instances#choose-in-rollcall'],
+  ['instances#renames', 'history#renames'],
   ['instances#when-a-problem-ends', 'instances#problems'],
   ['maintenance#reboot-detection', 'maintenance#while-a-member-is-ready'],
   ['maintenance#restarts-of-rollcall', 'maintenance#when-a-run-needs-new-consent'],
