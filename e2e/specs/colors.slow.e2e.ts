@@ -275,7 +275,7 @@ test('high contrast reaches 7:1, set by URL on the wall and by the system elsewh
   }
   await page.emulateMedia({ contrast: 'more' });
   await page.goto(boards.url);
-  await expect(page.getByText('cluster critical').first()).toBeVisible();
+  await expect(page.getByRole('main').getByText('Critical').first()).toBeVisible();
   for (const colorScheme of THEMES) {
     await page.emulateMedia({ colorScheme });
     await expectHighContrast(page, `all clusters, ${colorScheme}`);
