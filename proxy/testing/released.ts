@@ -16,6 +16,7 @@ export const LATER_RELEASES = [
   'aa509cd3',
   'f6ef6b6d',
   '7e40f418',
+  '97c83fe0',
 ] as const;
 export type LaterRelease = (typeof LATER_RELEASES)[number];
 export const RELEASES = ['2bff5bf', ...LATER_RELEASES] as const;

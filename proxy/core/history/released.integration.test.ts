@@ -35,6 +35,7 @@ const RANGES: Record<Release, string> = {
   aa509cd3: 'from=2027-01-01T02:29:59.715Z&to=2027-01-01T02:37:41.212Z',
   f6ef6b6d: 'from=2027-01-01T21:00:05.515Z&to=2027-01-01T21:25:22.605Z',
   '7e40f418': 'from=2027-01-03T02:08:23.619Z&to=2027-01-03T02:20:34.913Z',
+  '97c83fe0': 'from=2027-01-03T13:27:39.457Z&to=2027-01-04T15:40:26.987Z',
 };
 
 const text = z.string();
@@ -592,6 +593,60 @@ describe('7e40f418', () => {
     await expectResponses(await copyStore('7e40f418'), {
       ...Object.fromEntries(maintenance.map((run) => [`${API}/maintenance/${run.id}`, run])),
       [`/api/audit?${RANGES['7e40f418']}`]: { entries: audit },
+      '/api/alerts': { alerts, silences },
+      '/api/tokens': { tokens },
+      '/api/displays': { displays },
+    });
+  });
+});
+
+describe('97c83fe0', () => {
+  const expected = z
+    .object({
+      incidents: z.array(z.looseObject({ id: text })),
+      earlier: z.record(text, row),
+      availability: RecordedOutages.shape.availability,
+      edits: z.array(z.looseObject({ id: z.number() })),
+      reviews: z.record(text, z.object({ earlierChanges: z.array(z.object({ atMs: z.number() })) })),
+      audit: rows,
+      alerts: rows,
+      silences: rows,
+      tokens: rows,
+      displays: rows,
+    })
+    .parse(readReleasedJson('expected.json', '97c83fe0'));
+
+  it.each(SOURCES)(
+    'reads the incidents, their earlier ones and the availability from the %s',
+    async (_source, open) => {
+      const { incidents, earlier, availability } = expected;
+      const responses: Responses = { [`${API}/uptime?at=${availability.at}`]: availability.response };
+      for (const incident of incidents) responses[`/api/incidents/${incident.id}`] = incident;
+      for (const [id, response] of Object.entries(earlier))
+        responses[`/api/incidents/${id}/earlier`] = response;
+      await expectResponses(await open('97c83fe0'), responses);
+    },
+  );
+
+  it.each(SOURCES)(
+    'reads the edits, and lists them before the incidents, from the %s',
+    async (_source, open) => {
+      const events = expected.edits.map(({ id, ...event }) =>
+        expect.objectContaining({ id, event: expect.objectContaining(event) }),
+      );
+      const responses: Responses = {
+        [`${API}/events?${RANGES['97c83fe0']}&limit=1000`]: { events: expect.arrayContaining(events) },
+      };
+      for (const [id, { earlierChanges }] of Object.entries(expected.reviews))
+        responses[`${API}/review?incident=${id}`] = { earlierChanges };
+      await expectResponses(await open('97c83fe0'), responses);
+    },
+  );
+
+  it('reads the alerts and what operators did', async () => {
+    const { audit, alerts, silences, tokens, displays } = expected;
+    await expectResponses(await copyStore('97c83fe0'), {
+      [`/api/audit?${RANGES['97c83fe0']}`]: { entries: audit },
       '/api/alerts': { alerts, silences },
       '/api/tokens': { tokens },
       '/api/displays': { displays },
