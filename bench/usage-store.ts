@@ -77,7 +77,7 @@ await runBenchmark({
           atMs,
           ...seededUsage(instance, seed, atMs, atMs + MINUTE_MS),
           memoryTotalBytes: 2 ** 30,
-          ...figures.running(instance, atMs, atMs + MINUTE_MS, 1),
+          ...figures.running(instance, atMs, atMs + MINUTE_MS),
         })),
       );
     const dailyBytes: Record<Version, number[]> = { baseline: [], current: [] };

@@ -80,7 +80,7 @@ export async function writeUsageMonth(directory: string, { control }: Sim, endMs
         return {
           ...usageSample(atMs, { project: each.project, name: each.name, member, stepMs }),
           ...used,
-          ...figures.running(each, atMs, atMs + stepMs, 1),
+          ...figures.running(each, atMs, atMs + stepMs),
           ...(stepMs > MINUTE_MS && { memoryPeak: { bytes: used.memoryBytes, atMs } }),
         };
       }),

@@ -29,7 +29,7 @@ export const captureDemo = (): Promise<void> =>
     await applyVariant(page, WIDE_LIGHT);
 
     await page.goto(proxy.url);
-    // The demo's first outage follows an evacuation.
+    // The demo's first outage begins after two healthy minutes.
     await page.getByRole('heading', { level: 1, name: /is unreachable/ }).waitFor({ timeout: 300_000 });
     const members = page.getByRole('region', { name: /^Members/ });
     await captureElement(members, 'members-table.png');

@@ -52,10 +52,10 @@ it('runs activities in sequence and leaves the instances unchanged', async () =>
     'start',
     'stop',
     'delete',
+    'operation',
+    'operation',
     'stop',
     'start',
-    'operation',
-    'operation',
   ];
   await until(2 * once.length);
   // The cluster uses real timers, so on a busy machine the next activity may have started.

@@ -56,13 +56,6 @@ const activities: readonly ((stage: ActivityContext) => Promise<void>)[] = [
     await control.stopInstance({ name });
     await control.deleteInstance({ name });
   },
-  async ({ control, instance, wait }) => {
-    if (!instance) return;
-    const { name } = instance;
-    await control.stopInstance({ name });
-    await wait(12);
-    await control.startInstance({ name });
-  },
   async ({ control, member, instance, wait }) => {
     if (!instance) return;
     const work = { member, project, instances: [instance.name] };
@@ -75,6 +68,14 @@ const activities: readonly ((stage: ActivityContext) => Promise<void>)[] = [
       stage: 'create_backup',
     });
     await wait(30);
+  },
+  // The restart is last, so that no service stops in the demo's first two minutes.
+  async ({ control, instance, wait }) => {
+    if (!instance) return;
+    const { name } = instance;
+    await control.stopInstance({ name });
+    await wait(12);
+    await control.startInstance({ name });
   },
 ];
 

@@ -1,11 +1,12 @@
 import { startActivity } from './activity.ts';
+import { installCompany } from './demo/install-company.ts';
 import { startScenario } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { startSim } from './sim.ts';
 import type { Sim, SimOptions } from './sim.ts';
 
 /** `script` controls the faults and the activity together. */
-export type DemoSim = Sim & { script: Omit<Scenario, 'stop'> };
+export type DemoSim = Sim & { script: Omit<Scenario, 'stop'>; startedAtMs: number };
 
 const demoMembers = [
   { name: 'ash', failureDomain: 'hall-a', description: 'Rack A2, top', groups: ['general'] },
@@ -24,7 +25,7 @@ const demoMembers = [
  * This seed generates hardware that matches the demo's member descriptions: two GPUs in the third member and
  * one in the fifth.
  */
-export const demoSeed = 788;
+const demoSeed = 788;
 
 /** Starts the demo cluster and runs its scripted faults and activity until it is closed. */
 export async function startDemo(
@@ -37,7 +38,8 @@ export async function startDemo(
     ...demoOptions,
     name: 'demo',
     memberNames,
-    instances: 36,
+    instances: 0,
+    username: 'ops',
     sharedDriver: 'powerflex',
   });
   const { control } = sim;
@@ -48,15 +50,13 @@ export async function startDemo(
     await control.setDescription(name, description);
     await control.setGroups(name, groups);
   }
-  for (const { name, project, status } of await control.instances()) {
-    if (status === 'Running' && project !== 'batch')
-      await control.configureInstance({ name, project, config: { 'boot.autostart': 'true' } });
-  }
-  await control.fillPool('elm', 'local', 0.85);
+  const startedAtMs = Date.now();
+  installCompany(control.state(), startedAtMs);
   await control.clearRequests();
   const stories = [startScenario(control, demoOptions), startActivity(control, demoOptions)];
   return {
     ...sim,
+    startedAtMs,
     script: {
       suspend: async () => void (await Promise.all(stories.map((story) => story.suspend()))),
       resume: () => stories.forEach((story) => story.resume()),

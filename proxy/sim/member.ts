@@ -8,6 +8,18 @@ import type { SimulatedVersion } from './versions.ts';
 /** The stored state of a member. Derived values such as its status are computed on request. */
 export type Member = ReturnType<typeof memberFrom>;
 
+/** What runs on a host. Memory is in bytes. */
+export type HostUsage = {
+  /** Load averages over 1, 5 and 15 minutes. */
+  load: [number, number, number];
+  /** Memory used by processes, excluding caches and shared memory. */
+  memoryInUse: number;
+  /** The RAM of VMs, which the kernel counts as cached. */
+  memoryShared: number;
+  /** The number of processes, including threads. */
+  processes: number;
+};
+
 type State = {
   /**
    * `down` means that the port is closed. A frozen member is `up`, because its kernel still accepts
@@ -30,6 +42,8 @@ type State = {
    * Injected values for the load per CPU thread and the fraction of memory in use. Null means no override.
    */
   forced: { load: number | null; memory: number | null };
+  /** Replaces both the generated and the injected usage of the host. */
+  usageAt?: (atMs: number) => HostUsage;
 };
 
 /**

@@ -47,8 +47,6 @@ function recorder(): { control: ScenarioControl; calls: string[] } {
     };
   const control: ScenarioControl = {
     members: async () => members,
-    evacuate: does('evacuate'),
-    restore: does('restore'),
     freeze: does('freeze'),
     thaw: does('thaw'),
     slow: does('slow'),
@@ -62,21 +60,24 @@ function recorder(): { control: ScenarioControl; calls: string[] } {
   return { control, calls };
 }
 
-it('starts within 30 s, injects one fault at a time, and repeats', async () => {
+it('waits for over two minutes, injects one fault at a time, and repeats', async () => {
   const clock = fakeClock();
   const { control, calls } = recorder();
   const story = startScenario(control, { clock, seed: 3 });
-  for (let second = 0; second < 30; second++) {
+  for (let second = 0; second < 129; second++) {
     clock.advance(1000);
     await settle();
   }
+  expect(calls).toEqual([]);
+  clock.advance(1000);
+  await settle();
   expect(calls).toHaveLength(1);
   for (let second = 0; second < 800; second++) {
     clock.advance(1000);
     await settle();
   }
   const verbs = calls.map((method) => method.split(' ')[0]);
-  const once = ['evacuate', 'restore', 'freeze', 'thaw', 'changeLeader', 'slow', 'slow', 'stop', 'start'];
+  const once = ['freeze', 'thaw', 'changeLeader', 'slow', 'slow', 'stop', 'start'];
   expect(verbs.slice(0, 2 * once.length)).toEqual([...once, ...once]);
   story.stop();
   const countBefore = calls.length;
@@ -86,7 +87,7 @@ it('starts within 30 s, injects one fault at a time, and repeats', async () => {
   expect(clock.pending()).toBe(0);
 });
 
-it('never evacuates, freezes or stops the leader', async () => {
+it('never freezes or stops the leader', async () => {
   const clock = fakeClock();
   const { control, calls } = recorder();
   const story = startScenario(control, { clock, seed: 7 });
@@ -119,7 +120,7 @@ it('the demo has five members in three failure domains', async () => {
   expect(await Promise.all(cards)).toEqual([0, 0, 2, 0, 1]);
   const pool = /"used":(\d+),"total":(\d+)/.exec(await ofMember('elm', '/1.0/storage-pools/local/resources'));
   expect(Number(pool?.[1]) / Number(pool?.[2])).toBeCloseTo(0.85, 3);
-  expect(await demo.control.instances()).toHaveLength(36);
+  expect(await demo.control.instances()).toHaveLength(26);
   expect(members.every(({ groups, description }) => groups.length > 0 && description !== '')).toBe(true);
 });
 
@@ -134,10 +135,10 @@ it('undoes the current fault when it is suspended, and starts no other until it 
     }
     return calls.map((call) => call.split(' ')[0] ?? '');
   };
-  expect(await advance(95)).toEqual(['evacuate', 'restore', 'freeze']);
+  expect(await advance(135)).toEqual(['freeze']);
   await scenario.suspend();
   expect(calls.at(-1)).toMatch(/^thaw/);
-  expect(await advance(600)).toHaveLength(4);
+  expect(await advance(600)).toHaveLength(2);
   scenario.resume();
   expect((await advance(1)).at(-1)).toBe('changeLeader');
   scenario.stop();

@@ -13,10 +13,7 @@ export type ScenarioOptions = {
 };
 
 export type ScenarioControl = Methods<
-  Pick<
-    SimControl,
-    'members' | 'evacuate' | 'restore' | 'freeze' | 'thaw' | 'changeLeader' | 'slow' | 'stop' | 'start'
-  >
+  Pick<SimControl, 'members' | 'freeze' | 'thaw' | 'changeLeader' | 'slow' | 'stop' | 'start'>
 >;
 
 type StepContext<Control> = {
@@ -93,21 +90,11 @@ export function runScenario<Control extends Pick<ScenarioControl, 'members'>>(
 
 const follower = (member: MemberView): boolean => !member.leader;
 
-/**
- * Each step affects one member and then undoes its fault, so quorum is never at risk. The first step is
- * visible within 30 s.
- */
+/** A new user first sees a healthy cluster, for two minutes after Rollcall has started. */
+const HEALTHY_SECONDS = 130;
+
+/** Each step affects one member and then undoes its fault, so quorum is never at risk. */
 const steps: readonly ScenarioStep<ScenarioControl>[] = [
-  {
-    quietSeconds: 25,
-    async act({ control, pickMember, wait }) {
-      const member = await pickMember(follower);
-      if (!member) return;
-      await control.evacuate(member.name);
-      await wait(35);
-      await control.restore(member.name);
-    },
-  },
   {
     quietSeconds: 40,
     async act({ control, pickMember, wait }) {
@@ -148,8 +135,8 @@ const steps: readonly ScenarioStep<ScenarioControl>[] = [
 ];
 
 /**
- * Runs the demo scenario: an evacuation, a freeze, a leader change, a slow member and a restart, with pauses
+ * Runs the demo scenario: a freeze, a leader change, a slow member and a restart, with pauses
  * in between.
  */
 export const startScenario = (control: ScenarioControl, options: ScenarioOptions = {}): Scenario =>
-  runScenario(control, steps, 30, options);
+  runScenario(control, steps, HEALTHY_SECONDS, options);

@@ -65,6 +65,8 @@ export type SimOptions = {
   memberNames?: readonly string[];
   /** The total number of instances. Defaults to 6 per member. */
   instances?: number;
+  /** The user whom events name for changes made through the control API. Defaults to `simulation`. */
+  username?: string;
   services?: Services;
   /** Uses P-384 keys like real servers. The default is P-256, which has much faster handshakes. */
   realKeys?: boolean;
@@ -134,7 +136,7 @@ export async function startSim(options: SimOptions = {}) {
   }
 
   const delays = new Delays(seed);
-  const events = new EventBus(clock, version);
+  const events = new EventBus(clock, version, options.username);
   const warnings = new Warnings(clock, seededRandom(seed));
   const world = new World({
     clock,

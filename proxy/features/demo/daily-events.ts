@@ -1,20 +1,21 @@
 /** Generates the demo's routine events: instance updates, backups and member evacuations. */
 
 import { differencesOf, storedSettingsOf } from '#core/domain/edits/differences.ts';
-import { DAY_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { NewOccurrence } from '#core/history/store.ts';
 import type { Difference, LifecycleEvent } from '#core/wire/event.ts';
 import type { Instance } from '#core/wire/instance.ts';
 import type { Operation } from '#core/wire/operation.ts';
+import { LOG_SERVER } from '#sim/demo/log-growth.ts';
+import { BACKUP_HOUR, BACKUP_MINUTES, isWeekend, startOfDay } from '#sim/demo/schedules.ts';
 import { type Random, pick, seededRandom, seededUuid } from '#sim/random.ts';
-import { ABSENCES, OVERLOAD, UNEXPECTED_STOP, isAbout, leadUpOf, raisedLimitsOf } from './story.ts';
+import { ABSENCES, OVERLOAD, UNEXPECTED_STOP, isAbout, isIn, leadUpOf, raisedLimitsOf } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
 const UPDATES_A_DAY = 5;
-const BACKUPS_A_DAY = 4;
+const BACKED_UP = ['git-1', 'mail-1', 'files-1', LOG_SERVER];
+const OFFICE_HOURS = { from: 9, length: 8 };
 const JOBS = 12;
-/** Backups fail when the pool is at least this full. */
-const FULL_POOL_FRACTION = 0.95;
 const REQUESTOR = { username: 'ops', protocol: 'unix', address: '@' };
 
 type OperationSpec = {
@@ -30,35 +31,32 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
   const random = seededRandom(endMs);
   const events = [...leadUpEdits(now, past, endMs), ...jobEvents(endMs)].map(occurrenceOf);
   const running = now.instances.filter(({ status }) => status === 'Running');
-  /** Picks an instance that is known to run at `atMs` and one minute later. */
-  const pickInstance = (atMs: number): Instance | undefined =>
-    pick(
-      random,
-      running.filter((instance) =>
-        [atMs, atMs + MINUTE_MS].every(
-          (ms) => past.answers(instance.location, ms) && past.instanceAt(instance, ms).status === 'Running',
-        ),
-      ),
+  /** Whether the instance is known to run at `atMs` and one minute later. */
+  const runsAt = (instance: Instance, atMs: number): boolean =>
+    [atMs, atMs + MINUTE_MS].every(
+      (ms) => past.answers(instance.location, ms) && past.instanceAt(instance, ms).status === 'Running',
     );
+  const backedUp = running.filter(({ name }) => BACKED_UP.includes(name));
+  const backupMs = (BACKUP_MINUTES * MINUTE_MS) / backedUp.length;
 
-  for (let dayMs = past.firstMs; dayMs < endMs; dayMs += DAY_MS) {
-    for (let count = 0; count < UPDATES_A_DAY; count += 1) {
-      const atMs = Math.round(dayMs + random() * DAY_MS);
-      const instance = pickInstance(atMs);
-      if (instance === undefined) continue;
+  for (let dayMs = startOfDay(past.firstMs); dayMs < endMs; dayMs += DAY_MS) {
+    const updates = isWeekend(dayMs) ? 0 : UPDATES_A_DAY;
+    for (let count = 0; count < updates; count += 1) {
+      const atMs = Math.round(dayMs + (OFFICE_HOURS.from + random() * OFFICE_HOURS.length) * HOUR_MS);
+      const instance = pick(random, running);
+      if (instance === undefined || !runsAt(instance, atMs)) continue;
       events.push(
         occurrenceOf(editOf(instance, atMs, REQUESTOR.username, [{ key: 'user.release', kind: 'changed' }])),
       );
     }
-    for (let count = 0; count < BACKUPS_A_DAY; count += 1) {
-      const atMs = Math.round(dayMs + (0.1 + count * 0.01) * DAY_MS);
-      const instance = pickInstance(atMs);
-      if (instance === undefined) continue;
-      const isFull = (past.fill(instance.location, 'local', atMs) ?? 0) >= FULL_POOL_FRACTION;
+    for (const [index, instance] of backedUp.entries()) {
+      const atMs = dayMs + BACKUP_HOUR * HOUR_MS + index * backupMs;
+      if (!runsAt(instance, atMs)) continue;
+      const isFull = instance.name === LOG_SERVER && isIn(past.usage.logFlood, atMs);
       events.push(
         operationOf(random, {
           atMs,
-          tookMs: Math.round((1 + random() * 8) * MINUTE_MS),
+          tookMs: Math.round((0.8 + 0.2 * random()) * backupMs),
           member: instance.location,
           description: 'Backing up instance',
           source: `/1.0/instances/${instance.name}`,
@@ -78,7 +76,7 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
     );
   }
   const wasRecorded = ({ atMs }: NewOccurrence): boolean =>
-    atMs < endMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs);
+    atMs >= past.firstMs && atMs < endMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs);
   return events.filter(wasRecorded).toSorted((a, b) => a.atMs - b.atMs);
 }
 

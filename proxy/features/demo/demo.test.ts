@@ -132,7 +132,7 @@ describe('the lead-up in the demo', () => {
   test('of a host failure has instances that account for its memory', async () => {
     const { fromMs, toMs } = await timeBefore(/^elm is/);
     const read = async () => valueOf(await pastOf().usageOnMember('elm', fromMs, toMs));
-    await expect.poll(read, { timeout: 60_000 }).toHaveLength(16);
+    await expect.poll(read, { timeout: 60_000 }).toHaveLength(24);
     const points = await read();
     const query = { fromMs, toMs, members: ['elm'], metrics: ['memoryUsed'], stepMs: 300_000 };
     for (const { atMs, sum, count } of valueOf(await pastOf().samples(query))) {
@@ -218,6 +218,27 @@ describe('the demo history', () => {
       '0.2',
       '0.2',
     ]);
+  });
+
+  test('ends with the load and memory of the live cluster', async () => {
+    const live = await readOnce(demo.cluster, { key: 'demo', name: 'demo', demo: true, ...BEATS });
+    expect(live?.snapshot.members).toHaveLength(5);
+    for (const { server_name, vitals } of live?.snapshot.members ?? []) {
+      const range = { fromMs: endMs - 60_000, toMs: endMs, members: [server_name], stepMs: 60_000 };
+      for (const [metric, value] of [
+        ['load15', vitals.load?.[2]],
+        ['memoryUsed', vitals.memory?.usedBytes],
+      ] as const) {
+        const read = async () => valueOf(await pastOf().samples({ ...range, metrics: [metric] }));
+        await expect.poll(read, { timeout: 60_000 }).not.toEqual([]);
+        const { sum = NaN, count = NaN } = (await read()).at(-1) ?? {};
+        // A CI job can start in between.
+        const tolerance = metric === 'load15' ? 1 : 3 * 2 ** 30;
+        expect(Math.abs(fromStoredValue(metric, sum / count) - (value ?? NaN)), metric).toBeLessThan(
+          tolerance,
+        );
+      }
+    }
   });
 
   test.each([

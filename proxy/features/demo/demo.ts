@@ -8,9 +8,9 @@ import { startDemo as startSimulatedCluster } from '#sim/demo.ts';
 import { createActionSupport } from './action-support.ts';
 import { createInstanceStory } from './instance-story.ts';
 import { seedReadings } from './instance-usage.ts';
+import { createPastUsage } from './past-usage.ts';
 import { readOnce } from './read-once.ts';
-import { ABSENCES, BOOT_MS, FIRST_BOOT_AGO_MS, LARGE_INSTANCES, WATCH_ALL, periodOf } from './story.ts';
-import { createPastFigures } from './usage-figures.ts';
+import { ABSENCES, BOOT_MS, FIRST_BOOT_AGO_MS, WATCH_ALL, periodOf } from './story.ts';
 import { writeDemoHistory } from './write-history.ts';
 
 export type Demo = {
@@ -34,10 +34,6 @@ export async function startDemo(now: () => number): Promise<Demo> {
   for (const { name } of await sim.control.members()) await sim.control.setUptime(name, FIRST_BOOT_AGO_MS);
   for (const { project, name } of await sim.control.instances())
     await sim.control.setLastStart({ project, name, atMs: now() - FIRST_BOOT_AGO_MS + BOOT_MS });
-  for (const { project, name, limit, memoryBytes } of LARGE_INSTANCES) {
-    await sim.control.configureInstance({ project, name, config: { 'limits.memory': limit } });
-    await sim.control.setInstanceUsage({ project, name, memoryBytes });
-  }
   // The live hosts have been up since their last reboot in the generated history.
   for (const absence of ABSENCES.filter(({ kind }) => kind === 'rebooted'))
     await sim.control.setUptime(absence.member, BOOT_MS - periodOf(absence, 0).toMs);
@@ -67,7 +63,7 @@ export async function startDemo(now: () => number): Promise<Demo> {
     cluster,
     feature(app, deps) {
       const usage = deps.clusters.get(cluster.key)?.members.usage;
-      if (usage) seedReadings(usage, instances, createPastFigures(sim.control.state()), now());
+      if (usage) seedReadings(usage, instances, createPastUsage(sim), now());
       return createActionSupport(sim, cluster.key)(app, deps);
     },
     async writeHistory(store, { rollCallIntervalMs, probeIntervalMs }) {
@@ -84,7 +80,7 @@ export async function startDemo(now: () => number): Promise<Demo> {
           name: each.name,
           atMs: each.lastUsedAtMs ?? 0,
         });
-      return writeDemoHistory(store, state, createPastFigures(sim.control.state()), endMs);
+      return writeDemoHistory(store, state, createPastUsage(sim), endMs);
     },
     close: () => sim.close(),
   };

@@ -6,23 +6,10 @@ import type { UsageSample } from '#core/history/store.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import { ok } from '#core/util/result.ts';
 import type { Instance } from '#core/wire/instance.ts';
-import { demoSeed } from '#sim/demo.ts';
-import { seededUsage } from '#sim/instances/usage.ts';
-import {
-  LARGE_INSTANCES,
-  OVERLOAD,
-  UNEXPECTED_STOP,
-  isAbout,
-  isIn,
-  leadUpOf,
-  overloadBytesOf,
-  progressIn,
-} from './story.ts';
+import { type LeadUpRise, memoryLimitOf, risesOf } from './lead-ups.ts';
+import type { PastUsage } from './past-usage.ts';
+import { isAbout, isIn, progressIn } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
-import type { PastFigures } from './usage-figures.ts';
-
-/** The additional CPU use just before the unexpected stop. */
-const LEAK_CORES = 2;
 
 /** The usual peak of a step, relative to its mean. */
 const USUAL_PEAK = 1.02;
@@ -35,14 +22,13 @@ const floorTo = (atMs: number, stepMs: number): number => atMs - (atMs % stepMs)
 export function* usageBatches(
   now: DemoClusterState,
   past: DemoTimeline,
-  figures: PastFigures,
   endMs: number,
 ): Generator<UsageSample[], undefined> {
-  const story = { endMs, overloadBytes: overloadBytesOf(now.snapshot), figures };
+  const rises = risesOf(now, past.usage, endMs);
   const samplesOf = (instance: Instance, atMs: number, stepMs: number): UsageSample[] => {
     const { project, name, location: member, status } = instance;
-    if (status === 'Running') return [{ ...sampleOf(instance, atMs, stepMs, story), stepMs }];
-    const sizes = status === 'Stopped' ? figures.stopped(instance, atMs) : {};
+    if (status === 'Running') return [{ ...sampleOf(instance, atMs, stepMs, past.usage, rises), stepMs }];
+    const sizes = status === 'Stopped' ? past.usage.figures.stopped(instance, atMs) : {};
     return Object.keys(sizes).length === 0
       ? []
       : [{ project, name, member, atMs, stepMs, ...NOT_RUNNING, ...sizes }];
@@ -65,54 +51,42 @@ export function* usageBatches(
 export function seedReadings(
   usage: InstanceUsageState,
   instances: readonly Instance[],
-  figures: PastFigures,
+  past: PastUsage,
   nowMs: number,
 ): void {
   const running = instances.filter(({ status }) => WITH_PROCESSES.has(status));
   for (const [member, own] of Map.groupBy(running, ({ location }) => location))
     for (const atMs of [nowMs - MINUTE_MS, nowMs - MINUTE_MS / 4])
-      usage.update(member, ok(own.map((instance) => countersAt(instance, figures, atMs))), MINUTE_MS, atMs);
+      usage.update(member, ok(own.map((instance) => countersAt(instance, past, atMs))), MINUTE_MS, atMs);
 }
 
-function countersAt(instance: Instance, figures: PastFigures, atMs: number): InstanceCounters {
+function countersAt(instance: Instance, past: PastUsage, atMs: number): InstanceCounters {
   const startedAtMs = instance.lastUsedAtMs ?? 0;
-  const { cpuCores, memoryBytes } = seededUsage(instance, demoSeed, startedAtMs, atMs);
+  const { cpuCores } = past.instance(instance, startedAtMs, atMs);
+  const { memoryBytes } = past.instance(instance, atMs, atMs);
   return {
     project: instance.project,
     name: instance.name,
     cpuSeconds: (cpuCores * (atMs - startedAtMs)) / 1000,
     memoryTotalBytes: memoryLimitOf(instance),
-    memoryAvailableBytes: memoryLimitOf(instance) - (largeMemoryOf(instance) ?? memoryBytes),
+    memoryAvailableBytes: memoryLimitOf(instance) - memoryBytes,
     oomKills: 0,
     startedAtMs,
-    ...figures.counters(instance, atMs),
+    ...past.figures.counters(instance, atMs),
   };
 }
-
-const largeMemoryOf = (instance: Instance): number | undefined =>
-  LARGE_INSTANCES.find((each) => isAbout(each, instance))?.memoryBytes;
-
-/** The simulator's limits are whole gibibytes. */
-const memoryLimitOf = ({ limits }: Instance): number => Number.parseInt(limits?.memory ?? '1', 10) * 2 ** 30;
 
 function sampleOf(
   instance: Instance,
   atMs: number,
   stepMs: number,
-  { endMs, overloadBytes, figures }: { endMs: number; overloadBytes: number; figures: PastFigures },
+  past: PastUsage,
+  rises: readonly LeadUpRise[],
 ): UsageSample {
   const { project, name, location } = instance;
-  const usage = seededUsage(instance, demoSeed, atMs, atMs + stepMs);
-  const memoryTotalBytes = memoryLimitOf(instance);
-  // The daily cycle is zero at the end, where the live values take over. A member's memory has none.
-  const cycle = Math.sin((2 * Math.PI * (atMs - endMs)) / DAY_MS);
-  const activity = 1 + 0.4 * cycle;
-  const usual = largeMemoryOf(instance) ?? usage.memoryBytes * (1 + 0.1 * cycle);
-  const rise = [
-    { story: UNEXPECTED_STOP, cores: LEAK_CORES, bytes: memoryTotalBytes - usual },
-    { story: OVERLOAD, cores: OVERLOAD.addedCores, bytes: overloadBytes },
-  ].find(({ story }) => isAbout(story, instance));
-  const period = rise && leadUpOf(rise.story, endMs);
+  const { cpuCores, memoryBytes: usual } = past.instance(instance, atMs, atMs + stepMs);
+  const rise = rises.find((each) => isAbout(each.instance, instance));
+  const period = rise?.period;
   // Rising usage is highest in the last minute of the step, or in the last one before the incident.
   const lastMs = Math.min(atMs + stepMs, period && isIn(period, atMs) ? period.toMs : Infinity) - 1;
   const peakAtMs = floorTo(lastMs, MINUTE_MS);
@@ -125,10 +99,10 @@ function sampleOf(
     name,
     member: location,
     atMs,
-    cpuCores: usage.cpuCores * activity + progress * cores,
+    cpuCores: cpuCores + progress * cores,
     memoryBytes: usual + progress * bytes,
-    memoryTotalBytes,
-    ...figures.running(instance, atMs, atMs + stepMs, activity),
+    memoryTotalBytes: memoryLimitOf(instance),
+    ...past.figures.running(instance, atMs, atMs + stepMs),
     ...(stepMs > MINUTE_MS && { memoryPeak }),
   };
 }

@@ -3,10 +3,13 @@ import { type Metric, poolMetric, toStoredValue } from '#core/domain/resources/m
 import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
 import { MINUTE, QUARTER, RAW, floorTo } from '#core/history/sql/samples/tiers.ts';
 import type { Sample } from '#core/history/store.ts';
-import { type Random, seededRandom } from '#sim/random.ts';
-import { OVERLOAD, leadUpOf, overloadBytesOf, progressIn } from './story.ts';
+import type { HostUsage } from '#sim/member.ts';
+import { seededRandom } from '#sim/random.ts';
+import { type LeadUpRise, risesOf } from './lead-ups.ts';
+import { OVERLOAD, isIn, leadUpOf, progressIn } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
+const USUAL_LATENCY_MS = 3;
 /** The response time just before the overloaded member hangs. */
 const PEAK_LATENCY_MS = 840;
 
@@ -37,18 +40,33 @@ function samplesAt(
 ): Sample[] {
   const leadUp = leadUpOf(OVERLOAD, endMs);
   const random = seededRandom(times[0] ?? 0);
+  const rises = risesOf(now, past.usage, endMs);
+  const hosts = now.snapshot.members.map(({ server_name: member }) => ({
+    member,
+    baseline: baselineOf(now, member),
+    rises: rises.filter(({ instance }) => instance.location === member),
+  }));
   const samples: Sample[] = [];
-  for (const { server_name: member } of now.snapshot.members) {
-    const baseline = baselineOf(now, member);
-    for (const atMs of times) {
-      const isReachable = past.answers(member, atMs);
-      const overload = member === OVERLOAD.member ? progressIn(leadUp, atMs) : 0;
-      const measured = isReachable ? measuredAt(baseline, atMs, overload, random) : [];
-      const pools = isReachable ? poolsAt(now, past, member, atMs) : [];
-      for (const [metric, value] of [['answered', isReachable ? 1 : 0] as const, ...measured, ...pools]) {
+  for (const atMs of times) {
+    const toMs = atMs + stepAt(atMs, endMs);
+    const running = now.instances
+      .map((instance) => past.instanceAt(instance, atMs))
+      .filter(({ status }) => status === 'Running');
+    for (const host of hosts) {
+      const { member } = host;
+      const add = ([metric, value]: Value): void => {
         const stored = toStoredValue(metric, value);
         samples.push({ member, metric, atMs, count: 1, min: stored, sum: stored, max: stored });
-      }
+      };
+      const isReachable = past.answers(member, atMs);
+      add(['answered', isReachable ? 1 : 0]);
+      if (!isReachable) continue;
+      const overload = member === OVERLOAD.member ? progressIn(leadUp, atMs) : 0;
+      // The daemon slows down only when the memory is almost used up.
+      add(['latency', USUAL_LATENCY_MS * (0.6 + 0.8 * random()) + overload ** 40 * PEAK_LATENCY_MS]);
+      const own = running.filter(({ location }) => location === member);
+      hostValues(host.baseline, past.usage.host(own, atMs, toMs), host.rises, atMs).forEach(add);
+      poolsAt(now, past, member, atMs).forEach(add);
     }
   }
   return samples;
@@ -71,53 +89,44 @@ function timesBetween(fromMs: number, toMs: number, endMs: number): number[] {
   return times;
 }
 
-type Baseline = {
-  load: number;
-  memoryBytes: number;
-  overloadBytes: number;
-  freeBytes: number;
-  processes: number;
-  instances: number;
-};
+/** `freeShare` is the share of the unused memory that the page cache leaves free. */
+type Baseline = { totalBytes: number; freeShare: number; instances: number };
 
-function baselineOf({ snapshot, detail }: DemoClusterState, name: string): Baseline {
+function baselineOf({ snapshot }: DemoClusterState, name: string): Baseline {
   const vitals = snapshot.members.find(({ server_name }) => server_name === name)?.vitals;
+  const totalBytes = vitals?.memory?.totalBytes ?? 0;
   return {
-    load: Math.max(0.3, vitals?.load?.[1] ?? 1),
-    memoryBytes: vitals?.memory?.usedBytes ?? 0,
-    overloadBytes: overloadBytesOf(snapshot),
-    freeBytes: vitals?.memory?.freeBytes ?? 0,
-    processes: detail(name)?.state.value?.sysinfo.processes ?? 0,
+    totalBytes,
+    freeShare: (vitals?.memory?.freeBytes ?? 0) / Math.max(1, totalBytes - (vitals?.memory?.usedBytes ?? 0)),
     instances: vitals?.instances ? totalInstances(vitals.instances) : 0,
   };
 }
 
 type Value = readonly [Metric, number];
 
-/** Load follows a daily cycle, and the values get random jitter. `overload` is between 0 and 1. */
-function measuredAt(baseline: Baseline, atMs: number, overload: number, random: Random): Value[] {
-  const daylight = 1 + 0.5 * Math.sin((2 * Math.PI * (atMs % DAY_MS)) / DAY_MS - Math.PI / 2);
-  const jitter = (value: number, spread: number): number => value * (1 + spread * (random() - 0.5));
-  const load = baseline.load * daylight;
-  const addedBytes = overload * baseline.overloadBytes;
-  const moved = jitter(baseline.memoryBytes, 0.02) - baseline.memoryBytes + addedBytes;
-  const addedLoad = overload * OVERLOAD.addedCores;
+function hostValues(
+  baseline: Baseline,
+  usage: HostUsage,
+  rises: readonly LeadUpRise[],
+  atMs: number,
+): Value[] {
+  const rise = rises.find(({ period }) => isIn(period, atMs));
+  const progress = rise ? progressIn(rise.period, atMs) : 0;
+  const addedLoad = progress * (rise?.cores ?? 0);
+  const usedBytes = usage.memoryInUse + usage.memoryShared + progress * (rise?.bytes ?? 0);
   return [
-    // The daemon slows down only when the memory is almost used up.
-    ['latency', jitter(3, 0.8) + overload ** 40 * PEAK_LATENCY_MS],
-    ['load1', jitter(load, 0.5) + addedLoad],
-    ['load5', jitter(load, 0.3) + addedLoad],
-    ['load15', jitter(load, 0.2) + overload * addedLoad],
-    ['memoryUsed', baseline.memoryBytes + moved],
-    ['memoryFree', Math.max(0, baseline.freeBytes - moved)],
-    ['processes', jitter(baseline.processes, 0.1)],
+    ['load1', usage.load[0] + addedLoad],
+    ['load5', usage.load[1] + addedLoad],
+    ['load15', usage.load[2] + progress * addedLoad],
+    ['memoryUsed', usedBytes],
+    ['memoryFree', baseline.freeShare * Math.max(0, baseline.totalBytes - usedBytes)],
+    ['processes', usage.processes],
     ['instances', baseline.instances],
   ];
 }
 
 const poolsAt = ({ detail }: DemoClusterState, past: DemoTimeline, member: string, atMs: number): Value[] =>
-  (detail(member)?.pools.value ?? []).flatMap(({ name, space }) => {
-    if (space === null) return [];
-    const share = past.fill(member, name, atMs);
-    return [[poolMetric(name), share === null ? space.used : share * space.total] as const];
-  });
+  (detail(member)?.pools.value ?? []).map(({ name }) => [
+    poolMetric(name),
+    past.usage.poolBytes(member, name, atMs),
+  ]);

@@ -3,6 +3,7 @@
 import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { LOG_FLOOD } from '#sim/demo/log-growth.ts';
 
 export const STORY_MS = 30 * DAY_MS;
 /** All hosts and instances started this long ago, before the story. */
@@ -83,12 +84,6 @@ export const OVERLOAD = {
   leadMinutes: 28,
 };
 
-/** The running instances of the overloaded member. The generated ones would be too small to account for its memory. */
-export const LARGE_INSTANCES = [
-  { project: OVERLOAD.project, name: OVERLOAD.name, limit: '4GiB', memoryBytes: 3174 * 2 ** 20 },
-  { project: 'default', name: 'registry-1', limit: '16GiB', memoryBytes: 15_000 * 2 ** 20 },
-];
-
 /** Returns what the instance adds to its own memory, and to that of its member. */
 export function overloadBytesOf({ members }: ClusterSnapshot): number {
   const memory = members.find(({ server_name }) => server_name === OVERLOAD.member)?.vitals.memory;
@@ -153,16 +148,6 @@ export const LEADERS: readonly { member: string; daysAgo: number }[] = [
   { member: 'ash', daysAgo: 11.6 },
 ];
 
-/** How full the `local` pool on the member elm is (0 to 1). Each entry applies until the next one. */
-export const POOL_USAGE: readonly { share: number; daysAgo: number }[] = [
-  { share: 0.78, daysAgo: 30 },
-  { share: 0.84, daysAgo: 19 },
-  { share: 0.89, daysAgo: 16 },
-  { share: 0.96, daysAgo: 14.6 },
-  { share: 0.74, daysAgo: 14.1 },
-  { share: 0.81, daysAgo: 7 },
-];
-
 export const STOPPED: StoryPeriod = { daysAgo: 6.3, minutes: 4 };
 
 export const NOTES: readonly (StoryPeriod & { text: string })[] = [
@@ -172,9 +157,8 @@ export const NOTES: readonly (StoryPeriod & { text: string })[] = [
     text: 'Installing a second graphics card in cedar.',
   },
   {
-    daysAgo: 14.6,
-    minutes: 720,
-    text: 'Old backups filled the pool **local** of elm. They are kept for 7 days from now on.',
+    ...LOG_FLOOD,
+    text: 'Debug logs on logs-1 filled the pool **local** of elm. Deleted them. To do: set up log retention.',
   },
   {
     ...NO_QUORUM,

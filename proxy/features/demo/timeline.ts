@@ -10,11 +10,11 @@ import type { Instance } from '#core/wire/instance.ts';
 import type { ClusterSnapshot, Member, PartState, Probe, SlowPollState, Since } from '#core/wire/snapshot.ts';
 import { goDuration, goTime } from '#sim/go-format.ts';
 import { createInstanceStory } from './instance-story.ts';
+import type { PastUsage } from './past-usage.ts';
 import {
   ABSENCES,
   ACKNOWLEDGMENTS,
   HEALING,
-  POOL_USAGE,
   LEADERS,
   NO_QUORUM,
   STOPPED,
@@ -26,8 +26,6 @@ import {
 } from './story.ts';
 import type { DemoPeriod } from './story.ts';
 
-const QUARTER_MS = 15 * MINUTE_MS;
-
 /** LXD marks a member Offline after this long without a heartbeat, and Online again at the next heartbeat. */
 const OFFLINE_AFTER_MS = 20 * SECOND_MS;
 const HEARTBEAT_MS = 8 * SECOND_MS;
@@ -36,8 +34,6 @@ const HEARTBEAT_MS = 8 * SECOND_MS;
 const EXACT = { rounded: false };
 
 const EVACUATED = { status: 'Evacuated', message: 'Unavailable due to maintenance' };
-
-const STORY_POOL = { member: 'elm', name: 'local' };
 
 export type DemoClusterState = {
   snapshot: ClusterSnapshot;
@@ -66,11 +62,7 @@ export type DemoTimeline = {
   acknowledgments: readonly Acknowledgment[];
   at(atMs: number): DemoClusterState;
   instanceAt(instance: Instance, atMs: number): Instance;
-  /**
-   * Returns the used fraction of the pool that fills up in the demo (`STORY_POOL`), or null for any other
-   * pool.
-   */
-  fill(member: string, pool: string, atMs: number): number | null;
+  usage: PastUsage;
   answers(member: string, atMs: number): boolean;
 };
 
@@ -78,7 +70,7 @@ export type DemoTimeline = {
  * `now` is the cluster's state at the end of the generated history. It supplies every value that the
  * incidents in `story.ts` do not change.
  */
-export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTimeline {
+export function createDemoTimeline(now: DemoClusterState, usage: PastUsage, endMs: number): DemoTimeline {
   const firstMs = endMs - STORY_MS;
   const spanOf = (period: { daysAgo: number; minutes: number }): DemoPeriod => periodOf(period, endMs);
   const instanceStory = createInstanceStory(now.instances, endMs);
@@ -129,17 +121,8 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
     // No leader can be elected without quorum.
     return { member, atMs: isIn(noQuorum, atMs) ? noQuorum.toMs : atMs };
   });
-  const fills = POOL_USAGE.map(({ share, daysAgo }) => {
-    const atMs = endMs - daysAgo * DAY_MS;
-    // Round down to 15 min, the resolution of old samples.
-    return { share, atMs: atMs - (atMs % QUARTER_MS) };
-  });
 
   const stopped = spanOf(STOPPED);
-  const fill: DemoTimeline['fill'] = (member, pool, atMs) =>
-    member === STORY_POOL.member && pool === STORY_POOL.name
-      ? (fills.findLast((each) => each.atMs <= atMs)?.share ?? null)
-      : null;
   const lastResponseMs = (name: string, atMs: number): number => outageAt(name, atMs)?.fromMs ?? atMs;
   /** Before its first reboot in the story, a host has been up since before the history. */
   const uptimeAt = (name: string, readAtMs: number): number => {
@@ -169,7 +152,6 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
     });
     const { vitals } = member;
     const readAtMs = lastResponseMs(name, atMs);
-    const share = vitals.fullestPool && fill(name, vitals.fullestPool.name, atMs);
     return {
       ...member,
       roles: [...(name === leader ? ['database-leader'] : []), ...member.roles.filter(isNotLeaderRole)],
@@ -184,10 +166,10 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
         resourcesAtMs: readAtMs,
         poolsAtMs: readAtMs,
         uptimeS: vitals.uptimeS === null ? null : uptimeAt(name, readAtMs),
-        fullestPool:
-          vitals.fullestPool === null || share === null
-            ? vitals.fullestPool
-            : { ...vitals.fullestPool, usedBytes: share * vitals.fullestPool.totalBytes },
+        fullestPool: vitals.fullestPool && {
+          ...vitals.fullestPool,
+          usedBytes: usage.poolBytes(name, vitals.fullestPool.name, atMs),
+        },
       },
     };
   };
@@ -202,14 +184,15 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
     changeTimes: [
       ...transitions,
       ...leaders,
-      ...fills,
+      { atMs: usage.logFlood.fromMs },
+      { atMs: usage.logFlood.toMs },
       ...instanceStory.changes,
       ...acknowledgments,
       { atMs: healing.restore.toMs },
     ]
       .map(({ atMs }) => Math.max(atMs, firstMs))
       .toSorted((a, b) => a - b),
-    fill,
+    usage,
     answers: (name, atMs) => outageAt(name, atMs) === undefined,
     at(atMs) {
       const listedAtMs = isIn(noQuorum, atMs) ? noQuorum.fromMs : atMs;

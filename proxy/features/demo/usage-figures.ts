@@ -10,22 +10,20 @@ import {
   type UsageSeries,
   byFigureSeries,
 } from '#core/wire/usage-series.ts';
-import type { Instance } from '#sim/instances/instance.ts';
+import type { Curve, Instance } from '#sim/instances/instance.ts';
 import { isMeasured, rootDiskBytes } from '#sim/instances/root-disk.ts';
 import { seriesByDevice } from '#sim/instances/series-devices.ts';
 import { SERIES, type SeriesName, seededSeries, seriesNames } from '#sim/instances/series.ts';
 import type { Cluster } from '#sim/request.ts';
 
 export type PastFigures = {
-  /** Returns the means of a running instance. `activity` scales the rates. */
-  running(instance: InstanceRef, fromMs: number, toMs: number, activity: number): FigureValues;
+  /** Returns the means of a running instance. */
+  running(instance: InstanceRef, fromMs: number, toMs: number): FigureValues;
   /** Returns what remains known while an instance is stopped. */
   stopped(instance: InstanceRef, atMs: number): FigureValues;
   /** Returns the series as the parser of the metrics would have read them. */
   counters(instance: InstanceRef, atMs: number): Pick<InstanceCounters, 'series' | 'isVm'>;
 };
-
-type Curve = (fromMs: number, toMs: number) => number;
 
 function simulatedSeriesOf(name: FigureSeriesName, { type }: Instance): SeriesName | undefined {
   const { source }: UsageSeries = FIGURE_SERIES[name];
@@ -46,12 +44,9 @@ export function createPastFigures(cluster: Pick<Cluster, 'instances' | 'pools' |
     instances.list().map((each) => [instanceId(each), byFigureSeries((name) => curveOf(name, each))]),
   );
   return {
-    running(instance, fromMs, toMs, activity) {
+    running(instance, fromMs, toMs) {
       const own = curves.get(instanceId(instance));
-      return byFigureSeries((name) => {
-        const mean = own?.[name]?.(fromMs, toMs);
-        return mean !== undefined && FIGURE_SERIES[name].kind === 'rate' ? mean * activity : mean;
-      });
+      return byFigureSeries((name) => own?.[name]?.(fromMs, toMs));
     },
     stopped(instance, atMs) {
       const own = curves.get(instanceId(instance));

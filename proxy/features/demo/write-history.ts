@@ -11,11 +11,11 @@ import type { LifecycleEvent } from '#core/wire/event.ts';
 import { dailyEvents, unexpectedStopEvents } from './daily-events.ts';
 import { type PastIncidents, createPastIncidents } from './incidents.ts';
 import { usageBatches } from './instance-usage.ts';
+import type { PastUsage } from './past-usage.ts';
 import { createReplay } from './replay.ts';
 import { DEMO_RETENTION, samplesByDay } from './samples.ts';
 import { NOTES } from './story.ts';
 import { type DemoClusterState, type DemoTimeline, createDemoTimeline } from './timeline.ts';
-import type { PastFigures } from './usage-figures.ts';
 
 /** A snapshot precedes each change by this time, unless the previous change was recent. */
 const BASELINE_MS = 2 * SECOND_MS;
@@ -34,11 +34,11 @@ const RUN_ID = 'made up';
 export async function writeDemoHistory(
   store: HistoryStore,
   now: DemoClusterState,
-  figures: PastFigures,
+  pastUsage: PastUsage,
   endMs: number,
 ): Promise<string | null> {
   const { key } = now.snapshot.cluster;
-  const past = createDemoTimeline(now, endMs);
+  const past = createDemoTimeline(now, pastUsage, endMs);
   const upkeep = await store.upkeep({ ...DEFAULT_RETENTION, ...DEMO_RETENTION }, endMs);
   if (!upkeep.ok) return upkeep.error.message;
   const { facts, changes, occurrences, incidents } = recordsOf(now, past, endMs);
@@ -64,7 +64,7 @@ export async function writeDemoHistory(
     if (!noted.ok) return noted.error.message;
   }
   const writeSamples = async (): Promise<void> => {
-    const usageByAge = usageBatches(now, past, figures, endMs);
+    const usageByAge = usageBatches(now, past, endMs);
     for (const samples of samplesByDay(now, past, endMs)) {
       if (!(await write({ samples, usage: usageByAge.next().value ?? [] })).ok) return;
     }

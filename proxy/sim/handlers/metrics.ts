@@ -66,7 +66,7 @@ function samplesOf(member: Member, cluster: Cluster): Sample[] {
         labels: `name=${JSON.stringify(name)},project=${JSON.stringify(project)},type="${type}"`,
         cpu: cpuSeconds(instance, seed, nowMs),
         cpus: cpus ?? host.cpus,
-        used: memoryBytes(instance, seed),
+        used: memoryBytes(instance, seed, nowMs),
         total: memory ?? host.ramBytes,
         root: rootOf(instance, member, cluster),
         series: new Map(seriesNames.map((each) => [each, seriesByDevice(instance, each, cluster, nowMs)])),

@@ -1,4 +1,4 @@
-import type { Member } from '../member.ts';
+import type { HostUsage, Member } from '../member.ts';
 import { seededRandom } from '../random.ts';
 import type { Host } from './host.ts';
 
@@ -6,19 +6,11 @@ const minuteMs = 60_000;
 const pageBytes = 4096;
 
 /** Host metrics at one point in time. Memory is in bytes. */
-export type HostMetrics = {
-  /** Load averages over 1, 5 and 15 minutes. */
-  load: [number, number, number];
+export type HostMetrics = HostUsage & {
   /** Total memory, excluding the part reserved by the kernel. */
   ram: number;
-  /** Memory used by processes, excluding caches and shared memory. */
-  memoryInUse: number;
-  /** The RAM of VMs, which the kernel counts as cached. */
-  memoryShared: number;
   /** Memory that is not used by processes or caches. */
   memoryFree: number;
-  /** The number of processes, including threads. */
-  processes: number;
 };
 
 /**
@@ -36,8 +28,24 @@ export const wholePages = (bytes: number): number => Math.round(bytes / pageByte
 
 const hundredths = (value: number): number => Math.round(value * 100) / 100;
 
+/** The share of a host's otherwise unused memory that the page cache leaves free. */
+const FREE_SHARE = 0.8;
+
+function metricsOf({ load, memoryInUse, memoryShared, processes }: HostUsage, ram: number): HostMetrics {
+  return {
+    load: [hundredths(load[0]), hundredths(load[1]), hundredths(load[2])],
+    ram,
+    memoryInUse: wholePages(memoryInUse),
+    memoryShared: wholePages(memoryShared),
+    memoryFree: wholePages(FREE_SHARE * Math.max(0, ram - memoryInUse - memoryShared)),
+    processes,
+  };
+}
+
 /** Returns deterministic pseudo-random metrics for `nowMs`, unless an injected fault overrides them. */
 export function hostMetrics(member: Member, host: Host, nowMs: number, guestBytes: number): HostMetrics {
+  const ram = wholePages(host.ramBytes * 0.98);
+  if (member.usageAt) return metricsOf(member.usageAt(nowMs), ram);
   const random = host.randomFor('figures');
   const busy = 0.1 + random() * 0.4;
   const { load: forcedLoad, memory: forcedMemory } = member.forced;
@@ -45,7 +53,6 @@ export function hostMetrics(member: Member, host: Host, nowMs: number, guestByte
     hundredths(
       host.cpus * (forcedLoad ?? busy * drift(seededRandom(member.id), nowMs - delayMinutes * minuteMs)),
     );
-  const ram = wholePages(host.ramBytes * 0.98);
   const baseline = 0.25 + 0.4 * random() + 0.1 * drift(random, nowMs);
   // Overcommitted guests have touched only part of their RAM, so that only a fault fills a host.
   const guests = Math.min(guestBytes / host.ramBytes, 0.6, (forcedMemory ?? 1) * 0.8);

@@ -68,7 +68,7 @@ export function apiState(instance: Instance, context: StateContext) {
   const runs = isUp(instance);
   const valueOf = (series: SeriesName): number =>
     runs ? seriesValue(instance, seed, series, clock.nowMs()) : 0;
-  const usage = runs ? memoryBytes(instance, seed) : 0;
+  const usage = runs ? memoryBytes(instance, seed, clock.nowMs()) : 0;
   const swap = valueOf('swapBytes');
   return {
     status,

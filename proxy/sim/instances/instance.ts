@@ -16,6 +16,17 @@ export type InstanceType = (typeof instanceTypes)[number];
  */
 export type StopCause = 'requested' | 'planned' | 'failed-work' | 'host' | 'died' | 'killed' | 'paused';
 
+/** Returns the mean of a value between two times. A counter's mean is per second. */
+export type Curve = (fromMs: number, toMs: number) => number;
+
+/** What an instance uses while it runs. `series` is keyed by the names in `SERIES`. */
+export type Workload = {
+  cpuCores: Curve;
+  memoryBytes: Curve;
+  sizeBytes: (atMs: number) => number;
+  series: Readonly<Record<string, Curve>>;
+};
+
 /** The stored state of an instance. Its full configuration is generated on request. */
 export type Instance = {
   id: number;
@@ -52,6 +63,8 @@ export type Instance = {
   devices: Readonly<Record<string, Device>>;
   /** The value of the `volatile.last_state.power` config key. */
   lastPower: 'RUNNING' | 'STOPPED';
+  /** Replaces the usage that is generated from the seed. Injected values still take precedence. */
+  workload?: Workload;
   /** Memory usage in bytes while the instance is running. If null, a value is generated from the seed. */
   memoryUsage: number | null;
   /** The bytes in use on the root disk. If null, a value is generated from the seed. */

@@ -23,14 +23,15 @@ export function seededSize(
   };
 }
 
-/** The disk of a stopped instance does not change. */
+/** A generated size does not change while the instance is stopped. */
 export const rootDiskBytes = (instance: Instance, seed: number, nowMs: number): number =>
   instance.diskUsage ??
+  instance.workload?.sizeBytes(nowMs) ??
   seededSize(
     { project: instance.project, name: instance.originalName ?? instance.name },
     seed,
   )(isUp(instance) ? nowMs : (instance.lastUsedAtMs ?? instance.createdAtMs));
 
-/** `dir` measures and limits a volume only with project quotas, which an injected size stands for. */
-export const isMeasured = ({ diskUsage }: Instance, driver: string | undefined): boolean =>
-  driver !== 'dir' || diskUsage !== null;
+/** `dir` measures and limits a volume only with project quotas, which an injected size or a workload stands for. */
+export const isMeasured = ({ diskUsage, workload }: Instance, driver: string | undefined): boolean =>
+  driver !== 'dir' || diskUsage !== null || workload !== undefined;

@@ -2,7 +2,7 @@
 
 import { hashOf, seededRandom } from '../random.ts';
 import type { Random } from '../random.ts';
-import type { Instance } from './instance.ts';
+import type { Curve, Instance } from './instance.ts';
 
 const MINUTE_MS = 60_000;
 const WAVE_MS = 173 * MINUTE_MS;
@@ -80,7 +80,7 @@ export const SERIES = {
 export type SeriesName = keyof typeof SERIES;
 export const seriesNames = Object.keys(SERIES).filter((name): name is SeriesName => name in SERIES);
 
-type Subject = Pick<Instance, 'project' | 'name'>;
+type Subject = Pick<Instance, 'project' | 'name' | 'workload'>;
 
 /** A smooth curve between 0 and 1 that takes a random value each minute. */
 function noiseAt(hash: number, atMs: number): number {
@@ -91,11 +91,9 @@ function noiseAt(hash: number, atMs: number): number {
 }
 
 /** Returns the mean of a series between two times, without injected values. A counter's mean is per second. */
-export function seededSeries(
-  { project, name }: Subject,
-  seed: number,
-  series: SeriesName,
-): (fromMs: number, toMs: number) => number {
+export function seededSeries({ project, name, workload }: Subject, seed: number, series: SeriesName): Curve {
+  const given = workload?.series[series];
+  if (given) return given;
   const { kind, per, mean: meanOf }: Series = SERIES[series];
   // Both directions of a device are busy together.
   const activity = seededRandom(hashOf(`${seed}/${project}/${name}/${per ?? series}/activity`))() ** 8;

@@ -32,13 +32,14 @@ export const seededUsage = (subject: Subject, seed: number, fromMs: number, toMs
 
 /** The CPU time since the instance started. */
 export function cpuSeconds(instance: Instance, seed: number, nowMs: number): number {
-  const { forcedCpu, lastUsedAtMs } = instance;
+  const { forcedCpu, lastUsedAtMs, workload } = instance;
   const startedAtMs = Math.min(lastUsedAtMs ?? nowMs, nowMs);
+  if (!forcedCpu && workload) return (workload.cpuCores(startedAtMs, nowMs) * (nowMs - startedAtMs)) / 1000;
   if (!forcedCpu) return seededCpuSeconds(instance, seed, startedAtMs, nowMs);
   const before = forcedCpu.sinceMs >= startedAtMs ? forcedCpu.seconds : 0;
   return before + (forcedCpu.cores * (nowMs - Math.max(forcedCpu.sinceMs, startedAtMs))) / 1000;
 }
 
 /** Memory in use while the instance runs. */
-export const memoryBytes = (instance: Instance, seed: number): number =>
-  instance.memoryUsage ?? seededMemoryBytes(instance, seed);
+export const memoryBytes = (instance: Instance, seed: number, nowMs: number): number =>
+  instance.memoryUsage ?? instance.workload?.memoryBytes(nowMs, nowMs) ?? seededMemoryBytes(instance, seed);

@@ -59,6 +59,8 @@ export class Pools {
   readonly #hung = new Set<string>();
   /** The number of programs that wait for a hung pool, by member ID. */
   readonly #work = new Map<Member['id'], number>();
+  /** Replaces the usage that is generated from the seed. */
+  usedBytesAt?: (pool: Pool, member: Member, atMs: number) => number;
 
   constructor(options: Options, sharedDriver: SharedDriver = 'ceph') {
     this.#options = options;
@@ -123,10 +125,12 @@ export class Pools {
     const { clock, seed, memberCount } = this.#options;
     const random = seededRandom(hashOf(`${seed}/${keyOf(pool, member)}`));
     const baseline = 0.15 + 0.5 * random() + 0.05 * drift(random, clock.nowMs());
-    const share = this.filledShare(pool, member) ?? baseline;
     const total = wholePages(
       pool.isShared ? memberCount * 10_000_000_000_000 : hostOf(member.id, seed).poolDisk.size * 0.98,
     );
+    const usedBytes = this.usedBytesAt?.(pool, member, clock.nowMs());
+    const share =
+      this.filledShare(pool, member) ?? (usedBytes === undefined ? baseline : Math.min(1, usedBytes / total));
     const inodes = pool.isShared ? 0 : Math.floor(total / 16_384);
     return {
       space: { used: wholePages(total * share), total },
