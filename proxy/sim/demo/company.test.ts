@@ -44,6 +44,24 @@ describe('the company', () => {
     expect(instances.filter((each) => !isUp(each)).map(({ name }) => name)).toEqual(['erp-old', 'staging-1']);
   });
 
+  test('has room on every member for the movable instances of any other, even at its busiest', () => {
+    const { seed, world } = cluster;
+    const needs = world
+      .members()
+      .map(({ id }) =>
+        instances
+          .filter(({ memberId, pool }) => memberId === id && pool === 'remote')
+          .reduce((sum, each) => sum + (limitsOf(each, seed).memory ?? 0), 0),
+      );
+    for (const member of world.members()) {
+      const available = Array.from({ length: 24 }, (_, hour) => {
+        const metrics = hostMetrics(member, hostOf(member.id, seed), TUESDAY_MS + hour * HOUR_MS, 0);
+        return metrics.ram - metrics.memoryInUse - metrics.memoryShared;
+      });
+      expect(Math.min(...available), member.name).toBeGreaterThan(Math.max(...needs));
+    }
+  });
+
   test('makes its changes as the user ops', async () => {
     const frames: unknown[] = [];
     const unsubscribe = cluster.events.subscribe(({ metadata }) => frames.push(metadata));

@@ -27,6 +27,10 @@ export type CompanyInstance = {
   job: Job | null;
 };
 
+/**
+ * An evacuation moves the instances on the pool `remote`. Their memory limits must fit on any one other member, or
+ * rolling maintenance pauses.
+ */
 export const COMPANY: readonly CompanyInstance[] = [
   {
     project: 'web',
@@ -35,7 +39,7 @@ export const COMPANY: readonly CompanyInstance[] = [
     member: 'ash',
     pool: 'remote',
     type: 'container',
-    limits: { cpu: 2, memoryGiB: 2 },
+    limits: { cpu: 2, memoryGiB: 1 },
     sizeGB: 3,
     job: { schedule: 'customers', cores: [0.03, 0.7], memoryGiB: [0.3, 0.5], io: [9, 10, 0, 0.1] },
   },
@@ -46,9 +50,9 @@ export const COMPANY: readonly CompanyInstance[] = [
     member: 'rowan',
     pool: 'remote',
     type: 'virtual-machine',
-    limits: { cpu: 4, memoryGiB: 8 },
+    limits: { cpu: 4, memoryGiB: 4 },
     sizeGB: 14,
-    job: { schedule: 'customers', cores: [0.08, 2.4], memoryGiB: [3.2, 5.1], io: [1.2, 4.5, 0.1, 0.2] },
+    job: { schedule: 'customers', cores: [0.08, 2.4], memoryGiB: [1.8, 2.9], io: [1.2, 4.5, 0.1, 0.2] },
   },
   {
     project: 'web',
@@ -57,9 +61,9 @@ export const COMPANY: readonly CompanyInstance[] = [
     member: 'birch',
     pool: 'remote',
     type: 'virtual-machine',
-    limits: { cpu: 4, memoryGiB: 8 },
+    limits: { cpu: 4, memoryGiB: 4 },
     sizeGB: 14,
-    job: { schedule: 'customers', cores: [0.08, 2.3], memoryGiB: [3.1, 5], io: [1.2, 4.4, 0.1, 0.2] },
+    job: { schedule: 'customers', cores: [0.08, 2.3], memoryGiB: [1.7, 2.8], io: [1.2, 4.4, 0.1, 0.2] },
   },
   {
     project: 'web',
@@ -77,7 +81,7 @@ export const COMPANY: readonly CompanyInstance[] = [
     name: 'db-1',
     description: 'PostgreSQL primary for the shop',
     member: 'cedar',
-    pool: 'remote',
+    pool: 'local',
     type: 'container',
     limits: { cpu: 8, memoryGiB: 48 },
     sizeGB: 410,
@@ -145,9 +149,9 @@ export const COMPANY: readonly CompanyInstance[] = [
     member: 'ash',
     pool: 'remote',
     type: 'container',
-    limits: { cpu: 2, memoryGiB: 4 },
+    limits: { cpu: 2, memoryGiB: 2 },
     sizeGB: 4,
-    job: { schedule: 'office', cores: [0.02, 0.5], memoryGiB: [1.3, 1.7], io: [0.1, 0.3, 0, 0.05] },
+    job: { schedule: 'office', cores: [0.02, 0.5], memoryGiB: [1, 1.3], io: [0.1, 0.3, 0, 0.05] },
   },
   {
     project: 'default',
@@ -178,9 +182,9 @@ export const COMPANY: readonly CompanyInstance[] = [
     member: 'cedar',
     pool: 'remote',
     type: 'container',
-    limits: { cpu: 2, memoryGiB: 4 },
+    limits: { cpu: 2, memoryGiB: 2 },
     sizeGB: 740,
-    job: { schedule: 'office', cores: [0.03, 0.6], memoryGiB: [1.5, 2.2], io: [0.4, 0.9, 1.2, 0.6] },
+    job: { schedule: 'office', cores: [0.03, 0.6], memoryGiB: [0.9, 1.4], io: [0.4, 0.9, 1.2, 0.6] },
   },
   {
     project: 'default',
@@ -189,9 +193,9 @@ export const COMPANY: readonly CompanyInstance[] = [
     member: 'cedar',
     pool: 'remote',
     type: 'container',
-    limits: { cpu: 4, memoryGiB: 8 },
+    limits: { cpu: 4, memoryGiB: 4 },
     sizeGB: 5200,
-    job: { schedule: 'office', cores: [0.03, 1.4], memoryGiB: [2.4, 4.2], io: [4, 11, 10, 4] },
+    job: { schedule: 'office', cores: [0.03, 1.4], memoryGiB: [1.6, 2.8], io: [4, 11, 10, 4] },
   },
   {
     project: 'default',
@@ -211,18 +215,18 @@ export const COMPANY: readonly CompanyInstance[] = [
     member: 'birch',
     pool: 'remote',
     type: 'virtual-machine',
-    limits: { cpu: 4, memoryGiB: 8 },
+    limits: { cpu: 4, memoryGiB: 4 },
     sizeGB: 120,
-    job: { schedule: 'office', cores: [0.05, 1.6], memoryGiB: [3.8, 5.6], io: [0.2, 0.7, 1.5, 0.8] },
+    job: { schedule: 'office', cores: [0.05, 1.6], memoryGiB: [2.1, 3], io: [0.2, 0.7, 1.5, 0.8] },
   },
   {
     project: 'default',
     name: 'erp-old',
     description: 'Previous accounting system, kept for audits',
     member: 'cedar',
-    pool: 'local',
+    pool: 'remote',
     type: 'virtual-machine',
-    limits: { cpu: 2, memoryGiB: 4 },
+    limits: { cpu: 2, memoryGiB: 2 },
     sizeGB: 95,
     job: null,
   },
@@ -245,7 +249,7 @@ export const COMPANY: readonly CompanyInstance[] = [
     pool: 'local',
     type: 'container',
     limits: { cpu: 4, memoryGiB: 8 },
-    sizeGB: 2100,
+    sizeGB: 1800,
     job: { schedule: 'backup', cores: [0.005, 3.1], memoryGiB: [0.4, 3.6], io: [105, 1, 6, 98] },
   },
   {
