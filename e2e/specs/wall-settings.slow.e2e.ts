@@ -244,7 +244,7 @@ const helpOf = (page: Page) => {
     preview,
     // The preview is hidden from the accessibility tree, so role queries do not work.
     tiles: preview.locator('ul[aria-label=Members] > li'),
-    cells: preview.locator('.site-cell'),
+    servers: preview.locator('ul[aria-label=Servers] > li'),
     board: preview.locator('main'),
     link: page.getByRole('region', { name: 'Link' }).locator('output'),
     qr: page.getByRole('img', { name: /QR code/ }),
@@ -265,7 +265,7 @@ test.describe('the setup page', () => {
   test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 5, speed: 10 } } });
 
   test('builds the link with a preview and a QR code', async ({ page, rollcall }) => {
-    const { title, form, preview, tiles, cells, board, link, qr } = helpOf(page);
+    const { title, form, preview, tiles, servers, board, link, qr } = helpOf(page);
     await page.goto('/');
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     await awaitKeyboard(page);
@@ -274,8 +274,8 @@ test.describe('the setup page', () => {
     await page.keyboard.press('Enter');
     await expect(title).toBeVisible();
     await expect(link).toHaveText(`${rollcall.url}/wall`);
-    // By default, the preview shows the map of both clusters.
-    await expect(cells).toHaveCount(8);
+    // By default, the preview shows the servers of both clusters.
+    await expect(servers).toHaveCount(8);
     await expect(preview).toContainText('prod');
 
     await form.getByLabel('Cluster').selectOption('prod');
@@ -322,7 +322,7 @@ test.describe('the setup page', () => {
 
   test('the preview is inert and follows the link, and invalid settings are flagged', async ({ page }) => {
     await checkedStep(page, 'the preview has a legend, ignores keys and keeps the page title', async () => {
-      const { title, preview, cells } = helpOf(page);
+      const { title, preview, servers } = helpOf(page);
       await page.addInitScript(`{
     window.locks = 0;
     const request = navigator.wakeLock.request.bind(navigator.wakeLock);
@@ -330,7 +330,7 @@ test.describe('the setup page', () => {
   }`);
       await page.goto('/help/wall');
       await expect(title).toBeVisible();
-      await expect(cells).toHaveCount(8);
+      await expect(servers).toHaveCount(8);
       await expect(page).toHaveTitle('Set up a wall display · Rollcall');
       await expect(preview).toHaveAttribute('inert');
       await expect(

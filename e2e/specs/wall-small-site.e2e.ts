@@ -73,8 +73,8 @@ test.describe('without the proxy', () => {
       await nas?.cutPower('node-1');
       await expect(panel).toContainText('samba');
       // A request for recent history waits for the pending writes.
-    await page.request.get('/api/clusters/nas/events');
-    await rollcall.kill();
+      await page.request.get('/api/clusters/nas/events');
+      await rollcall.kill();
       await rollcall.start();
       await page.reload();
       await expect(panel).toContainText(/nas is unreachable.*samba/);
