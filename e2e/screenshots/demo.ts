@@ -47,7 +47,14 @@ export const captureDemo = (): Promise<void> =>
       .first()
       .waitFor();
     await page.getByRole('table', { name: 'Instances' }).getByText('available').first().waitFor();
+    await page
+      .getByText(/stay down/)
+      .first()
+      .waitFor();
     await capture(page, 'member-page.png', false);
+    await page.getByRole('link', { name: 'Usage', exact: true }).click();
+    await page.locator('canvas').nth(3).waitFor();
+    await capture(page, 'member-usage.png', false);
     await captureReview(page, proxy.url);
 
     const withoutQuorumMs = startedAtMs - NO_QUORUM.daysAgo * DAY_MS + (NO_QUORUM.minutes * MINUTE_MS) / 2;
