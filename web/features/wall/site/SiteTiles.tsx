@@ -19,7 +19,7 @@ type SiteTilesProps = {
   room: Room;
   emPx: number;
   isBesideProblems: boolean;
-  /** Shown until the stream has delivered every cluster. A server-rendered page has only their summaries. */
+  /** Shown until the stream has delivered every cluster. */
   placeholder: ReactNode;
 };
 
