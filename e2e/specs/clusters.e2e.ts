@@ -98,7 +98,9 @@ test.describe('with a standalone server', () => {
     await expect(names.first().getByRole('link')).toHaveAttribute('href', '/clusters/nas');
   });
 
-  test('the proxy renders the rows of all servers', async ({ page }) => {
+  test('the proxy renders the rows of all servers', async ({ page, rollcall }) => {
+    for (const key of ['nas', 'prod'])
+      await expect.poll(async () => (await rollcall.cluster(key)).verdict.level).toBe('ok');
     const html = await (await page.request.get('/', { headers: { accept: 'text/html' } })).text();
     expect(html).toContain('href="/clusters/prod/members/node-3"');
     expect(html).toContain('standalone-row');
