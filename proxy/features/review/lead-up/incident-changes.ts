@@ -22,7 +22,14 @@ import { type Concerns, readConcerns } from './concerns.ts';
 import { rebuildsOf, withoutCopyFreezes, withoutRejectedEdits } from './event-groups.ts';
 import { MEMBERSHIP, MEMBER_CHANGES, MEMBER_EDITS, SYMPTOMS } from './member-changes.ts';
 import { readPendingEdits } from './pending-edits.ts';
-import { type Found, PAGES, contentsOf, joinFound, readAllEvents, readEdits } from './read-events.ts';
+import {
+  type OccurrenceList,
+  PAGES,
+  contentsOf,
+  mergeLists,
+  readAllEvents,
+  readEdits,
+} from './read-events.ts';
 
 const MAX_LATER_CHANGES = 20;
 /** The removal of a member ends its problem, which the log states already. */
@@ -54,7 +61,7 @@ export async function readIncidentChanges(
   ]);
   const actions = allActions.items.filter((each) => each.kind === 'action').filter(concerns.action);
   // The pending edits were already selected by their instance.
-  const events = eventsOf(joinFound([pending, recent, later])).filter(
+  const events = eventsOf(mergeLists([pending, recent, later])).filter(
     (event) => event.atMs < before.fromMs || concerns.event(event),
   );
   // An edit without an event can be found after the fault, and still have preceded it.
@@ -113,7 +120,7 @@ async function readMemberChanges(
 }
 
 /** The events of one edit can lie on both sides of the incident's start, so they are joined before they are divided. */
-function eventsOf(found: Found): LifecycleEvent[] {
+function eventsOf(found: OccurrenceList): LifecycleEvent[] {
   const { events, operations } = contentsOf(found);
   const [operationsOf, withRequestor] = [indexOperations(operations), createRequestorFinder()];
   const authored = [...foldMoves(withoutCopyFreezes(withoutRejectedEdits(events))), ...rebuildsOf(operations)]

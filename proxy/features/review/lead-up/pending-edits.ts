@@ -13,14 +13,14 @@ import type { Instance } from '#core/wire/instance.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import { SHORTLY_BEFORE_MS } from '../preceding.ts';
 import { MAX_CHANGES } from './change-ranks.ts';
-import { type Found, joinFound, readEdits, readInstanceEvents } from './read-events.ts';
+import { type OccurrenceList, mergeLists, readEdits, readInstanceEvents } from './read-events.ts';
 
 /** Each edit costs a read of the events around it. */
 const MAX_EDITS = 20;
 const MAX_CACHED = 50;
 
 /** The search reads every event of its range, and an open incident's page repeats its request. */
-const caches = new WeakMap<HistoryReader, Map<string, Found>>();
+const caches = new WeakMap<HistoryReader, Map<string, OccurrenceList>>();
 
 /** An operation, or the outage or maintenance of its member, left the instance stopped. */
 const lacksStart = ({ code, params }: AccountProblem): boolean =>
@@ -32,11 +32,11 @@ export async function readPendingEdits(
   history: HistoryReader,
   problems: readonly AccountProblem[],
   toMs: number,
-): Promise<Found> {
+): Promise<OccurrenceList> {
   // More instances than lines could not be listed.
   const failed = problems.filter(lacksStart).slice(0, MAX_CHANGES);
   const byOnset = Map.groupBy(failed, ({ startedAtMs, startedAfterMs }) => startedAfterMs ?? startedAtMs);
-  const found: Found[] = [];
+  const found: OccurrenceList[] = [];
   // One at a time, so that other requests to the store are served in between.
   for (const [onsetMs, own] of byOnset) {
     const keys = new Set(own.map((problem) => instanceKey(instanceRefOf(problem))));
@@ -48,11 +48,11 @@ export async function readPendingEdits(
       if (fromMs < toMs) found.push(await readCached(history, instance, { fromMs, toMs }));
     }
   }
-  return joinFound(found);
+  return mergeLists(found);
 }
 
-async function readCached(history: HistoryReader, instance: Instance, range: Range): Promise<Found> {
-  const cache = caches.get(history) ?? new Map<string, Found>();
+async function readCached(history: HistoryReader, instance: Instance, range: Range): Promise<OccurrenceList> {
+  const cache = caches.get(history) ?? new Map<string, OccurrenceList>();
   caches.set(history, cache);
   const key = `${instanceKey(instance)} ${range.fromMs} ${range.toMs}`;
   const found = cache.get(key) ?? (await readEditsOf(history, instance, range));
@@ -63,10 +63,14 @@ async function readCached(history: HistoryReader, instance: Instance, range: Ran
 }
 
 /** The edit of a profile also updates the instance. The event or operation with the author is near that update. */
-async function readEditsOf(history: HistoryReader, instance: Instance, range: Range): Promise<Found> {
+async function readEditsOf(
+  history: HistoryReader,
+  instance: Instance,
+  range: Range,
+): Promise<OccurrenceList> {
   const { events, isCut } = await readInstanceEvents(history, instance, 'updated', range);
   const updates = events.filter((event) => !hasNoEffect(event));
-  const found: Found[] = [];
+  const found: OccurrenceList[] = [];
   for (const { atMs } of updates.slice(0, MAX_EDITS)) {
     const fromMs = Math.max(range.fromMs, atMs - SHORTLY_BEFORE_MS);
     found.push(await readEdits(history, { fromMs, toMs: Math.min(range.toMs, atMs + SHORTLY_BEFORE_MS) }));
@@ -79,5 +83,5 @@ async function readEditsOf(history: HistoryReader, instance: Instance, range: Ra
     const subject = instanceOf(event);
     return subject !== null && instanceKey(subject) === instanceKey(instance) && !hasNoEffect(event);
   };
-  return { items: joinFound(found).items.filter(isOwn), isCut: isCut || updates.length > MAX_EDITS };
+  return { items: mergeLists(found).items.filter(isOwn), isCut: isCut || updates.length > MAX_EDITS };
 }

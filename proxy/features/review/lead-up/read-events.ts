@@ -17,17 +17,17 @@ const EDIT_STEMS = ['updat', 'restor', 'rebuil'];
 const TELLING_OPERATIONS = ['migrating instance', 'rebuilding instance', 'updating instance', 'restoring'];
 
 /** The items can repeat, and are in no order. `isCut` is set if older ones were not read. */
-export type Found = { items: Occurrence[]; isCut: boolean };
+export type OccurrenceList = { items: Occurrence[]; isCut: boolean };
 
 type Query = Omit<Parameters<HistoryReader['occurrences']>[0], 'limit' | 'cursor'>;
 
-export const joinFound = (all: readonly Found[]): Found => ({
+export const mergeLists = (all: readonly OccurrenceList[]): OccurrenceList => ({
   items: all.flatMap(({ items }) => items),
   isCut: all.some(({ isCut }) => isCut),
 });
 
 /** Returns each event and operation once, oldest first. */
-export function contentsOf({ items }: Found): { events: LifecycleEvent[]; operations: Operation[] } {
+export function contentsOf({ items }: OccurrenceList): { events: LifecycleEvent[]; operations: Operation[] } {
   const sorted = [...new Map(items.map((each) => [each.id, each])).values()].toSorted(
     (a, b) => a.atMs - b.atMs || a.id - b.id,
   );
@@ -38,7 +38,11 @@ export function contentsOf({ items }: Found): { events: LifecycleEvent[]; operat
 }
 
 /** The items are sorted newest first. */
-async function readPages(history: HistoryReader, query: Query, maxPages = PAGES.max): Promise<Found> {
+async function readPages(
+  history: HistoryReader,
+  query: Query,
+  maxPages = PAGES.max,
+): Promise<OccurrenceList> {
   const items: Occurrence[] = [];
   let cursor: string | undefined;
   for (let pages = 0; pages < maxPages; pages += 1) {
@@ -51,13 +55,13 @@ async function readPages(history: HistoryReader, query: Query, maxPages = PAGES.
 }
 
 /** Reads the edits of everything in the cluster, and the operations that name their authors. */
-export async function readEdits(history: HistoryReader, range: Range): Promise<Found> {
+export async function readEdits(history: HistoryReader, range: Range): Promise<OccurrenceList> {
   const found = await Promise.all(
     EDIT_STEMS.map((text) =>
       readPages(history, { ...range, kinds: ['lifecycle', 'operation'], text, withEdits: true }),
     ),
   );
-  const { items, isCut } = joinFound(found);
+  const { items, isCut } = mergeLists(found);
   // The search also matches names, such as that of an instance `updater`.
   const isOfEdit = (each: Occurrence): boolean =>
     each.kind !== 'lifecycle' || EDIT_STEMS.some((stem) => each.event.action.includes(stem));
@@ -65,14 +69,14 @@ export async function readEdits(history: HistoryReader, range: Range): Promise<F
 }
 
 /** If the range has too many events, only the edits are read from its older part. */
-export async function readAllEvents(history: HistoryReader, range: Range): Promise<Found> {
+export async function readAllEvents(history: HistoryReader, range: Range): Promise<OccurrenceList> {
   const [events, ...operations] = await Promise.all([
     readPages(history, { ...range, kinds: ['lifecycle'], withEdits: true }),
     ...TELLING_OPERATIONS.map((text) => readPages(history, { ...range, kinds: ['operation'], text }, 1)),
   ]);
   const oldest = events.isCut ? events.items.at(-1) : undefined;
   const older = oldest ? [await readEdits(history, { fromMs: range.fromMs, toMs: oldest.atMs + 1 })] : [];
-  return { items: joinFound([...older, events, ...operations]).items, isCut: events.isCut };
+  return { items: mergeLists([...older, events, ...operations]).items, isCut: events.isCut };
 }
 
 /** Reads the newest events of one instance with the action `instance-VERB`, newest first. */
