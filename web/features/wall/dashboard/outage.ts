@@ -1,4 +1,4 @@
-/** What a problem's panel says about a server or cluster that is unreachable as a whole. */
+/** The panel's text and instance names for a server or cluster that is entirely unreachable. */
 
 import { useQuery } from '@tanstack/react-query';
 import { isRunningStatus } from '~domain/instances/instance.ts';
