@@ -1,6 +1,7 @@
 /** Merges the changes that Rollcall detected and the cluster's lifecycle events into one feed. */
 
 import { shortLives } from '~domain/activity/short-lived.ts';
+import type { AuthoredChange } from '~domain/edits/member-edits.ts';
 import { MIGRATED } from '~domain/instances/instance-events.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
@@ -10,7 +11,7 @@ import { type MaintenanceGroup, groupMaintenance } from './maintenance-activity.
 
 /** One line of the feed. Repeated events share a line, newest first. */
 export type Activity =
-  | { kind: 'changes'; key: string; atMs: number; change: RecordedChange }
+  | { kind: 'changes'; key: string; atMs: number; change: AuthoredChange<RecordedChange> }
   | ({ kind: 'failover' } & Failover)
   | ({ kind: 'maintenance'; key: string; atMs: number } & MaintenanceGroup)
   | ({ kind: 'healing'; key: string; atMs: number } & Healing)
@@ -76,7 +77,7 @@ function shortLivedLine(events: readonly RecordedEvent[]): Extract<Activity, { k
 
 /** Merges changes and events, newest first. At equal times, changes come before events. */
 export function mergeActivity(
-  changes: readonly RecordedChange[],
+  changes: readonly AuthoredChange<RecordedChange>[],
   events: readonly RecordedEvent[],
 ): Activity[] {
   const healings = groupHealing(changes);

@@ -3,6 +3,7 @@
 import { describeAction } from '#core/domain/activity/action.ts';
 import { actorOf } from '#core/domain/activity/operator.ts';
 import { shortLives, creatorsOf } from '#core/domain/activity/short-lived.ts';
+import { CONFIRMATION_MS, MEMBER_EDITS, isEditBehind } from '#core/domain/edits/member-edits.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { SECOND_MS } from '#core/domain/time.ts';
 import type { Change, RecordedChange } from '#core/wire/change.ts';
@@ -13,7 +14,7 @@ import { createRanking } from './change-ranks.ts';
 import { type Concerns, namesInstance } from './concerns.ts';
 import { groupEvents, withoutSideEffects } from './event-groups.ts';
 import { partsOfGroup } from './event-text.ts';
-import { CONFIRMATION_MS, MEMBER_EDITS, isEditBehind, memberCandidates } from './member-changes.ts';
+import { memberCandidates } from './member-changes.ts';
 
 const REFRESH_MS = 3 * SECOND_MS;
 

@@ -2,6 +2,7 @@
 
 import { actorOf } from '#core/domain/activity/operator.ts';
 import { withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { MEMBERSHIP, MEMBER_EDITS } from '#core/domain/edits/member-edits.ts';
 import { createRequestorFinder } from '#core/domain/instances/event-requestors.ts';
 import { foldMoves } from '#core/domain/instances/instance-events.ts';
 import { indexOperations } from '#core/domain/instances/instance-requests.ts';
@@ -20,7 +21,7 @@ import { EDIT_EVENT, MAX_CHANGES, chooseChanges, describeRest, isSubjectEdit } f
 import { readCommands } from './commands.ts';
 import { type Concerns, readConcerns } from './concerns.ts';
 import { rebuildsOf, withoutCopyFreezes, withoutRejectedEdits } from './event-groups.ts';
-import { MEMBERSHIP, MEMBER_CHANGES, MEMBER_EDITS, SYMPTOMS } from './member-changes.ts';
+import { MEMBER_CHANGES, SYMPTOMS } from './member-changes.ts';
 import { readPendingEdits } from './pending-edits.ts';
 import {
   type OccurrenceList,

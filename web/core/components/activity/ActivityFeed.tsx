@@ -3,6 +3,7 @@ import { distinctActivity } from '~domain/activity/distinct.ts';
 import { type NearbyInstances, describeEvents, nameOf } from '~domain/activity/format-event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { describeEdit } from '~domain/edits/differences.ts';
+import { mergeMemberEdits } from '~domain/edits/member-edits.ts';
 import { foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
 import { nameList } from '~domain/problems/phrases.ts';
@@ -50,7 +51,8 @@ export function ActivityFeed(props: ActivityFeedProps) {
   // members.
   const shown = useMemo(() => {
     const own = foldMoves(events).filter((event) => member === undefined || involvesMember(event, member));
-    return distinctActivity(changes, own, waiting.split('\n'));
+    const merged = mergeMemberEdits(changes, own);
+    return distinctActivity(merged.changes, merged.events, waiting.split('\n'));
   }, [changes, events, member, waiting]);
   const nearby = useMemo(() => instancesIn(shown.events), [shown]);
   const lines = useDeferredList(useMemo(() => mergeActivity(shown.changes, shown.events), [shown]));

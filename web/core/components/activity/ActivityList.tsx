@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { describeObservedChange, summarizeChange } from '~domain/activity/change.ts';
 import { instancePhrase, withOutcome } from '~domain/activity/problem-changes.ts';
+import type { AuthoredChange } from '~domain/edits/member-edits.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import { useZone } from '#web/core/url/display.tsx';
@@ -73,7 +74,7 @@ function summarize(change: RecordedChange): string {
 
 /** Set `hideMember` if the page already names the member, and `brief` to omit the evidence. */
 type ChangeDescriptionProps = {
-  change: RecordedChange;
+  change: AuthoredChange<RecordedChange>;
   cluster?: string;
   hideMember?: boolean;
   brief?: boolean;
@@ -103,6 +104,11 @@ export function ChangeDescription({
           <span className="text-faint">
             {' '}
             on <MemberLink name={member} cluster={cluster} />
+          </span>
+        )}
+        {change.by !== undefined && (
+          <span className="text-faint">
+            <UntrustedText prefix=" by " text={change.by} />
           </span>
         )}
       </p>

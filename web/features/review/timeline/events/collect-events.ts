@@ -6,6 +6,7 @@ import { actorOf } from '~domain/activity/operator.ts';
 import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
 import { describeEdit } from '~domain/edits/differences.ts';
 import { withoutEchoes } from '~domain/edits/echoes.ts';
+import { type AuthoredChange, mergeMemberEdits } from '~domain/edits/member-edits.ts';
 import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { isReported } from '~domain/problems/interval.ts';
@@ -70,7 +71,7 @@ const INTERVAL_KINDS: ReadonlySet<ChangeKind> = new Set([
  */
 const MEMBERS_PATH = '/1.0/cluster/members/';
 
-const fromChange = (change: RecordedChange): TimelineEvent =>
+const fromChange = (change: AuthoredChange<RecordedChange>): TimelineEvent =>
   createTimelineEvent({
     key: `change-${change.id}`,
     kind: KINDS[change.kind],
@@ -78,6 +79,7 @@ const fromChange = (change: RecordedChange): TimelineEvent =>
     sinceMs: change.sinceMs,
     member: change.member,
     text: describeChange(change),
+    by: change.by ?? null,
   });
 
 /**
@@ -162,10 +164,13 @@ export function collectEvents(
     occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
     live?.events ?? [],
   );
-  const events = withoutEchoes(foldMoves(received));
+  const { changes: authored, events } = mergeMemberEdits(
+    [...(live?.changes ?? []), ...changes],
+    withoutEchoes(foldMoves(received)),
+  );
   const nearby = instancesIn(events);
   const all = [
-    ...[...(live?.changes ?? []), ...changes].filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
+    ...authored.filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
     ...events.map((event) => fromEvent(event, nearby)),
     ...spans,
     ...latestProblems(sources).flatMap(fromProblem),
