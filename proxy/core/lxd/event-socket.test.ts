@@ -35,6 +35,14 @@ describe('an event socket', () => {
     await expect.poll(() => seen).toEqual(['open', 'message']);
   });
 
+  it('responds to each ping after the events that were sent before it', async () => {
+    const { seen, ping } = open(sim.endpoints[0] ?? '');
+    await expect.poll(() => seen).toEqual(['open']);
+    await sim.control.setDescription('node-1', 'spare parts');
+    for (const name of ['first', 'second']) ping(() => seen.push(name));
+    await expect.poll(() => seen).toEqual(['open', 'message', 'first', 'second']);
+  });
+
   it('closes immediately even if the server is frozen', async () => {
     const { seen, end } = open(sim.endpoints[0] ?? '');
     await expect.poll(() => seen).toEqual(['open']);

@@ -18,7 +18,28 @@ export type EventSocket = {
   end(): void;
   /** Counts all received bytes, including pings. */
   bytesRead(): number;
+  /** Calls `onPong` when the server has responded to a ping that was sent after this call. */
+  ping(onPong: () => void): void;
 };
+
+/** Keeps at most one ping in flight, so that a frozen server gets no more. */
+function createPing(socket: WebSocket): EventSocket['ping'] {
+  let sent: (() => void)[] = [];
+  const waiting: (() => void)[] = [];
+  const sendNext = (): void => {
+    if (sent.length > 0 || waiting.length === 0 || socket.readyState !== WebSocket.OPEN) return;
+    sent = waiting.splice(0);
+    socket.ping();
+  };
+  socket.on('pong', () => {
+    for (const onPong of sent.splice(0)) onPong();
+    sendNext();
+  });
+  return (onPong) => {
+    waiting.push(onPong);
+    sendNext();
+  };
+}
 
 /** `origin` is an HTTPS origin, which is converted to `wss:`. */
 export function openEventSocket(options: PinnedConnectorOptions, origin: string, path: string): EventSocket {
@@ -35,5 +56,5 @@ export function openEventSocket(options: PinnedConnectorOptions, origin: string,
     maxPayload: MAX_MESSAGE_BYTES,
     perMessageDeflate: false,
   });
-  return { socket, bytesRead: connector.bytesRead, end: connector.destroy };
+  return { socket, bytesRead: connector.bytesRead, end: connector.destroy, ping: createPing(socket) };
 }

@@ -56,6 +56,8 @@ export type EventStream = {
   disconnectFrom(origin: string): void;
   /** Ends the backoff, if there is one. */
   retryNow(): void;
+  /** Calls `onPong` once the events that the server has already sent have arrived, unless the socket closes. */
+  ping(onPong: () => void): void;
 };
 
 /**
@@ -176,6 +178,9 @@ export function listenToEvents({
       if (signal.aborted || streams.has('all-projects')) return;
       cancelRetry();
       open();
+    },
+    ping(onPong) {
+      if (listening !== null) streams.get(listening)?.ping(onPong);
     },
     disconnectFrom(origin) {
       for (const stream of streams.values()) if (stream.origin === origin) stream.end();

@@ -248,6 +248,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       const member = snapshot().members.find(({ server_name }) => server_name === event.location);
       return sentAtMsOf(event, receivedAtMs, member && monitor.clockOf(member.url));
     },
+    pingEvents: (onPong) => events.ping(onPong),
     onPublish(published, received, comparisons) {
       deps.publish(published, [...received, ...comparisons]);
       availabilityPoll.onPublish(published, received);

@@ -22,6 +22,7 @@ it.each([
     withName: (event) => event,
     withAuthor: (event) => event,
     awaitsName: () => false,
+    pingEvents: (onPong) => onPong(),
     sentAtMs: (_event, receivedAtMs) => receivedAtMs,
     onPublish() {
       publishedAtMs.push(timers.nowMs() - NOW_MS);

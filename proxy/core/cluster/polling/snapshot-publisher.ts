@@ -12,6 +12,7 @@ import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { ClusterSnapshot, Member, Probe } from '#core/wire/snapshot.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import { createEditRecorder } from '../state/edit-recorder.ts';
+import type { ListeningSocket } from '../state/event-delivery.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createMoveBuffer } from '../state/move-buffer.ts';
 import { createProbeDelay } from './probe-delay.ts';
@@ -59,6 +60,7 @@ export type SnapshotPublisherDeps = {
   awaitsName(event: LifecycleEvent): boolean;
   /** Converts the time of an event to Rollcall's clock. */
   sentAtMs(event: LifecycleEvent, receivedAtMs: number): number;
+  pingEvents: ListeningSocket['ping'];
   onPublish(
     snapshot: ObservedSnapshot,
     events: readonly LifecycleEvent[],
@@ -100,6 +102,9 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       const { status, observedAtMs } = current.get().rings.events;
       return status === 'ok' ? observedAtMs : null;
     },
+    ping: deps.pingEvents,
+    offlineMembers: () =>
+      current.get().members.flatMap(({ status, server_name }) => (status === 'Offline' ? server_name : [])),
   });
   let pendingEvents: LifecycleEvent[] = [];
   /** Unlike `pendingEvents`, these have no limit: the edit of a profile sends one for each of its instances. */

@@ -173,7 +173,7 @@ describe("a profile's edit", () => {
     if (order === 'before') editProfile('web', 'ben');
     settle(using('1GiB'));
     wait(2000);
-    edit('a', null);
+    for (const name of ['a', 'b', 'overriding']) edit(name, null);
     editProfile('web', 'ana');
     settle(using('64MiB'));
     wait(2000);
@@ -247,6 +247,21 @@ describe("a profile's edit", () => {
     editProfile('web', 'ana');
     settle({ a: { inherited: memory('2GiB') } });
     expect(lines().at(-1)).toMatch(/^ana web: limits.memory 1GiB → 2GiB/);
+  });
+
+  it('names its author at once only if the member that sent no echo is offline', () => {
+    const on = (size: string) =>
+      Object.fromEntries(['a', 'b', 'c'].map((member) => [member, { member, inherited: memory(size) }]));
+    const linesWith = (offline: string[]): string[] => {
+      const { edit, editProfile, setOffline, settle, lines } = start(on('1GiB'));
+      setOffline(offline);
+      for (const name of ['a', 'b']) edit(name, null);
+      editProfile('web', 'ana');
+      settle(on('2GiB'));
+      return lines();
+    };
+    expect(linesWith(['c'])).toEqual(['ana web: limits.memory 1GiB → 2GiB, in 3 instances']);
+    expect(linesWith([])).toContain('ana web: ');
   });
 
   it('keeps its author after quick edits of an unrelated profile', () => {

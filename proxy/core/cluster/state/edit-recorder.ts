@@ -10,8 +10,11 @@ import {
 import {
   type Comparison,
   type EditRecord,
+  MERGED,
   PROFILE_CHECKED,
   comparisonsOf,
+  hasDifferences,
+  timeOf,
 } from '#core/domain/edits/evidence.ts';
 import { fromSavedSettings, toSavedSettings } from '#core/domain/edits/saved-settings.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
@@ -19,6 +22,7 @@ import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
 import { settingsOf } from '#core/lxd/read/instance-settings.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
+import { type ListeningSocket, createEventDelivery } from './event-delivery.ts';
 import type { Instances } from './instances.ts';
 
 export type EditRecorder = {
@@ -28,10 +32,9 @@ export type EditRecorder = {
   compare(nowMs: number): Comparison[];
 };
 
-export type EditRecorderDeps = {
-  instances: Pick<Instances, 'list' | 'lastKnown' | 'readTimes'>;
-  /** When the event socket was opened. Null while it is closed. */
-  listeningSinceMs(): number | null;
+export type EditRecorderDeps = ListeningSocket & {
+  instances: Pick<Instances, 'list' | 'lastKnown' | 'readTimes' | 'setReadingListener'>;
+  offlineMembers(): string[];
 };
 
 /** `staleSinceMs` is the time of the reading, once the list no longer confirms it. */
@@ -65,7 +68,10 @@ function comparableOf(
   return [withOrigins(before), withOrigins(after)];
 }
 
-export function createEditRecorder({ instances, listeningSinceMs }: EditRecorderDeps): EditRecorder {
+export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
+  const { instances, listeningSinceMs } = deps;
+  const delivery = createEventDelivery(deps);
+  instances.setReadingListener(delivery.onReading);
   let compared = instances.list();
   let previousReadAtMs = instances.readTimes();
   let baselines = new Map<string, Baseline>(
@@ -105,7 +111,7 @@ export function createEditRecorder({ instances, listeningSinceMs }: EditRecorder
     const isOutOfReach = events !== undefined && nowMs - events.firstMs > PROFILE_EDIT_MS;
     const evidence = { atMs, ...(!isOutOfReach && listeningAt(sinceMs)) };
     const found = comparisonsOf(instance, differencesByOrigin(...pair), { sinceMs, atMs: nowMs, evidence });
-    return found.filter(({ edit }) => edit !== undefined || followsEvent);
+    return found.filter((each) => hasDifferences(each) || followsEvent);
   };
 
   const compareList = (
@@ -145,16 +151,27 @@ export function createEditRecorder({ instances, listeningSinceMs }: EditRecorder
     return found;
   };
 
+  /** The next reading of an unread instance is too late for the event, and must not be credited to a later one. */
+  const expireProfiles = (nowMs: number): void => {
+    uncheckedProfiles = uncheckedProfiles.filter(({ event, receivedAtMs }) => {
+      if (Math.abs(nowMs - timeOf(event)) <= PROFILE_EDIT_MS) return true;
+      const users = (compared ?? []).filter((instance) => usesProfile(instance, event)).map(instanceId);
+      for (const id of users.filter((each) => previousReadAtMs(each) < receivedAtMs + EVENT_LAG_MS))
+        unread.set(id, { firstMs: timeOf(event), lastMs: unread.get(id)?.lastMs ?? receivedAtMs });
+      return false;
+    });
+  };
+
   const checkProfiles = (readAtMs: (id: string) => number, nowMs: number): Comparison[] => {
     const checks: Comparison[] = [];
     uncheckedProfiles = uncheckedProfiles.filter(({ event, receivedAtMs }) => {
       const users = (compared ?? []).filter((instance) => usesProfile(instance, event));
-      if (users.length === 0 || Math.abs(nowMs - receivedAtMs) > PROFILE_EDIT_MS) return false;
+      if (users.length === 0) return false;
       const atMs = users.reduce((least, each) => Math.min(least, readAtMs(instanceId(each))), Infinity);
       // A PATCH is saved after its event.
       if (atMs < receivedAtMs + EVENT_LAG_MS || !users.every(isConfirmed)) return true;
       const { source, subject, project } = event;
-      const profile = { source, subject, project, location: null, requestor: null };
+      const profile = { source, subject, project, location: null, requestor: null, edit: MERGED };
       const evidence = { atMs, ...listeningAt(receivedAtMs) };
       checks.push({ atMs: nowMs, sinceMs: receivedAtMs, action: PROFILE_CHECKED, ...profile, evidence });
       return false;
@@ -164,22 +181,25 @@ export function createEditRecorder({ instances, listeningSinceMs }: EditRecorder
 
   return {
     add(sent, sentAtMs, nowMs) {
-      const event = { ...sent, evidence: { atMs: sentAtMs, ...listeningAt(nowMs) } };
+      const offline = sent.action === PROFILE_UPDATED ? deps.offlineMembers() : [];
+      const evidence = { atMs: sentAtMs, ...listeningAt(nowMs), ...(offline.length > 0 && { offline }) };
+      const event = { ...sent, evidence };
       const ref = instanceOf(event);
       if (event.action === PROFILE_UPDATED) uncheckedProfiles.push({ event, receivedAtMs: nowMs });
       if (ref === null) return event;
       const id = instanceId(ref);
-      unread.set(id, { firstMs: unread.get(id)?.firstMs ?? nowMs, lastMs: nowMs });
+      unread.set(id, { firstMs: unread.get(id)?.firstMs ?? sentAtMs, lastMs: nowMs });
       return event;
     },
     compare(nowMs) {
       const list = instances.list();
       if (list === null) return [];
       const readAtMs = instances.readTimes();
+      expireProfiles(nowMs);
       // An unchanged response leaves the same list, with a later time.
       const found = list !== compared || unread.size > 0 ? compareList(list, readAtMs, nowMs) : [];
       [compared, previousReadAtMs] = [list, readAtMs];
-      return [...found, ...checkProfiles(readAtMs, nowMs)];
+      return [...delivery.pass(found, nowMs), ...checkProfiles(readAtMs, nowMs)];
     },
   };
 }

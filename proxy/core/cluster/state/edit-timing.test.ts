@@ -30,16 +30,24 @@ function play(steps: readonly Step[], namesUser = true) {
     Object.fromEntries(
       names.map((name) => [
         name,
-        { own: { [OWN]: String(values.get(name)) }, inherited: { [INHERITED]: String(values.get('web')) } },
+        {
+          member: name,
+          own: { [OWN]: String(values.get(name)) },
+          inherited: { [INHERITED]: String(values.get('web')) },
+        },
       ]),
     );
-  const rollcall = startEditRecording(specsOf(NAMES));
+  let ping = (onPong: () => void): void => onPong();
+  const rollcall = startEditRecording(specsOf(NAMES), (onPong) => ping(onPong));
   const queue: { atMs: number; run(): void }[] = [];
   const after = (ms: number, task: () => void): void =>
     void queue.push({ atMs: rollcall.now() + ms, run: task });
   /** Events are lost if the socket closes before they arrive, and readings if Rollcall restarts. */
   let [socket, run, isOpen, streamFreeAtMs] = [0, 0, true, 0];
-  let hasLostInTransit = false;
+  ping = (onPong) => {
+    const sentOn = socket;
+    if (isOpen) after(Math.max(1, streamFreeAtMs - rollcall.now()), () => sentOn === socket && onPong());
+  };
 
   const read = (names: readonly string[], { readMs, losesReading }: Partial<Step>): void => {
     const [specs, reader] = [specsOf(names), run];
@@ -54,7 +62,6 @@ function play(steps: readonly Step[], namesUser = true) {
     streamFreeAtMs = Math.max(streamFreeAtMs, rollcall.now() + each.streamDelayMs);
     const [sentOn, delayMs] = [socket, streamFreeAtMs - rollcall.now()];
     after(delayMs, () => {
-      hasLostInTransit ||= sentOn !== socket;
       if (sentOn !== socket) return;
       if (name === 'web') rollcall.editProfile(name, user ?? '', delayMs);
       else rollcall.edit(name, user, delayMs);
@@ -114,13 +121,15 @@ function play(steps: readonly Step[], namesUser = true) {
     startMs += each.pauseMs;
   }
   after(startMs + 60_000, () => read(NAMES, {}));
+  // Every poll of the members publishes a snapshot.
+  for (let ms = 0; ms < startMs + 200_000; ms += 5000) after(ms, rollcall.compare);
   while (queue.length > 0) {
     queue.sort((a, b) => a.atMs - b.atMs);
     const next = queue.shift();
     rollcall.wait((next?.atMs ?? 0) - rollcall.now());
     next?.run();
   }
-  return { records: rollcall.records, shown: rollcall.events(), authors, values, edits, hasLostInTransit };
+  return { records: rollcall.records, shown: rollcall.events(), authors, values, edits };
 }
 
 const differencesIn = (events: readonly LifecycleEvent[], subject: string, key: string) =>
@@ -160,18 +169,58 @@ it('shows every difference of every instance once', () => {
   );
 });
 
-// Without a user in the echoes, nothing tells a rejected edit from a saved one at the same moment.
+const stepsOf = (...all: [Step['kind'], Step['user'], Partial<Step>?][]): Step[] =>
+  all.map(([kind, user, rest]) => ({
+    kind,
+    user,
+    name: 'a',
+    pauseMs: 100,
+    slowMs: 0,
+    streamDelayMs: 0,
+    readMs: 20,
+    losesReading: false,
+    ...rest,
+  }));
+
+/** Overlaps that are too rare for the seeded runs to include. */
+const RARE_OVERLAPS = [
+  stepsOf(['patch', 'ben'], ['patch', 'ana', { pauseMs: 3000, streamDelayMs: 8000 }], ['gap', 'cem']),
+  stepsOf(['put', 'ben', { slowMs: 30_000 }], ['rejected', 'ana'], ['restart', 'ana']),
+  stepsOf(['rejected', 'ana'], ['put', 'cem', { slowMs: 5000 }], ['put', 'cem']),
+  stepsOf(['put', 'ana'], ['put', 'ben', { pauseMs: 9000, slowMs: 30_000 }], ['restart', 'ben']),
+  stepsOf(
+    ['own', 'ana', { name: 'c' }],
+    ['put', 'ben', { slowMs: 5000 }],
+    ['rejected', 'ana'],
+    ['own', 'ana', { name: 'c' }],
+  ),
+  stepsOf(
+    ['gap', 'ana', { pauseMs: 3000, slowMs: 5000 }],
+    ['own', 'ana', { pauseMs: 3000 }],
+    ['patch', 'cem', { readMs: 900 }],
+    ['rejected', 'ben', { losesReading: true }],
+  ),
+  stepsOf(
+    ['put', 'cem', { slowMs: 30_000 }],
+    ['rejected', 'ana', { pauseMs: 9000 }],
+    ['gap', 'cem', { pauseMs: 9000, slowMs: 30_000 }],
+    ['put', 'ana', { slowMs: 30_000 }],
+  ),
+  stepsOf(
+    ['put', 'ana', { pauseMs: 9000, streamDelayMs: 8000, losesReading: true }],
+    ['own', 'ben', { pauseMs: 40_000 }],
+    ['rejected', 'ben', { pauseMs: 3000, losesReading: true }],
+    ['patch', 'ben', { pauseMs: 9000, losesReading: true }],
+  ),
+];
+
 it.each([
-  ['name the user', true, scenario],
-  [
-    'name no user, and no edit is rejected',
-    false,
-    scenario.map((all) => all.filter(({ kind }) => kind !== 'rejected')),
-  ],
-])('names no wrong author if the echoes %s', (_title, namesUser, scenarios) => {
+  ['name the user', true],
+  ['name no user', false],
+])('names no wrong author if the echoes %s', (_title, namesUser) => {
   fc.assert(
-    fc.property(scenarios, (steps) => {
-      const { shown, authors, edits, hasLostInTransit } = play(steps, namesUser);
+    fc.property(scenario, (steps) => {
+      const { shown, authors, edits } = play(steps, namesUser);
       for (const subject of [...NAMES, 'web']) {
         const found = differencesIn(shown, subject, subject === 'web' ? INHERITED : OWN);
         for (const [event, differences] of Map.groupBy(found, (each) => each.event)) {
@@ -180,12 +229,11 @@ it.each([
             .filter((each) => differences.some(({ before, after }) => each > before && each <= after))
             .map((each) => authors[each]);
           expect(editors).toEqual(expect.arrayContaining(named));
-          // Nothing shows a second editor whose event was still on its way when the socket closed.
-          if (named.length > 0 && !hasLostInTransit) expect(new Set(named)).toEqual(new Set(editors));
+          if (named.length > 0) expect(new Set(named)).toEqual(new Set(editors));
         }
       }
     }),
-    RUNS,
+    { ...RUNS, examples: RARE_OVERLAPS.map((steps) => [steps]) },
   );
 });
 
@@ -203,19 +251,22 @@ it('gives a profile the number of its instances or none, and no effect only if i
   );
 });
 
-it('names every author if the edits do not overlap and no event is lost', () => {
-  fc.assert(
-    fc.property(scenario, (all) => {
-      const steps = all
-        .filter(({ kind }) => kind !== 'gap' && kind !== 'restart')
-        .map((each) => ({ ...each, pauseMs: 50_000, losesReading: false }));
-      const { shown, authors } = play(steps);
-      const credited = shown.filter(({ edit }) => edit && edit.differences.length > 0 && !edit.inherited);
-      expect(credited.map(actorOf)).toEqual(authors.slice(1));
-    }),
-    RUNS,
-  );
-});
+it.each([true, false])(
+  'names every author if the edits do not overlap and no event is lost (echoes name the user: %s)',
+  (namesUser) => {
+    fc.assert(
+      fc.property(scenario, (all) => {
+        const steps = all
+          .filter(({ kind }) => kind !== 'gap' && kind !== 'restart')
+          .map((each) => ({ ...each, pauseMs: 50_000, losesReading: false }));
+        const { shown, authors } = play(steps, namesUser);
+        const credited = shown.filter(({ edit }) => edit && edit.differences.length > 0 && !edit.inherited);
+        expect(credited.map(actorOf)).toEqual(authors.slice(1));
+      }),
+      RUNS,
+    );
+  },
+);
 
 it('does not depend on the order of the records', () => {
   fc.assert(

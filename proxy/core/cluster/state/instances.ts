@@ -73,6 +73,8 @@ export type Instances = {
   restore(saved: SavedInstances | null): void;
   /** Call it when polling starts. Returns the last known state, with which the first list is compared. */
   resume(lastReadAtMs: number | null): SavedInstances | null;
+  /** Replaces the function that is called when a response has changed the list. */
+  setReadingListener(listener: () => void): void;
   clear(): void;
 };
 
@@ -112,6 +114,7 @@ export function createInstances(): Instances {
    * which is parsed to the same array.
    */
   let given: readonly Instance[] | null = null;
+  let onReading = (): void => {};
   const changed = (): void => {
     [listed, given] = [null, null];
   };
@@ -176,6 +179,7 @@ export function createInstances(): Instances {
     if (readAtMs !== undefined) {
       singleReadAtMs.set(id, readAtMs);
       omitted.delete(id);
+      onReading();
     }
     if (instance === null) readings.delete(id);
     else readings.set(id, instance);
@@ -215,6 +219,7 @@ export function createInstances(): Instances {
         }
         readings = next;
         changed();
+        onReading();
         given = singleReadAtMs.size + found.length === 0 ? list : null;
       }
       saved = null;
@@ -304,6 +309,9 @@ export function createInstances(): Instances {
       listReadAtMs = saved?.readAtMs ?? lastReadAtMs ?? 0;
       const list = lastReadAtMs === null ? null : allAnnotated();
       return saved ?? (list && { list, readAtMs: listReadAtMs, records });
+    },
+    setReadingListener(listener) {
+      onReading = listener;
     },
     clear() {
       readings = null;

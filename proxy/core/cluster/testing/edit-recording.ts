@@ -10,6 +10,7 @@ import { reduceSettings, withSavedSettings, withSettings } from '#core/lxd/read/
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { createEditRecorder } from '../state/edit-recorder.ts';
+import type { ListeningSocket } from '../state/event-delivery.ts';
 import { createInstances } from '../state/instances.ts';
 
 export type Config = Record<string, string>;
@@ -21,6 +22,7 @@ export type Spec = {
   profiles?: string[];
   createdAtMs?: number;
   uuid?: string;
+  member?: string;
 };
 type Specs = Record<string, Spec>;
 
@@ -37,7 +39,11 @@ function readingOf(name: string, spec: Spec): MonitoredInstance {
   const memory = config['limits.memory'];
   const expanded = { expanded_config: config, expanded_devices: { ...inheritedDevices, ...devices } };
   return {
-    ...instance(name, 'node-1', { profiles, createdAtMs, ...(memory && { limits: { memory } }) }),
+    ...instance(name, spec.member ?? 'node-1', {
+      profiles,
+      createdAtMs,
+      ...(memory && { limits: { memory } }),
+    }),
     uuid: spec.uuid ?? name,
     ...withSettings(reduceSettings({ profiles, config: own, devices, ...expanded })),
   };
@@ -50,12 +56,19 @@ export function shownOf(records: readonly ObservedEvent[]): LifecycleEvent[] {
   return records.flatMap((each) => joined.shown(each) ?? []);
 }
 
-export function startEditRecording(first: Specs) {
+export function startEditRecording(first: Specs, ping: ListeningSocket['ping'] = (onPong) => onPong()) {
   const records: ObservedEvent[] = [];
-  let nowMs = 1000;
-  let openedAtMs: number | null = nowMs;
+  let nowMs = 10_000;
+  let openedAtMs: number | null = 1000;
   let instances = createInstances();
-  const createRecorder = () => createEditRecorder({ instances, listeningSinceMs: () => openedAtMs });
+  let offline: string[] = [];
+  const createRecorder = () =>
+    createEditRecorder({
+      instances,
+      ping,
+      listeningSinceMs: () => openedAtMs,
+      offlineMembers: () => offline,
+    });
   let recorder = createRecorder();
   const compare = (): void => void records.push(...recorder.compare(nowMs));
   const wait = (ms: number): void => void (nowMs += ms);
@@ -100,6 +113,7 @@ export function startEditRecording(first: Specs) {
       wait(400);
     },
     remove: (name: string) => instances.remove({ project: 'default', name }, nowMs),
+    setOffline: (members: string[]) => void (offline = members),
     disconnect: () => void (openedAtMs = null),
     reconnect: () => void (openedAtMs = nowMs),
     /** Continues from what history has, and reads `specs` as the first list. */

@@ -18,6 +18,10 @@ export type Evidence = {
   listeningSinceMs?: number;
   /** The profiles of a compared instance. */
   profiles?: string[];
+  /** The reading can have overtaken events, so it has no author until `EVENTS_CHECKED` follows. */
+  awaitsEvents?: true;
+  /** The members that were offline at the edit of a profile. They send no echoes. */
+  offline?: string[];
 };
 
 /** An event without `evidence` is final. */
@@ -29,8 +33,10 @@ export type Comparison = EditRecord & { sinceMs: number };
 const INSTANCE_CHECKED = 'instance-checked';
 /** Every instance that uses a profile has been read since `evidence.atMs`. */
 export const PROFILE_CHECKED = 'profile-checked';
+/** The socket has delivered every event that was sent by `evidence.atMs`. */
+export const EVENTS_CHECKED = 'events-checked';
 
-/** Another entry has the differences. */
+/** Another entry has the differences. The checks have it too, so that 1.7 hides them. */
 export const MERGED: Edit = { differences: [], merged: true };
 
 const MAX_STORED = 20;
@@ -38,6 +44,9 @@ const MAX_STORED = 20;
 export const isEditRecord = <E extends ObservedEvent>(event: E): event is E & EditRecord =>
   event.evidence !== undefined;
 export const isComparison = (record: EditRecord): record is Comparison => record.sinceMs !== undefined;
+export const hasDifferences = ({ edit }: LifecycleEvent): boolean => (edit?.differences.length ?? 0) > 0;
+
+export const timeOf = ({ evidence }: EditRecord): number => evidence.atMs;
 
 export const byTime = (a: EditRecord, b: EditRecord): number =>
   a.evidence.atMs - b.evidence.atMs || a.atMs - b.atMs || userOf(a).localeCompare(userOf(b));
@@ -57,6 +66,15 @@ export const canJoin = (event: EditRecord, comparison: Comparison): boolean =>
   comparison.evidence.listeningSinceMs !== undefined &&
   comparison.evidence.listeningSinceMs === event.evidence.listeningSinceMs &&
   isNear(event, comparison);
+
+/** Whether the socket of `record` has delivered every event that was sent by `atMs`. */
+export const wasDelivered = (record: EditRecord, atMs: number, checks: readonly Comparison[]): boolean =>
+  checks.some(
+    ({ action, evidence }) =>
+      action === EVENTS_CHECKED &&
+      evidence.listeningSinceMs === record.evidence.listeningSinceMs &&
+      evidence.atMs >= atMs,
+  );
 
 export function editOf(differences: readonly Difference[], alreadyOmitted = 0): Edit {
   const omitted = alreadyOmitted + Math.max(0, differences.length - MAX_STORED);
@@ -83,6 +101,6 @@ export function comparisonsOf(
   };
   const edits: Edit[] = [editOf(own), { ...editOf(inherited), inherited: true }];
   const found = edits.filter(({ differences }) => differences.length > 0);
-  if (found.length === 0) return [{ ...common, action: INSTANCE_CHECKED }];
+  if (found.length === 0) return [{ ...common, action: INSTANCE_CHECKED, edit: MERGED }];
   return found.map((edit) => ({ ...common, action: INSTANCE_UPDATED, edit }));
 }

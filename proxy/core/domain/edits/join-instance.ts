@@ -5,7 +5,15 @@
 
 import type { Edit } from '#core/wire/event.ts';
 import { EVENT_LAG_MS, INSTANCE_RESTORED, usesProfile } from './edit-events.ts';
-import { type Comparison, type EditRecord, MERGED, canJoin, isNear, userOf } from './evidence.ts';
+import {
+  type Comparison,
+  type EditRecord,
+  MERGED,
+  canJoin,
+  hasDifferences,
+  isNear,
+  userOf,
+} from './evidence.ts';
 
 export type InstanceMatches = {
   /** The events of the edits that made the instance's own differences, oldest first. */
@@ -145,7 +153,7 @@ export function matchInstance(
 ): InstanceMatches {
   const history: History = {
     events,
-    own: comparisons.filter(({ edit }) => edit !== undefined && !edit.inherited),
+    own: comparisons.filter((each) => hasDifferences(each) && !each.edit?.inherited),
     inherited: comparisons.filter(({ edit }) => edit?.inherited),
     profileUsersAt(comparison) {
       const { project, evidence } = comparison;
@@ -157,7 +165,7 @@ export function matchInstance(
   };
   const echoes = matchEchoes(history);
   const { authors, withoutEffect } = matchAuthors(history, echoes);
-  const [taken, ownEvents] = [new Set(echoes.values()), new Set([...authors.values()].flat())];
+  const taken = new Set(echoes.values());
   for (const event of events) {
     if (taken.has(event) || comparisonShowing(event, history.own) !== undefined) continue;
     const next = comparisons.find((each) => isBetweenReadings(event, each));
@@ -169,6 +177,14 @@ export function matchInstance(
     const sharesReading = comparisonShowing(event, history.inherited) !== undefined;
     withoutEffect.set(event, !isEcho ? { differences: [] } : sharesReading ? MERGED : EMPTY_ECHO);
   }
+  // Of several events by a user who has also edited a profile, any can be an echo.
+  const ownEvents = new Set(
+    [...authors].flatMap(([comparison, shared]) =>
+      shared.filter(
+        (each) => shared.length === 1 || !history.profileUsersAt(comparison).includes(userOf(each)),
+      ),
+    ),
+  );
   const rest = events.filter((each) => !ownEvents.has(each));
   const doubtful = new Set(rest.filter((each) => comparisonShowing(each, history.own) !== undefined));
   return { authors, echoes, unexplained: { events: rest, doubtful }, withoutEffect };

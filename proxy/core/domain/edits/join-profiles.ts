@@ -16,28 +16,12 @@ import {
   canJoin,
   editOf,
   subjectIdOf,
+  timeOf,
   userOf,
 } from './evidence.ts';
+import type { PossibleEchoes, ProfileEvidence } from './profile-evidence.ts';
+import { hasRival } from './rivals.ts';
 import { type Wave, concerns, isOfProfile, startOf, wavesOf } from './waves.ts';
-
-/**
- * The events of an instance that no edit of its own explains. Those in `doubtful` share a reading with such an edit.
- * `instance` is one of its comparisons.
- */
-export type PossibleEchoes = {
-  instance: Comparison;
-  events: readonly EditRecord[];
-  doubtful: ReadonlySet<EditRecord>;
-};
-
-export type ProfileEvidence = {
-  events: readonly EditRecord[];
-  inherited: readonly Comparison[];
-  echoOf: ReadonlyMap<Comparison, EditRecord>;
-  possibleEchoes: readonly PossibleEchoes[];
-  /** They say when all instances of a profile had been read. */
-  checks: readonly Comparison[];
-};
 
 export type ProfileMatches = {
   edits: Map<EditRecord, Edit>;
@@ -57,8 +41,6 @@ type Claims = {
   /** The users that the echoes name. */
   users: ReadonlySet<string>;
 };
-
-const timeOf = ({ evidence }: EditRecord): number => evidence.atMs;
 
 /** The event of a PATCH is just before the first echo, and that of a PUT is next to the last. */
 function distanceOf(event: EditRecord, { echoed, readAtMs }: Wave): number {
@@ -146,28 +128,15 @@ const isUsedBy = (match: Match, event: EditRecord): boolean =>
   match.origin === event ||
   (match.origin !== undefined && usersOf(match).size > 1 && match.events.includes(event));
 
-function matchWaves({ events, inherited, echoOf, possibleEchoes }: ProfileEvidence): Match[] {
+function matchWaves(evidence: ProfileEvidence): Match[] {
+  const { events, inherited, echoOf, possibleEchoes } = evidence;
   const matches = new Map<Wave, Match>();
   for (const wave of wavesOf(inherited, echoOf)) {
     const previous = [...wave.previous].flatMap((each) => matches.get(each) ?? []);
     const unused = events.filter((event) => previous.every((each) => !isUsedBy(each, event)));
     const claims = claimsOf(wave, unused, possibleEchoes);
-    const earlier = [...matches.values()].filter(
-      (each) =>
-        each.wave.readAtMs <= wave.sinceMs && claims.events.some((event) => concerns(event, each.wave)),
-    );
-    // What an earlier edit still owes can be what arrives now.
-    const mayHaveItsEvent =
-      claims.users.size === 0 && earlier.some((each) => each.wave.echoed && lacksEvent(each));
-    const mayHaveItsEcho =
-      usersOf(claims).size > 1 &&
-      earlier.some((each) => each.wave.echoes.length < each.wave.comparisons.length);
-    const overlaps = mayHaveItsEvent || mayHaveItsEcho;
-    matches.set(wave, {
-      ...claims,
-      wave,
-      origin: isClear(claims) && !overlaps ? claims.events[0] : undefined,
-    });
+    const isCertain = isClear(claims) && !hasRival(wave, claims, evidence);
+    matches.set(wave, { ...claims, wave, origin: isCertain ? claims.events[0] : undefined });
   }
   return [...matches.values()];
 }

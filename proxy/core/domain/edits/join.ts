@@ -14,16 +14,20 @@ import {
   type Comparison,
   type EditRecord,
   type ObservedEvent,
+  EVENTS_CHECKED,
   PROFILE_CHECKED,
   byTime,
+  hasDifferences,
   isComparison,
   isEditRecord,
   isNear,
   subjectIdOf,
   userOf,
+  wasDelivered,
 } from './evidence.ts';
 import { matchInstance } from './join-instance.ts';
-import { type PossibleEchoes, matchProfiles } from './join-profiles.ts';
+import { matchProfiles } from './join-profiles.ts';
+import type { PossibleEchoes } from './profile-evidence.ts';
 
 /** An event depends on the comparisons near it, and they depend on the other events near them. */
 export const JOIN_REACH_MS = 2 * PROFILE_EDIT_MS;
@@ -58,9 +62,20 @@ function renamingOf(comparison: Comparison, renames: readonly EditRecord[]): Ren
   return { event, difference: isRename ? { ...lists, before: former, after: event.subject } : null };
 }
 
+/** Treats a reading whose events may never have arrived like one that was taken while the socket was closed. */
+function withKnownDelivery(record: EditRecord, checks: readonly Comparison[]): EditRecord {
+  if (!record.evidence.awaitsEvents || wasDelivered(record, record.atMs, checks)) return record;
+  const { listeningSinceMs: _listeningSinceMs, ...evidence } = record.evidence;
+  return { ...record, evidence };
+}
+
 /** The result does not depend on the order of `events`. */
 export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
-  const records = events.filter(isEditRecord).toSorted(byTime);
+  const observed = events.filter(isEditRecord).toSorted(byTime);
+  const checks = observed
+    .filter(({ action }) => action === EVENTS_CHECKED || action === PROFILE_CHECKED)
+    .filter(isComparison);
+  const records = observed.map((each) => withKnownDelivery(each, checks));
   const having = (action: string): EditRecord[] => records.filter((each) => each.action === action);
   const [profileEvents, renames] = [having(PROFILE_UPDATED), having(PROFILE_RENAMED)];
   /** Null stands for a comparison that is not shown. */
@@ -125,7 +140,7 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
     inherited: comparisons.filter(({ edit }) => edit?.inherited),
     echoOf,
     possibleEchoes,
-    checks: comparisons.filter(({ action }) => action === PROFILE_CHECKED),
+    checks,
   });
   for (const [comparison, echo] of echoOf) {
     // The user of this echo would get the differences of another user's edit too.
@@ -136,15 +151,14 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
   for (const [comparison, event] of profiles.origins) carry(comparison, event);
 
   return {
-    shown(observed) {
-      const { evidence, ...event } = observed;
-      if (evidence === undefined) return observed;
-      const edit = edits.has(observed) ? edits.get(observed) : observed.edit;
-      if (!edit) return observed.sinceMs === undefined ? event : null;
+    shown(record) {
+      const { evidence, ...event } = record;
+      if (evidence === undefined) return record;
+      const edit = edits.has(record) ? edits.get(record) : record.edit;
+      if (record.sinceMs !== undefined) return edit && hasDifferences(record) ? { ...event, edit } : null;
       // An empty edit reads as no change, but a restore also replaces the instance's files.
-      return observed.action === INSTANCE_RESTORED && edit.differences.length === 0
-        ? event
-        : { ...event, edit };
+      const isEmptyRestore = record.action === INSTANCE_RESTORED && edit?.differences.length === 0;
+      return !edit || isEmptyRestore ? event : { ...event, edit };
     },
     carriersOf: (comparison) => carriers.get(comparison) ?? [],
   };

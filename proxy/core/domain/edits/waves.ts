@@ -25,6 +25,9 @@ export const startOf = ({ echoed, readAtMs }: Wave): number =>
 export const isOfProfile = ({ project, evidence }: Comparison, event: EditRecord): boolean =>
   usesProfile({ project: project ?? 'default', profiles: evidence.profiles ?? [] }, event);
 
+export const hasSameProfiles = (a: Comparison, b: Comparison): boolean =>
+  a.project === b.project && a.evidence.profiles?.join(' ') === b.evidence.profiles?.join(' ');
+
 export const concerns = (event: EditRecord, { comparisons }: Wave): boolean =>
   isOfProfile(comparisons[0], event) && comparisons.some((each) => isNear(event, each));
 
@@ -67,7 +70,7 @@ export function wavesOf(
   echoOf: ReadonlyMap<Comparison, EditRecord>,
 ): Wave[] {
   const alike = Map.groupBy(inherited, ({ edit, project, evidence }) =>
-    JSON.stringify([edit?.differences, project, evidence.profiles, evidence.listeningSinceMs]),
+    JSON.stringify([edit?.differences, project, evidence.profiles]),
   );
   const waves = [...alike.values()]
     .flatMap(groupBySave)

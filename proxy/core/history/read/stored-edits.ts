@@ -2,7 +2,7 @@
 
 import { differencesByOrigin, storedSettingsOf } from '#core/domain/edits/differences.ts';
 import { PROFILE_UPDATED, isEdit, usesProfile } from '#core/domain/edits/edit-events.ts';
-import { type Comparison, comparisonsOf, subjectIdOf } from '#core/domain/edits/evidence.ts';
+import { type Comparison, comparisonsOf, hasDifferences, subjectIdOf } from '#core/domain/edits/evidence.ts';
 import { joinEdits } from '#core/domain/edits/join.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { SECOND_MS } from '#core/domain/time.ts';
@@ -59,7 +59,7 @@ async function readComparisons(
     );
     const times = { sinceMs: sinceMs, atMs: fromMs, evidence: evidenceAt(fromMs) };
     // Only some keys are stored, so equal readings do not show that nothing changed.
-    return comparisonsOf(instance, differences, times).filter(({ edit }) => edit !== undefined);
+    return comparisonsOf(instance, differences, times).filter(hasDifferences);
   });
 }
 

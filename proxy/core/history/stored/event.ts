@@ -32,6 +32,8 @@ export const StoredEvent = z.object({
       atMs: z.number(),
       listeningSinceMs: z.exactOptional(z.number()),
       profiles: z.exactOptional(z.array(z.string())),
+      awaitsEvents: z.exactOptional(z.literal(true)),
+      offline: z.exactOptional(z.array(z.string())),
     }),
   ),
   previousName: z.exactOptional(z.string()),
