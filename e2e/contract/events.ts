@@ -1,5 +1,6 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
-import { WebSocket } from 'undici';
+import { WebSocket, ping } from 'undici';
 import type { Client } from './https.ts';
 import { Event } from './shapes/event.ts';
 
@@ -8,6 +9,8 @@ export type Listener = {
   readonly events: readonly Event[];
   /** The actions of the lifecycle events. */
   actions(): string[];
+  /** Resolves when the server has responded. */
+  ping(): Promise<void>;
   close(): void;
 };
 
@@ -30,6 +33,15 @@ export async function listen(client: Client, query: string): Promise<Listener> {
     events,
     actions: () =>
       events.filter((each) => each.type === 'lifecycle').map((each) => String(each.metadata.action)),
+    async ping() {
+      const pong = Promise.withResolvers<void>();
+      // Undici reports pongs only on this channel.
+      const onPong = (): void => pong.resolve();
+      subscribe('undici:websocket:pong', onPong);
+      ping(socket, Buffer.from('ping'));
+      await pong.promise;
+      unsubscribe('undici:websocket:pong', onPong);
+    },
     close: () => socket.close(),
   };
 }

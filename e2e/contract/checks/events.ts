@@ -43,6 +43,13 @@ export function eventChecks(subject: () => Subject): void {
       }
     });
 
+    it('continue after the server has responded to a ping', async () => {
+      const listener = await listenAs('admin');
+      await listener.ping();
+      await describeFirst('pinged');
+      await eventually(() => expect(listener.events.some(isUpdate)).toBe(true));
+    });
+
     it('reach a restricted certificate without projects only in LXD 5.0', async () => {
       const restricted = await listenAs('restricted');
       const admin = await listenAs('admin');
