@@ -44,7 +44,6 @@ export function ServerRows(props: ServerRowsProps): ReactNode {
 
 function ClusterRow({ cluster, isInHeadline }: Pick<ServerRowsProps, 'cluster' | 'isInHeadline'>): ReactNode {
   const { key, name, usage } = cluster;
-  const memoryPercent = usage?.memoryPercent ?? null;
   return (
     <tr role="row" className="cluster-row">
       <th role="rowheader" scope="row" className="text-left font-semibold wrap-anywhere">
@@ -58,17 +57,23 @@ function ClusterRow({ cluster, isInHeadline }: Pick<ServerRowsProps, 'cluster' |
         </div>
         <p className="flex flex-wrap gap-x-4 text-sm">
           <RunningInstances cluster={cluster} />{' '}
-          {memoryPercent !== null && (
-            <span>
-              {memoryPercent}% <span className="text-soft">memory</span>{' '}
-            </span>
-          )}
+          <Total label="memory" percent={usage?.memoryPercent ?? null} />
+          <Total label="fullest pool" percent={usage?.poolPercent ?? null} />
           <span className="text-soft">
             <ClusterVersion cluster={cluster} />
           </span>
         </p>
       </td>
     </tr>
+  );
+}
+
+function Total({ label, percent }: { label: string; percent: number | null }): ReactNode {
+  if (percent === null) return null;
+  return (
+    <span>
+      {percent}% <span className="text-soft">{label}</span>{' '}
+    </span>
   );
 }
 

@@ -9,13 +9,16 @@ import { PreloadCluster } from '../clusters/LiveCluster.tsx';
 import { MemberTiles } from '../members/MemberTiles.tsx';
 import { useWallMembers } from '../members/useWallMembers.ts';
 import type { Board } from '../members/wall-members.ts';
+import { FittingText } from '../text/FittingText.tsx';
 import type { WallSummary } from '../wall-summary.ts';
 import type { Room } from './map-layout.ts';
+import type { MapCluster } from './site-clusters.ts';
 import { FONT_EM } from './site-rooms.ts';
-import { siteTilesOf } from './small-site.ts';
+import { siteTilesOf, totalsOf } from './small-site.ts';
 
 type SiteTilesProps = {
   clusters: readonly WallSummary[];
+  mapped: readonly MapCluster[];
   room: Room;
   emPx: number;
   isBesideProblems: boolean;
@@ -31,7 +34,7 @@ function boardOf(view: ClusterResponse, nowMs: number): Board {
 }
 
 /** Shows each server of a small site as a tile. */
-export function SiteTiles({ clusters, room, emPx, isBesideProblems, placeholder }: SiteTilesProps) {
+export function SiteTiles({ clusters, mapped, room, emPx, isBesideProblems, placeholder }: SiteTilesProps) {
   const nowMs = useNow();
   const views = useQueries({
     queries: clusters.map(({ key }) => ({ ...clusterQuery(key), enabled: false })),
@@ -50,7 +53,7 @@ export function SiteTiles({ clusters, room, emPx, isBesideProblems, placeholder 
       {tiles === null ? (
         placeholder
       ) : (
-        <div style={{ fontSize: `${1 / FONT_EM}em` }} className="flex size-full">
+        <div style={{ fontSize: `${1 / FONT_EM}em` }} className="flex size-full flex-col gap-[0.3em]">
           <MemberTiles
             members={tiles}
             names={[...new Set(tiles.map(({ name }) => name))]}
@@ -58,8 +61,21 @@ export function SiteTiles({ clusters, room, emPx, isBesideProblems, placeholder 
             unitPx={emPx / FONT_EM}
             estimate={{ widthPx: room.widthEm * emPx, heightPx: room.heightEm * emPx }}
           />
+          {mapped.map((cluster) => (
+            <ClusterTotals key={cluster.key} cluster={cluster} />
+          ))}
         </div>
       )}
     </>
+  );
+}
+
+function ClusterTotals({ cluster }: { cluster: MapCluster }) {
+  const texts = totalsOf(cluster);
+  if (texts.length === 0) return null;
+  return (
+    <p className="wall-small shrink-0 text-soft">
+      <FittingText texts={texts} />
+    </p>
   );
 }

@@ -86,6 +86,7 @@ export function WallSite({ clusters, listedAtMs }: WallSiteProps) {
             {isSmall ? (
               <SiteTiles
                 clusters={clusters}
+                mapped={mapped}
                 room={map}
                 emPx={emPx}
                 isBesideProblems={leading !== undefined}

@@ -20,6 +20,8 @@ export type MapCluster = {
   isHealthy: boolean;
   memberCount: number;
   rows: MapRow[];
+  /** The counts of members that are up and of running instances, as far as they are known. */
+  totals: string[];
   /** Each of these lists has alternative texts, from longest to shortest. */
   figure: string[];
   usage: string[];
@@ -72,6 +74,7 @@ export function mapClusterOf(summary: WallSummary, showsNumbers: boolean): MapCl
   const status = levelAppearance(summary);
   const isHealthy = level === 'ok' && countIn(rows, 'online') === memberCount;
   const running = showsNumbers ? (usage?.running ?? null) : null;
+  const runningTexts = running === null ? [] : [`${formatCount(running)} running`];
   const up = memberCount - countIn(rows, 'offline') - countIn(rows, 'evacuated');
   const isCountKnown = up < memberCount && countIn(rows, 'unknown') === 0;
   const trouble = isCountKnown ? `${formatCount(up)} of ${formatCount(memberCount)}` : status.word;
@@ -83,7 +86,8 @@ export function mapClusterOf(summary: WallSummary, showsNumbers: boolean): MapCl
     isHealthy,
     memberCount,
     rows,
-    figure: isHealthy ? (running === null ? [] : [`${formatCount(running)} running`]) : [trouble],
+    totals: [...(isCountKnown ? [spelledOut] : []), ...runningTexts],
+    figure: isHealthy ? runningTexts : [trouble],
     usage: showsNumbers ? usageTexts(usage) : [],
     excerptNote: [`${spelledOut} · healthy rows hidden`, spelledOut],
   };

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { WallMember } from '../members/wall-members.ts';
 import { problemOf, summaryOf } from '../testing/summaries.ts';
-import { isSmallSite, siteTilesOf } from './small-site.ts';
+import { mapClusterOf } from './site-clusters.ts';
+import { isSmallSite, siteTilesOf, totalsOf } from './small-site.ts';
 
 it.each([
   [[3, 5], true],
@@ -61,5 +62,36 @@ describe('a tile', () => {
 
   it('stands for a cluster that was never read', () => {
     expect(tileOf(summaryOf('lab', 'unknown'), [])).toMatchObject({ name: 'lab', status: ['Unknown'] });
+  });
+});
+
+describe("a cluster's totals", () => {
+  const totalsWith = (states: readonly ('online' | 'offline')[], showsNumbers = true): string[] => {
+    const summary: ClusterSummary = {
+      ...summaryOf('lab', states.includes('offline') ? 'degraded' : 'ok'),
+      memberCount: states.length,
+      memberGroups: [
+        { domain: 'default', members: states.map((state, index) => ({ name: `node-${index}`, state })) },
+      ],
+      usage: { running: 14, loadPercent: 5, memoryPercent: 59, poolPercent: 40 },
+    };
+    return totalsOf(mapClusterOf({ ...summary, reported: summary, isStale: false }, showsNumbers));
+  };
+
+  it('count the members that are up if one is not, and keep that count longest', () => {
+    const texts = totalsWith(['online', 'online', 'offline']);
+    expect([texts[0], texts.at(-1)]).toEqual([
+      'lab: 2 of 3 up · 14 running · load 5% · memory 59% · fullest pool 40%',
+      'lab: 2 of 3 up',
+    ]);
+  });
+
+  it('have no figures on a wall without numbers', () => {
+    expect(totalsWith(['online', 'online'], false)).toEqual([]);
+    expect(totalsWith(['online', 'offline'], false)).toEqual(['lab: 1 of 2 up']);
+  });
+
+  it('do not repeat a single tile', () => {
+    expect(totalsWith(['online'])).toEqual([]);
   });
 });

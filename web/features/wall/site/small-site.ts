@@ -1,9 +1,10 @@
-/** Decides whether a site is small enough for tiles, and adapts the tiles of its clusters. */
+/** Decides whether a site is small enough for tiles, and adapts the tiles and totals of its clusters. */
 
 import { lookOfCluster } from '~domain/verdict/look.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { WallMember } from '../members/wall-members.ts';
 import { type WallSummary, levelAppearance } from '../wall-summary.ts';
+import type { MapCluster } from './site-clusters.ts';
 
 /** This many tiles still have room for their figures beside a problem's panel. */
 const MAX_TILES = 8;
@@ -34,4 +35,14 @@ export function siteTilesOf(summary: WallSummary, members: readonly WallMember[]
     const hasFault = member.icon.shape === 'online' && faulty.some((each) => each.name === member.name);
     return hasFault ? { ...tile, icon: { shape: 'attention', past: false } } : tile;
   });
+}
+
+/** Returns a cluster's totals, from longest to shortest. There are none if they would repeat its only tile. */
+export function totalsOf({ name, memberCount, totals, usage }: MapCluster): string[] {
+  if (memberCount < 2) return [];
+  const options = [
+    ...usage.map((text) => [...totals, text]),
+    ...totals.map((_, index) => totals.slice(0, totals.length - index)),
+  ];
+  return options.map((parts) => `${name}: ${parts.join(' · ')}`);
 }

@@ -6,5 +6,7 @@ export function voterWarnings(clusters: readonly Pick<ClusterSummary, 'name' | '
   const names = clusters.filter(({ spareVoters }) => spareVoters === 0).map(({ name }) => name);
   if (names.length === 0) return [];
   const counted = names.length > 1 ? [`${names.length} clusters: no other voter may fail`] : [];
-  return [`${nameList(names)}: no other voter may fail`, ...counted, 'No other voter may fail'];
+  const named = `${nameList(names)}: no other voter may fail`;
+  // The wall has no help to open, so its longest text says what a voter is for.
+  return [`${named}, or the database stops`, named, ...counted, 'No other voter may fail'];
 }
