@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useParams } from 'react-router';
 import type { FailureScenario } from '~features/resilience/wire/resilience.ts';
+import { DatabaseRolesHelp } from '#web/core/components/DatabaseRolesHelp.tsx';
 import { useAt } from '#web/core/url/at.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
 import { formatCount } from '#web/lib/text/units.ts';
@@ -83,6 +84,9 @@ export function ScenariosPanel({ scenarios, instancesReadable }: ScenariosPanelP
           </p>
         )}
         {selected.length > 1 && <JointFailure members={selected} />}
+        <div className="flex min-h-7 items-center border-t border-line px-5 print:hidden">
+          <DatabaseRolesHelp />
+        </div>
       </Panel>
       {domains.length > 0 && (
         <Panel title="Failure domains">
