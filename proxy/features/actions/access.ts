@@ -34,7 +34,7 @@ export function refusalFor({ role, by }: Viewer, cluster: Cluster): string | nul
 }
 
 export const unreachable = ({ message }: Failure): ApiError =>
-  apiError('cluster-unreachable', `The request to the cluster failed: ${message}`, 'Try again.');
+  apiError('cluster-unreachable', `The request to the server failed: ${message}`, 'Try again.');
 
 export const actionsDenied = (refusal: string): ApiError => apiError('actions-refused', refusal);
 

@@ -294,7 +294,7 @@ describe('while an action runs', { tags: 'slow' }, () => {
     await waitFor(async () => expect(await carryOut(moveBack)).toMatchObject({ state: 'done' }));
     expect(await unseen({ ...change, change: 'restart' }, async () => true)).toMatchObject({
       state: 'unknown',
-      message: 'The cluster no longer lists the operation, and its result was not observed.',
+      message: 'The server no longer lists the operation, and its result was not observed.',
     });
   });
 

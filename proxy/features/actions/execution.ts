@@ -82,7 +82,7 @@ export class Execution {
     const { action, operation } = this.#stored.run;
     if (action.kind === 'remove-member') return this.#finishRemoval(action.member);
     if (operation !== null) return this.#continueAfter(operation, []);
-    return this.finish({ state: 'unknown', message: 'Rollcall was stopped before the cluster responded.' });
+    return this.finish({ state: 'unknown', message: 'Rollcall was stopped before the server responded.' });
   }
 
   async finish(outcome: ActionOutcome): Promise<void> {

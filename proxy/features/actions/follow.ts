@@ -87,7 +87,7 @@ export async function followOperation(id: string, deps: FollowDeps): Promise<Act
 }
 
 const NOT_DONE = 'The operation ended without completing, and its error is no longer available.';
-const GONE = 'The cluster no longer lists the operation, and its result was not observed.';
+const GONE = 'The server no longer lists the operation, and its result was not observed.';
 const CERTIFICATE_REMOVED = 'the actions certificate is no longer configured.';
 
 const SUCCESS = 200;

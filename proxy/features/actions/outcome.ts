@@ -20,6 +20,6 @@ export function outcomeOfFailure({ kind, message }: Failure): ActionOutcome {
     return { state: 'unknown', message: `The server did not respond, so the result is unknown: ${message}` };
   return {
     state: 'failed',
-    message: NOT_DELIVERED.has(kind) ? `The cluster is unreachable: ${message}` : message,
+    message: NOT_DELIVERED.has(kind) ? `The server is unreachable: ${message}` : message,
   };
 }

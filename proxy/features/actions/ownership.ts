@@ -153,7 +153,7 @@ const SIMULTANEOUS: Rejection = {
   status: 409,
   error: apiError(
     'busy',
-    'Another action on the same member, group or instance is being started.',
+    'Another action on the same object is being started.',
     'Check the running actions and try again.',
   ),
 };

@@ -57,7 +57,7 @@ function checkAssessment(
   }
   if (acceptedRisks === undefined) return null;
   if (preview.refusal === null && !isWorse(preview.risks, acceptedRisks)) return null;
-  const message = 'The action was not started because the cluster has changed since the preview.';
+  const message = 'The action was not started because its risks have changed since the preview.';
   return {
     status: 409,
     error: apiError(

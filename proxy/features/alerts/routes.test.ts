@@ -145,7 +145,7 @@ describe('GET /api/incidents', () => {
     expect(await ids('q=.*')).toEqual([]);
     expect((await list('impact=true')).items[1]).toMatchObject({
       pastTitle: expect.stringMatching(/^shop\/db-0 stopped unexpectedly, and was down/),
-      impact: 'Member: host-0.',
+      impact: 'Server: host-0.',
     });
   });
 

@@ -81,7 +81,7 @@ describe('member offers', () => {
 
   it('cannot evacuate an offline member, and removes it by force', () => {
     const offers = offersFor(offline('node-3', MINUTE));
-    expect(find(offers, 'Evacuate').disabledReason).toMatch(/runs on the member itself/);
+    expect(find(offers, 'Evacuate').disabledReason).toMatch(/runs on that server/);
     expect(find(offers, 'Remove').disabledReason).toBeNull();
     expect(actionOf(find(offers, 'Remove'))).toMatchObject({ force: true });
   });

@@ -35,7 +35,7 @@ export function readOnlyCertificateSteps(
   const token = subject.hasIdentities
     ? [
         {
-          description: '1. On a cluster member, create a view-only group (once)',
+          description: '1. On an LXD server, create a view-only group (once)',
           command: VIEWERS_GROUP,
         },
         {
@@ -45,7 +45,7 @@ export function readOnlyCertificateSteps(
       ]
     : [
         {
-          description: '1. On a cluster member, create a token',
+          description: `1. On an ${product === 'incus' ? 'Incus' : 'LXD'} server, create a token`,
           command: RESTRICTED_TOKEN[product ?? 'lxd'],
         },
       ];
@@ -59,7 +59,7 @@ export function readOnlyCertificateSteps(
         }
       : {
           description:
-            '2. Run this on the Rollcall host. Then unset the LXD_* variables, restart Rollcall, and remove the old certificate from the cluster',
+            '2. Run this on the Rollcall host. Then unset the LXD_* variables, restart Rollcall, and remove the old certificate from the trust store',
           command: enroll(`--name ${quotedName}`),
         },
   ];

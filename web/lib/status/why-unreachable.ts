@@ -11,7 +11,7 @@ export function whyMemberUnreachable(
   nowMs: number,
 ): string | null {
   const { shape, word } = reportedStatusOf(member, snapshot, nowMs);
-  const requirement = 'This action runs on the member itself.';
+  const requirement = 'This action runs on that server.';
   if (probeStatusOf(member.probe, snapshot, nowMs).state === 'silent')
     return `${member.server_name} is not responding. ${requirement}`;
   if (shape === 'online' || shape === 'evacuated') return null;

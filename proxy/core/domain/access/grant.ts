@@ -36,7 +36,7 @@ export function joinViewersCommand({ identity = 'NAME', groups }: Grant): string
 }
 
 export const joinViewersAdvice = (grant: Grant): string =>
-  `a read-only group lets this identity see instances, events and warnings. Run this on a member: ${joinViewersCommand(grant)}`;
+  `a read-only group lets this identity see instances, events and warnings. Run this on an LXD server: ${joinViewersCommand(grant)}`;
 
 export const SCRIPTLET_EXTENSION = 'authorization_scriptlet';
 
@@ -44,7 +44,7 @@ export const SCRIPTLET_EXTENSION = 'authorization_scriptlet';
 export const scriptletCommand = (id: string, rollcall: string): string =>
   `${rollcall} enroll --scriptlet --name ${id} > rollcall-access.sh`;
 export const scriptletUpdateAdvice = (id: string, rollcall: string): string =>
-  `run "${scriptletCommand(id, rollcall)}", then "sh rollcall-access.sh" on a member; if you wrote the scriptlet yourself, allow the certificate there`;
+  `run "${scriptletCommand(id, rollcall)}", then "sh rollcall-access.sh" on an Incus server; if you wrote the scriptlet yourself, allow the certificate there`;
 export const metricsCommand = (id: string, rollcall: string): string =>
   `${rollcall} enroll --metrics --name ${id}`;
 

@@ -60,7 +60,7 @@ const OTHER_KINDS: readonly (readonly [kind: ChangeKind, words: string])[] = [
   ['url', 'address'],
   ['architecture', 'architecture'],
   ['description', 'description'],
-  ['certificate', 'cluster certificate'],
+  ['certificate', 'server certificate'],
   ['pin', 'pinned certificate'],
 ];
 

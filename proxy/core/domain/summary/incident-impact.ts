@@ -81,6 +81,6 @@ export function withImpact(
   // Another release can have stored the title, so only its text shows which members it names.
   const inTitle = new Set((incident.pastTitle ?? pastTitle ?? incident.title).split(/,? /));
   if (members.some((name) => !isTitled('member', name) && !inTitle.has(name)))
-    sentences.push(`${members.length === 1 ? 'Member' : 'Members'}: ${list(members)}.`);
+    sentences.push(`${members.length === 1 ? 'Server' : 'Servers'}: ${list(members)}.`);
   return { ...withPastTitle(incident, pastTitle), impact: sentences.join(' '), ...(row && { row }) };
 }

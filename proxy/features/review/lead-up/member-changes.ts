@@ -57,7 +57,7 @@ export function memberCandidates(
       const text =
         kind === 'config' && actor !== null
           ? leading(actorClause(actor, `changed ${member}: ${describeMemberEdit(change)}`))
-          : `${member ?? 'The cluster'} ${describeChange(change)}${actor === null ? '' : `, by ${actor}`}`;
+          : `${member ?? (kind === 'certificate' ? 'The server' : 'The cluster')} ${describeChange(change)}${actor === null ? '' : `, by ${actor}`}`;
       const isWork = kind === 'maintenance' || kind === 'leader';
       const editRank = concerns.isFailedMember(member) ? 'subject-edit' : 'edit';
       const rank = isAutomatic ? 'automatic' : isWork ? 'work' : editRank;

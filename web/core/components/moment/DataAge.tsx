@@ -14,13 +14,13 @@ export function DataAge({ view: { snapshot, moment }, atMs }: DataAgeProps) {
   const seenMs = snapshot.parts.members.observedAtMs;
   if (moment?.state === 'before') return <BeforeFirstRecord moment={moment} atMs={atMs} />;
   // The member list may be among the unreadable records, which `UnreadableNote` reports.
-  if (seenMs === null) return moment?.unreadable ? null : ' · no member list yet';
+  if (seenMs === null) return moment?.unreadable ? null : ' · no data yet';
   return ` · data was ${formatDuration(atMs - seenMs)} old`;
 }
 
 function BeforeFirstRecord({ moment: { firstMs }, atMs }: { moment: MomentState; atMs: number }) {
   const [params] = useSearchParams();
-  if (firstMs === null) return ' · no data from this cluster yet';
+  if (firstMs === null) return ' · nothing recorded yet';
   return (
     <>
       {' · '}no data before <Timestamp atMs={firstMs} nowMs={atMs} />

@@ -43,10 +43,10 @@ function explain({ reasons }: Verdict): string {
     case 'not-clustered':
       return 'The server was not clustered, and no member data was recorded for it at this time.';
     case 'not-trusted':
-      return "Add Rollcall's certificate to the cluster's trust store. A restricted certificate with no projects is enough for read access.";
+      return "Add Rollcall's certificate to the server's trust store. A restricted certificate with no projects is enough for read access.";
     case 'certificate-mismatch':
       return 'Rollcall sends no requests to a server that does not present the pinned certificate.';
     default:
-      return 'No data from this cluster since Rollcall started. Retrying automatically.';
+      return 'No data since Rollcall started. Retrying automatically.';
   }
 }

@@ -62,13 +62,16 @@ function verdictFacts({ snapshot, moment = null }: SnapshotAtTime, zone: Zone): 
   const { level, sentence, reasons, quorum } =
     moment === null ? assess(snapshot, snapshot.observedAtMs) : assessAtTime(snapshot, moment);
   const { state, voters, present, headroom } = quorum;
+  const standalone = isStandalone(snapshot);
+  const verdict: Fact = {
+    path: ['verdict'],
+    label: `${termsOf(standalone).cluster} status`,
+    text: `${LEVEL_STYLES[level].label}: ${textInZone(sentence, moment?.atMs ?? snapshot.observedAtMs, zone)}`,
+    data: [level, reasons.map(({ code, members }) => [code, members])],
+  };
+  if (standalone) return [verdict];
   return [
-    {
-      path: ['verdict'],
-      label: `${termsOf(isStandalone(snapshot)).cluster} status`,
-      text: `${LEVEL_STYLES[level].label}: ${textInZone(sentence, moment?.atMs ?? snapshot.observedAtMs, zone)}`,
-      data: [level, reasons.map(({ code, members }) => [code, members])],
-    },
+    verdict,
     {
       path: ['verdict', 'quorum'],
       label: 'cluster database',
@@ -139,7 +142,9 @@ function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
       isStandalone(snapshot) ? 'server status' : 'member list',
       memberListLabel(snapshot),
     ),
-    ...PARTS.map(([part, label]) => access(`parts.${part}`, label, ACCESS_LABELS[parts[part].status])),
+    ...PARTS.filter(([part]) => part === 'server' || !isStandalone(snapshot)).map(([part, label]) =>
+      access(`parts.${part}`, label, ACCESS_LABELS[parts[part].status]),
+    ),
     ...SLOW_POLLS.map(([poll, label]) =>
       access(`rings.${poll}`, label, ACCESS_LABELS[slowPolls[poll].status]),
     ),

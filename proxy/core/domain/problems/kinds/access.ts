@@ -108,7 +108,10 @@ const unreadable = (
     const since = isMemberListCurrent(snapshot, nowMs)
       ? undefined
       : sinceResponse(snapshot.parts.members.observedAtMs, snapshot);
-    return [{ subject: CLUSTER, level: 'unknown', since }];
+    const isAlone = code === 'list-failing' && snapshot.members.length === 1;
+    return [
+      { subject: CLUSTER, level: 'unknown', since, ...(isAlone && { params: { hasOneMember: true } }) },
+    ];
   },
   recovery: byMemberList,
   key: () => 'cluster/unreadable',
@@ -125,7 +128,7 @@ export const waiting: ProblemKind = {
     past: did('had not responded yet'),
     resolved: has('responded'),
   },
-  sentence: () => 'Waiting for the first response from the cluster.',
+  sentence: () => 'Waiting for the first response.',
   nextStep: null,
 };
 
@@ -136,7 +139,7 @@ export const notTrusted: ProblemKind = {
   wording: { present: is('rejected'), past: was('rejected'), resolved: is('accepted again') },
   sentence: (_group, { snapshot }) =>
     (snapshot.parts.members.failure ?? snapshot.parts.server.failure)?.kind === 'forbidden'
-      ? "Rollcall's certificate is not allowed to read the member list."
+      ? `Rollcall's certificate is not allowed to read the ${isStandalone(snapshot) ? "server's status" : 'member list'}.`
       : `The ${termsOf(isStandalone(snapshot)).cluster} does not trust Rollcall's certificate.`,
   nextStep: () => "Add Rollcall's certificate to the trust store again, or renew the enrollment.",
 };
@@ -157,13 +160,13 @@ export const notClustered: ProblemKind = {
 export const listFailing: ProblemKind = {
   ...unreadable('list-failing'),
   label: 'unreadable',
-  name: () => 'the member list',
+  name: ({ params }) => (params.hasOneMember === true ? "the server's status" : 'the member list'),
   wording: { present: is('unreadable'), past: was('unreadable'), resolved: is('readable again') },
   sentence: (_group, { snapshot, nowMs, product }) =>
     isMemberListCurrent(snapshot, nowMs)
       ? `${product} lists no members at all.`
       : listFailingText(snapshot, nowMs),
-  nextStep: () => "Check the daemon's log on a member.",
+  nextStep: ({ params }) => `Check the daemon's log${params.hasOneMember === true ? '' : ' on a member'}.`,
 };
 
 /** A host that refuses connections is up. If it was silent before, the outage was not one of the daemons alone. */

@@ -52,7 +52,7 @@ export const certificateMismatch: ProblemKind = {
     return `${all ? 'The members present' : 'The server presents'} a different certificate ${which}${consequence}.`;
   },
   nextStep: () =>
-    'Compare the new fingerprint with the one that a member reports, and accept it if they match.',
+    'Compare the new fingerprint with the one that the server itself reports, and accept it if they match.',
 };
 
 /** Stored keys contain these names, so do not reword them. */

@@ -12,8 +12,12 @@ import {
   pendingPart,
   presentedBy,
   silent,
+  snapshotOf,
   threeHealthy,
 } from '#core/domain/testing/snapshots.ts';
+import { clauseOf, predicateOf } from '../describe.ts';
+import { detectProblems } from '../detect.ts';
+import { situationOf } from '../situation.ts';
 
 testReasons(
   {
@@ -22,7 +26,7 @@ testReasons(
         'before anything has answered',
         { members: [], parts: { members: pendingPart, server: pendingPart } },
         'unknown',
-        'Waiting for the first response from the cluster.',
+        'Waiting for the first response.',
       ],
     ],
     unreachable: [
@@ -245,4 +249,15 @@ testReasons(
 
 it('reports an empty member list with an unknown start time', () => {
   expect(verdictOf({ members: [] }).reasons).toMatchObject([{ code: 'list-failing', sinceMs: null }]);
+});
+
+it.each([
+  [[one], "The server's status is unreadable"],
+  [threeHealthy(), 'The member list is unreadable'],
+])('mentions the member list only if there are several servers (%#)', (members, expected) => {
+  const snapshot = snapshotOf({ members, parts: { members: failed('garbage', 12 * SECOND) } });
+  const problems = [...detectProblems(situationOf(snapshot, NOW_MS)).values()].filter(
+    ({ code }) => code === 'list-failing',
+  );
+  expect(problems.map((each) => clauseOf([each], predicateOf(each, 'present')))).toEqual([expected]);
 });

@@ -30,5 +30,5 @@ export const instancesUnreadable: ProblemKind = {
   name: (problem) => `the state of ${listedNames(problem, 'unread')}`,
   wording: { present: is('unknown'), past: was('unknown'), resolved: is('known again') },
   sentence: ({ first }) => `Rollcall cannot read the state of ${listedNames(first, 'unread')}.`,
-  nextStep: () => "List the instances on a member, and check the daemon's log for the error.",
+  nextStep: () => "List the instances on the server, and check the daemon's log for the error.",
 };

@@ -17,7 +17,13 @@ import { useSize } from '#web/ui/useSize.ts';
 import { useVirtualRows } from '#web/ui/useVirtualRows.ts';
 import { StatusEntry } from '../lanes/Legend.tsx';
 import { type CalendarPosition, stepDay } from './calendar-keys.ts';
-import { clusterDayShape, clusterDayLabel, memberDayShape, memberDayLabel } from './day-labels.ts';
+import {
+  NOT_LISTED,
+  clusterDayShape,
+  clusterDayLabel,
+  memberDayShape,
+  memberDayLabel,
+} from './day-labels.ts';
 import { formatCalendarDay, lastDays, monthsOf } from './days.ts';
 import { WaitNote } from './WaitNote.tsx';
 
@@ -230,7 +236,7 @@ function DayDetails({ day, name, product, to }: DayDetailsProps) {
     name === null
       ? clusterDayLabel(day.cluster)
       : member === undefined
-        ? 'not a member'
+        ? NOT_LISTED
         : memberDayLabel(member, product);
   return (
     <>

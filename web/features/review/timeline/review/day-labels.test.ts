@@ -37,7 +37,7 @@ describe("a member's day", () => {
   test.each([
     [{}, 'reachable 100%'],
     [{ silent: 72 * MINUTE_MS }, 'reachable 95.00% · unreachable 1 h 12 min · LXD: Offline 1 h 12 min'],
-    [{ absent: DAY_MS }, 'not a member'],
+    [{ absent: DAY_MS }, 'not listed on this day'],
     // With too little data, the label shows a duration instead of a percentage.
     [{ unknown: DAY_MS - MINUTE_MS }, 'reachable 1 min · no data 23 h 59 min'],
   ])('with %j is labeled: %s', (differs, words) => expect(memberDayLabel(day(differs), 'LXD')).toBe(words));

@@ -44,9 +44,12 @@ const formatDurations = (parts: readonly (readonly [string, number])[]): string[
 const formatUptime = (share: string, recordedShare: number | null, ms: number): string =>
   (recordedShare ?? 0) < MIN_RECORDED_SHARE ? formatPreciseDuration(ms) : share;
 
+/** The day was before the server joined or was first recorded, or after it left. */
+export const NOT_LISTED = 'not listed on this day';
+
 export function memberDayLabel(day: MemberAvailability, product: string): string {
   const { upShare, recordedShare, presentMs, probe, lxd } = day;
-  if (presentMs <= 0) return 'not a member';
+  if (presentMs <= 0) return NOT_LISTED;
   const reported = formatDurations([
     ['Offline', lxd.offline],
     ['Evacuated', lxd.evacuated],
