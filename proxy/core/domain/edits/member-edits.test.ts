@@ -41,3 +41,17 @@ it.each([
 ])('keeps both entries for %s', (_title, change, event) => {
   expect(mergeMemberEdits([change], [event])).toEqual({ changes: [change], events: [event] });
 });
+
+it.each([
+  ['a save after the poll', [updateAt(1000, 'ana'), updateAt(9000, 'ben')], 'ana'],
+  ['a poll that overtook the event', [updateAt(2100, 'ana')], 'ana'],
+  ["another user's earlier save", [updateAt(-6000, 'ben'), updateAt(1000, 'ana')], undefined],
+])('names no wrong author after %s', (_title, events, author) => {
+  expect(mergeMemberEdits([changeAt(2000)], events).changes[0]?.by).toBe(author);
+});
+
+it("does not credit a group's edit to a user who saved one of its members", () => {
+  const created = { ...updateAt(1000, 'ana', 'gpu'), action: 'cluster-group-created' };
+  const [change, events] = [changeAt(2000, 'groups'), [updateAt(500, 'ben'), created]];
+  expect(mergeMemberEdits([change], events)).toEqual({ changes: [change], events });
+});

@@ -3,7 +3,7 @@
 import { describeAction } from '#core/domain/activity/action.ts';
 import { actorOf } from '#core/domain/activity/operator.ts';
 import { shortLives, creatorsOf } from '#core/domain/activity/short-lived.ts';
-import { CONFIRMATION_MS, MEMBER_EDITS, isEditBehind } from '#core/domain/edits/member-edits.ts';
+import { CONFIRMATION_MS, MEMBER_EDITS, eventsBehind } from '#core/domain/edits/member-edits.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { SECOND_MS } from '#core/domain/time.ts';
 import type { Change, RecordedChange } from '#core/wire/change.ts';
@@ -43,7 +43,8 @@ export function candidatesOf(
   );
   const events = kept.filter((event) => !ofShortLived.has(event));
   const changes = allChanges.filter((change) => !actions.some((action) => causedChange(action, change)));
-  const unconfirmed = events.filter((event) => !changes.some((change) => isEditBehind(event, change)));
+  const confirmed = new Set(changes.flatMap((change) => eventsBehind(change, changes, events)));
+  const unconfirmed = events.filter((event) => !confirmed.has(event));
   const rankOf = createRanking(own, concerns);
   const candidates = [
     ...memberCandidates(changes, events, concerns, times.onsetMs),
