@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { PROFILE_EDIT_MS } from '#core/domain/edits/edit-events.ts';
 import { type Config, type Spec, startEditRecording as start } from '../testing/edit-recording.ts';
 
 const memory = (size: string): Config => ({ 'limits.memory': size });
@@ -262,6 +263,77 @@ describe("a profile's edit", () => {
     };
     expect(linesWith(['c'])).toEqual(['ana web: limits.memory 1GiB → 2GiB, in 3 instances']);
     expect(linesWith([])).toContain('ana web: ');
+  });
+
+  describe('on several members, whose echoes name no user', () => {
+    const MEMBERS = { a: 'h1', a2: 'h1', b: 'h2', c: 'h3' };
+    type Name = keyof typeof MEMBERS;
+    const on = (size: string, names: Name[]): Record<string, Spec> =>
+      Object.fromEntries(names.map((name) => [name, { member: MEMBERS[name], inherited: memory(size) }]));
+    const put = (rollcall: ReturnType<typeof start>, user: string, size: string, names: Name[]): void => {
+      for (const name of names) rollcall.edit(name, null);
+      rollcall.editProfile('web', user);
+      rollcall.settle(on(size, names));
+      rollcall.wait(8000);
+    };
+
+    it.each<[string, Name[], Name[]]>([
+      ['created', ['a', 'b'], ['a', 'a2', 'b']],
+      ['deleted', ['a', 'a2', 'b'], ['a', 'b']],
+    ])('has its author at once if an instance was %s since the previous edit', (_title, before, after) => {
+      const rollcall = start(on('1GiB', before));
+      put(rollcall, 'ana', '2GiB', before);
+      if (!after.includes('a2')) rollcall.remove('a2');
+      rollcall.read(on('2GiB', after));
+      rollcall.wait(8000);
+      put(rollcall, 'ben', '3GiB', after);
+      expect(rollcall.lines()).toEqual([
+        `ana web: limits.memory 1GiB → 2GiB, in ${before.length} instances`,
+        `ben web: limits.memory 2GiB → 3GiB, in ${after.length} instances`,
+      ]);
+    });
+
+    it('has its author at once after an instance was saved without a change', () => {
+      const names: Name[] = ['a', 'a2', 'b'];
+      const rollcall = start(on('1GiB', names));
+      rollcall.edit('a', null);
+      rollcall.settle(on('1GiB', names));
+      rollcall.wait(8000);
+      put(rollcall, 'ben', '2GiB', names);
+      expect(rollcall.lines().at(-1)).toBe('ben web: limits.memory 1GiB → 2GiB, in 3 instances');
+    });
+
+    it.each<[Name[], Name[]]>([
+      [['c'], []],
+      [['a', 'c'], ['a']],
+    ])("keeps a PATCH of %j apart from a later edit's echoes", (names, echoed) => {
+      const rollcall = start(on('1GiB', names));
+      rollcall.editProfile('web', 'ben');
+      rollcall.wait(30);
+      for (const name of echoed) rollcall.edit(name, null);
+      rollcall.settle(on('2GiB', names));
+      rollcall.wait(20_000);
+      put(rollcall, 'ana', '2GiB', names);
+      const withKeys = rollcall.lines().filter((line) => line.includes('limits.memory'));
+      expect(withKeys).toEqual([expect.stringMatching(/^ben web: limits.memory 1GiB → 2GiB/)]);
+    });
+
+    it('has no author and lists no echo after a gap in the events, unlike the next edit', () => {
+      const rollcall = start(on('1GiB', ['a', 'b']));
+      rollcall.disconnect();
+      rollcall.wait(3000);
+      rollcall.reconnect();
+      put(rollcall, 'ana', '2GiB', ['a', 'b']);
+      put(rollcall, 'ben', '3GiB', ['a', 'b']);
+      rollcall.wait(PROFILE_EDIT_MS);
+      rollcall.compare();
+      expect(rollcall.lines()).toEqual([
+        'ana web: ',
+        'null a: limits.memory 1GiB → 2GiB, through a profile',
+        'null b: limits.memory 1GiB → 2GiB, through a profile',
+        'ben web: limits.memory 2GiB → 3GiB',
+      ]);
+    });
   });
 
   it('keeps its author after quick edits of an unrelated profile', () => {

@@ -10,15 +10,18 @@ import {
 import {
   type Comparison,
   type EditRecord,
+  type Evidence,
   MERGED,
   PROFILE_CHECKED,
   comparisonsOf,
   hasDifferences,
   timeOf,
 } from '#core/domain/edits/evidence.ts';
+import { JOIN_REACH_MS } from '#core/domain/edits/join.ts';
 import { fromSavedSettings, toSavedSettings } from '#core/domain/edits/saved-settings.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { jsonEqual } from '#core/domain/members/same-listing.ts';
 import { settingsOf } from '#core/lxd/read/instance-settings.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
@@ -85,6 +88,8 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
   /** By `uuid`. A renamed instance leaves the list before it is read under its new name. */
   const departed = new Map<string, Baseline & { leftAtMs: number }>();
   const unread = new Map<string, Unread>();
+  /** When instances were first read with their current profiles, as long as the join can need that. */
+  const profilesSince = new Map<string, number>();
   let uncheckedProfiles: { event: EditRecord; receivedAtMs: number }[] = [];
 
   const listeningAt = (atMs: number): { listeningSinceMs?: number } => {
@@ -109,7 +114,13 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
     if (pair === null) return [];
     // The join would not see an event that has waited this long, and would credit a later one.
     const isOutOfReach = events !== undefined && nowMs - events.firstMs > PROFILE_EDIT_MS;
-    const evidence = { atMs, ...(!isOutOfReach && listeningAt(sinceMs)) };
+    const profilesSinceMs = profilesSince.get(id);
+    const evidence: Evidence = {
+      atMs,
+      ...(!isOutOfReach && listeningAt(sinceMs)),
+      ...(profilesSinceMs !== undefined && { profilesSinceMs }),
+      ...(!isConfirmed(instance) && { unconfirmed: true }),
+    };
     const found = comparisonsOf(instance, differencesByOrigin(...pair), { sinceMs, atMs: nowMs, evidence });
     return found.filter((each) => hasDifferences(each) || followsEvent);
   };
@@ -127,6 +138,8 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
         departed.set(each.instance.uuid, { staleSinceMs: previousReadAtMs(id), ...each, leftAtMs: nowMs });
     for (const [uuid, { leftAtMs }] of departed)
       if (Math.abs(nowMs - leftAtMs) > PROFILE_EDIT_MS) departed.delete(uuid);
+    for (const [id, atMs] of profilesSince)
+      if (Math.abs(nowMs - atMs) > JOIN_REACH_MS) profilesSince.delete(id);
     const found = list.flatMap((instance) => {
       const id = instanceId(instance);
       const known = earlier.get(id) ?? departed.get(instance.uuid ?? '');
@@ -134,6 +147,7 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
         instance.createdAtMs !== null && known?.instance.createdAtMs !== instance.createdAtMs;
       const last = isRecreated ? undefined : known;
       if (last === undefined) unread.delete(id);
+      if (!jsonEqual(last?.instance.profiles, instance.profiles)) profilesSince.set(id, readAtMs(id));
       const isNews =
         settingsOf(instance) !== undefined &&
         (last === undefined || settingsOf(instance) !== settingsOf(last.instance));

@@ -18,6 +18,10 @@ export type Evidence = {
   listeningSinceMs?: number;
   /** The profiles of a compared instance. */
   profiles?: string[];
+  /** When the instance was first read with these profiles, if that was recently. It got no echo before. */
+  profilesSinceMs?: number;
+  /** The instance's member did not respond to the reading, so it may not have applied the edit. */
+  unconfirmed?: true;
   /** The reading can have overtaken events, so it has no author until `EVENTS_CHECKED` follows. */
   awaitsEvents?: true;
   /** The members that were offline at the edit of a profile. They send no echoes. */

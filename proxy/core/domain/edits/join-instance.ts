@@ -29,6 +29,7 @@ export type InstanceMatches = {
 /** All lists are sorted oldest first. `own` and `inherited` are the comparisons with such differences. */
 type History = {
   events: readonly EditRecord[];
+  comparisons: readonly Comparison[];
   own: readonly Comparison[];
   inherited: readonly Comparison[];
   /** Returns the users who edited one of the instance's profiles at about that time. */
@@ -76,33 +77,42 @@ function chooseEcho(
   );
 }
 
-function matchEchoes(history: History): InstanceMatches['echoes'] {
-  const { events, own, inherited } = history;
+function takeEcho(
+  echoes: InstanceMatches['echoes'],
+  comparison: Comparison,
+  candidates: readonly EditRecord[],
+  history: History,
+): void {
+  const taken = new Set(echoes.values());
+  const free = candidates.filter((each) => !taken.has(each));
+  const echo = chooseEcho(comparison, free, history);
+  if (echo !== undefined) echoes.set(comparison, echo);
+}
+
+/** Returns the echoes that were sent between the readings of their comparisons, or just after. */
+export function promptEchoesOf(history: History): InstanceMatches['echoes'] {
+  const { events, inherited } = history;
   const echoes: InstanceMatches['echoes'] = new Map();
-  const take = (comparison: Comparison, candidates: readonly EditRecord[]): void => {
-    const taken = new Set(echoes.values());
-    const echo = chooseEcho(
-      comparison,
-      candidates.filter((each) => !taken.has(each)),
-      history,
-    );
-    if (echo !== undefined) echoes.set(comparison, echo);
-  };
-  for (const each of inherited)
-    take(
-      each,
-      events.filter((event) => comparisonShowing(event, inherited) === each),
-    );
-  // With many instances, a list shows the new values long before the server has applied them to the last one.
-  for (const each of inherited.filter((comparison) => !echoes.has(comparison))) {
+  for (const each of inherited) {
+    const shown = events.filter((event) => comparisonShowing(event, inherited) === each);
+    takeEcho(echoes, each, shown, history);
+  }
+  return echoes;
+}
+
+/** With many instances, a list shows the new values long before the server has applied them to the last one. */
+function matchEchoes(history: History, patched: ReadonlySet<Comparison>): InstanceMatches['echoes'] {
+  const { events, own, inherited } = history;
+  const echoes = promptEchoesOf(history);
+  for (const each of inherited.filter((comparison) => !echoes.has(comparison) && !patched.has(comparison))) {
     const later = events.filter(({ evidence }) => evidence.atMs > each.sinceMs);
     const firsts = later.filter(
       (event, index) => index === 0 || event === later.find((other) => !hasUser(other)),
     );
-    take(
-      each,
-      firsts.filter((event) => isAfter(event, each) && comparisonShowing(event, own) === undefined),
+    const late = firsts.filter(
+      (event) => isAfter(event, each) && comparisonShowing(event, own) === undefined,
     );
+    takeEcho(echoes, each, late, history);
   }
   return echoes;
 }
@@ -146,13 +156,14 @@ function matchAuthors(
 }
 
 /** All lists are sorted oldest first. `profileEvents` are those of every profile. */
-export function matchInstance(
+export function historyOf(
   events: readonly EditRecord[],
   comparisons: readonly Comparison[],
   profileEvents: readonly EditRecord[],
-): InstanceMatches {
-  const history: History = {
+): History {
+  return {
     events,
+    comparisons,
     own: comparisons.filter((each) => hasDifferences(each) && !each.edit?.inherited),
     inherited: comparisons.filter(({ edit }) => edit?.inherited),
     profileUsersAt(comparison) {
@@ -163,7 +174,12 @@ export function matchInstance(
         .map(userOf);
     },
   };
-  const echoes = matchEchoes(history);
+}
+
+/** The differences in `patched` get no echo. */
+export function matchInstance(history: History, patched: ReadonlySet<Comparison>): InstanceMatches {
+  const { events, comparisons } = history;
+  const echoes = matchEchoes(history, patched);
   const { authors, withoutEffect } = matchAuthors(history, echoes);
   const taken = new Set(echoes.values());
   for (const event of events) {
@@ -171,11 +187,13 @@ export function matchInstance(
     const next = comparisons.find((each) => isBetweenReadings(event, each));
     // A slow server can have saved the edit long before it sent the event.
     const mayBeLate = history.own.some((each) => !authors.has(each) && isAfter(event, each));
-    if (next === undefined || !canJoin(event, next) || mayBeLate) continue;
+    if (next === undefined || mayBeLate) continue;
     const users = history.profileUsersAt(next);
     const isEcho = users.length > 0 && (!hasUser(event) || users.includes(userOf(event)));
     const sharesReading = comparisonShowing(event, history.inherited) !== undefined;
-    withoutEffect.set(event, !isEcho ? { differences: [] } : sharesReading ? MERGED : EMPTY_ECHO);
+    // Even without an author, the inherited differences stand for their echo.
+    if (isEcho && sharesReading) withoutEffect.set(event, MERGED);
+    else if (canJoin(event, next)) withoutEffect.set(event, isEcho ? EMPTY_ECHO : { differences: [] });
   }
   // Of several events by a user who has also edited a profile, any can be an echo.
   const ownEvents = new Set(

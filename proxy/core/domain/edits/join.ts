@@ -25,9 +25,11 @@ import {
   userOf,
   wasDelivered,
 } from './evidence.ts';
-import { matchInstance } from './join-instance.ts';
+import { historyOf, matchInstance, promptEchoesOf } from './join-instance.ts';
 import { matchProfiles } from './join-profiles.ts';
+import { patchedAmong } from './patches.ts';
 import type { PossibleEchoes } from './profile-evidence.ts';
+import { hasSameProfiles } from './waves.ts';
 
 /** An event depends on the comparisons near it, and they depend on the other events near them. */
 export const JOIN_REACH_MS = 2 * PROFILE_EDIT_MS;
@@ -104,7 +106,7 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
   const echoOf = new Map<Comparison, EditRecord>();
   const possibleEchoes: PossibleEchoes[] = [];
   const ofInstances = records.filter(({ source }) => source.startsWith('/1.0/instances/'));
-  for (const own of Map.groupBy(ofInstances, subjectIdOf).values()) {
+  const instances = [...Map.groupBy(ofInstances, subjectIdOf).values()].map((own) => {
     const originals = new Map(
       own.filter(isComparison).flatMap((each) => {
         const rest = withoutRenaming(each);
@@ -112,13 +114,18 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
       }),
     );
     const sent = own.filter((each) => !isComparison(each));
-    const { authors, echoes, unexplained, withoutEffect } = matchInstance(
-      sent,
-      [...originals.keys()],
-      profileEvents,
-    );
-    const instance = [...originals.keys()].find(({ edit }) => edit?.inherited);
-    if (instance !== undefined) possibleEchoes.push({ instance, ...unexplained });
+    return { originals, history: historyOf(sent, [...originals.keys()], profileEvents) };
+  });
+  const inherited = records.filter(isComparison).filter(({ edit }) => edit?.inherited);
+  const promptEchoes = new Map(instances.flatMap(({ history }) => [...promptEchoesOf(history)]));
+  const patched = patchedAmong(inherited, promptEchoes, profileEvents);
+  for (const { originals, history } of instances) {
+    const { authors, echoes, unexplained, withoutEffect } = matchInstance(history, patched);
+    const [instance] = history.inherited;
+    if (instance !== undefined) {
+      const last = history.comparisons.findLast((each) => hasSameProfiles(each, instance)) ?? instance;
+      possibleEchoes.push({ instance, lastSeenMs: last.atMs, ...unexplained });
+    }
     for (const [event, edit] of withoutEffect) edits.set(event, edit);
     for (const [comparison, echo] of echoes) echoOf.set(comparison, echo);
     for (const [comparison, shared] of authors) {
@@ -134,10 +141,9 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
     }
   }
 
-  const comparisons = records.filter(isComparison);
   const profiles = matchProfiles({
     events: profileEvents,
-    inherited: comparisons.filter(({ edit }) => edit?.inherited),
+    inherited,
     echoOf,
     possibleEchoes,
     checks,

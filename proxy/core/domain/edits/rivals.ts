@@ -13,46 +13,74 @@ import {
   userOf,
   wasDelivered,
 } from './evidence.ts';
-import type { ProfileEvidence } from './profile-evidence.ts';
+import type { PossibleEchoes, ProfileEvidence } from './profile-evidence.ts';
 import { type Wave, concerns, hasSameProfiles } from './waves.ts';
 
 /** The times of the first and the last echo. `isFinished` is false unless they show that all members are done. */
 type Period = { fromMs: number; toMs: number; isFinished: boolean };
 
+/** The echoes of a period so far, by instance. Only the instances that had the profile at its start owe any. */
+type Tally = { first: EditRecord; owing: Comparison[]; counts: Map<string, number>; isCountable: boolean };
+
+const owingAt = (atMs: number, instances: readonly PossibleEchoes[]): Comparison[] =>
+  instances
+    .filter(({ instance, lastSeenMs }) => {
+      const { profilesSinceMs } = instance.evidence;
+      const isNewer = profilesSinceMs !== undefined && profilesSinceMs > atMs;
+      return !isNewer && lastSeenMs >= atMs - EVENT_LAG_MS;
+    })
+    .map(({ instance }) => instance);
+
+const countOf = ({ counts }: Tally, instance: Comparison): number => counts.get(subjectIdOf(instance)) ?? 0;
+
 /**
  * A PUT reaches the instances of all members, and a PATCH those of one member. Any other counts mean that a member has
  * yet to apply a PUT.
  */
-function isBalanced(instances: readonly Comparison[], counts: ReadonlyMap<string, number>): boolean {
-  const countOf = (instance: Comparison): number => counts.get(subjectIdOf(instance)) ?? 0;
-  const least = instances.reduce((min, each) => Math.min(min, countOf(each)), Infinity);
-  const ahead = instances.find((each) => countOf(each) > least);
+function isBalanced(tally: Tally): boolean {
+  const least = tally.owing.reduce((min, each) => Math.min(min, countOf(tally, each)), Infinity);
+  const ahead = tally.owing.find((each) => countOf(tally, each) > least);
   return (
     ahead === undefined ||
-    instances.every((each) => countOf(each) === (each.location === ahead.location ? countOf(ahead) : least))
+    tally.owing.every(
+      (each) => countOf(tally, each) === (each.location === ahead.location ? countOf(tally, ahead) : least),
+    )
   );
 }
 
-/** `echoes` are sorted oldest first. An `ambiguous` one can also be the event of the instance's own edit. */
-function periodsOf(
-  instances: readonly Comparison[],
-  echoes: readonly EditRecord[],
-  ambiguous: ReadonlySet<EditRecord>,
-): Period[] {
+const coversMember = (tally: Tally): boolean =>
+  [...Map.groupBy(tally.owing, ({ location }) => location).values()].some((own) =>
+    own.every((each) => countOf(tally, each) > 0),
+  );
+
+type Echoes = {
+  /** Oldest first. */
+  all: readonly EditRecord[];
+  /** These can also be the events of the instances' own edits. */
+  ambiguous: ReadonlySet<EditRecord>;
+  /** These belong to an inherited difference. */
+  matched: ReadonlySet<EditRecord>;
+};
+
+function periodsOf(instances: readonly PossibleEchoes[], { all, ambiguous, matched }: Echoes): Period[] {
   const periods: Period[] = [];
-  let open: { first: EditRecord; counts: Map<string, number>; isCountable: boolean } | null = null;
-  for (const [index, echo] of echoes.entries()) {
-    const [id, next] = [subjectIdOf(echo), echoes[index + 1]];
-    open ??= { first: echo, counts: new Map(), isCountable: true };
+  let open: Tally | null = null;
+  let hasDifference = false;
+  for (const [index, echo] of all.entries()) {
+    const [id, next] = [subjectIdOf(echo), all[index + 1]];
+    open ??= { first: echo, owing: owingAt(timeOf(echo), instances), counts: new Map(), isCountable: true };
     open.counts.set(id, (open.counts.get(id) ?? 0) + 1);
+    hasDifference ||= matched.has(echo);
     const followsGap = echo.evidence.listeningSinceMs !== open.first.evidence.listeningSinceMs;
     if (followsGap || ambiguous.has(echo)) open.isCountable = false;
     const pauseMs = next === undefined ? Infinity : timeOf(next) - timeOf(echo);
     if (pauseMs <= EVENT_LAG_MS) continue;
-    const hasEnded = open.isCountable && isBalanced(instances, open.counts);
+    // An instance that is saved without a change sends the same event as an echo.
+    const isStray = !hasDifference && !coversMember(open);
+    const hasEnded = open.isCountable && (isStray || isBalanced(open));
     if (!hasEnded && pauseMs <= PROFILE_EDIT_MS) continue;
     periods.push({ fromMs: timeOf(open.first), toMs: timeOf(echo), isFinished: hasEnded });
-    open = null;
+    [open, hasDifference] = [null, false];
   }
   return periods;
 }
@@ -63,11 +91,12 @@ function periodsAround(wave: Wave, offline: readonly string[], evidence: Profile
   const own = evidence.possibleEchoes.filter(
     ({ instance }) => hasSameProfiles(instance, first) && !offline.includes(instance.location ?? ''),
   );
-  const instances = own.map(({ instance }) => instance);
-  const hasSeveralMembers = instances.some(({ location }) => location !== first.location);
-  const matched = new Set([...evidence.echoOf.values()].filter((echo) => userOf(echo) === ''));
-  const ambiguous = own.flatMap(({ doubtful }) => [...doubtful].filter((each) => !matched.has(each)));
-  const echoes = own.flatMap(({ events }) => events).toSorted(byTime);
+  const hasSeveralMembers = own.some(({ instance }) => instance.location !== first.location);
+  const matched = new Set(evidence.echoOf.values());
+  const ambiguous = own.flatMap(({ doubtful }) =>
+    [...doubtful].filter((each) => !matched.has(each) || userOf(each) !== ''),
+  );
+  const all = own.flatMap(({ events }) => events).toSorted(byTime);
   // An edit whose echoes were missed can still be under way.
   const missed = evidence.inherited.filter(
     (each) =>
@@ -76,7 +105,7 @@ function periodsAround(wave: Wave, offline: readonly string[], evidence: Profile
       timeOf(each) <= wave.readAtMs,
   );
   return [
-    ...periodsOf(instances, echoes, new Set(hasSeveralMembers ? ambiguous : [])),
+    ...periodsOf(own, { all, ambiguous: new Set(hasSeveralMembers ? ambiguous : []), matched }),
     ...(hasSeveralMembers ? missed : []).map((each) => ({
       fromMs: timeOf(each),
       toMs: timeOf(each),
@@ -103,13 +132,14 @@ export function hasRival(
   const offline = claims.events.flatMap((event) => event.evidence.offline ?? []);
   return periodsAround(wave, offline, evidence).some(({ fromMs, toMs, isFinished }) => {
     const endMs = Math.max(isFinished ? toMs : wave.readAtMs + PROFILE_EDIT_MS, ...claims.events.map(timeOf));
+    // An event from before the earlier reading belongs to an edit that this reading already showed.
+    const startMs = Math.max(fromMs, wave.sinceMs) - EVENT_LAG_MS;
     // A PATCH sends its event before it saves, which can be before the socket opened.
-    const missesStart = fromMs - EVENT_LAG_MS < listeningSinceMs && listeningSinceMs <= endMs;
+    const missesStart = startMs < listeningSinceMs && listeningSinceMs <= endMs;
     const missesEnd = !isFinished && !wasDelivered(first, endMs, evidence.checks);
     if (missesStart || missesEnd) return true;
     const during = evidence.events.filter(
-      (each) =>
-        concerns(each, wave) && fromMs - EVENT_LAG_MS <= timeOf(each) && timeOf(each) <= endMs + EVENT_LAG_MS,
+      (each) => concerns(each, wave) && startMs < timeOf(each) && timeOf(each) <= endMs + EVENT_LAG_MS,
     );
     return endMs - fromMs > EVENT_LAG_MS && new Set([...during, ...claims.events].map(userOf)).size > 1;
   });

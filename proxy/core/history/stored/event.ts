@@ -33,6 +33,8 @@ export const StoredEvent = z.object({
       listeningSinceMs: z.exactOptional(z.number()),
       profiles: z.exactOptional(z.array(z.string())),
       awaitsEvents: z.exactOptional(z.literal(true)),
+      profilesSinceMs: z.exactOptional(z.number()),
+      unconfirmed: z.exactOptional(z.literal(true)),
       offline: z.exactOptional(z.array(z.string())),
     }),
   ),
