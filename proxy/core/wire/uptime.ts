@@ -9,7 +9,7 @@ import * as z from 'zod/mini';
 const UpShare = z.object({
   up: z.nullable(z.number()),
   recorded: z.nullable(z.number()),
-  /** Set for a cluster that was unreachable during an incident. Unlike `up`, it counts that time as downtime. */
+  /** Set if the cluster was unreachable during an incident. Unlike `up`, it counts that time as downtime. */
   upAtLeast: z.exactOptional(z.number()),
 });
 

@@ -17,6 +17,7 @@ import {
   formatAvailableShare,
   formatOnlineShare,
   formatDurationShare,
+  formatUpShare,
 } from '#core/domain/summary/availability.ts';
 import { type EventCategory, categoryOf } from '#core/domain/summary/event-counts.ts';
 import { formatSpan } from '#core/domain/summary/incident-span.ts';
@@ -25,7 +26,6 @@ import { summaryList } from '#core/domain/summary/rank.ts';
 import { type RangeHistory, summarize } from '#core/domain/summary/summary.ts';
 import { formatPreciseDuration } from '#core/domain/text/duration.ts';
 import { plainMessage } from '#core/domain/text/plain-message.ts';
-import { formatShare } from '#core/domain/text/share.ts';
 import { formatUtc } from '#core/domain/text/utc.ts';
 import { inTurn } from '#core/util/take-turns.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
@@ -234,7 +234,7 @@ function availabilitySection(
   if (cluster.unrecordedMs >= allMs) return 'No data for this time range.';
   const rows = members.map((row) => [
     markdownText(row.member),
-    formatShare(row.upShare),
+    formatUpShare(row),
     formatDurationShare(row.probe.unknown, row.presentMs),
     formatOnlineShare(row),
   ]);

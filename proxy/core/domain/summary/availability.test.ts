@@ -5,7 +5,13 @@ import { CLUSTER } from '../problems/kind.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { statusHistories, span, statusHistoryOf } from '../testing/status-history.ts';
 import { formatShare } from '../text/share.ts';
-import { availability, availabilityByDay, formatAvailableShare, formatOnlineShare } from './availability.ts';
+import {
+  availability,
+  availabilityByDay,
+  formatAvailableShare,
+  formatOnlineShare,
+  formatUpShare,
+} from './availability.ts';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;
@@ -70,6 +76,7 @@ describe('availability of a member', () => {
       probe: { answering: 700, silent: 300, wrong: 0, unknown: 0, absent: 0 },
       lxd: { online: 800, offline: 200, evacuated: 0, other: 0, unknown: 0, absent: 0 },
       unreachableMs: 0,
+      unprovenMs: 0,
       upShare: 0.7,
       recordedShare: 1,
       onlineShare: 0.8,
@@ -333,15 +340,20 @@ describe('a cluster that is unreachable for a quarter of the time', () => {
     const { cluster, members } = availability(history, 0, 1000);
     return [
       formatAvailableShare(cluster),
-      ...members.flatMap((each) => [formatOnlineShare(each), each.upShare]),
+      ...members.flatMap((each) => [formatOnlineShare(each), formatUpShare(each), each.probe.silent]),
     ];
   };
 
   it('has only lower bounds once an incident confirms the outage', () => {
-    expect(figuresOf([{ fromMs: 750, toMs: null }])).toEqual(['at least 75.00%', 'at least 75.00%', 0.75]);
+    expect(figuresOf([{ fromMs: 750, toMs: null }])).toEqual([
+      'at least 75.00%',
+      'at least 75.00%',
+      'at least 75.00%',
+      0,
+    ]);
   });
 
   it('does not count that time without an incident', () => {
-    expect(figuresOf([])).toEqual(['100%', '100%', 1]);
+    expect(figuresOf([])).toEqual(['100%', '100%', '100%', 0]);
   });
 });

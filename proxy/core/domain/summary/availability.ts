@@ -50,6 +50,8 @@ export type MemberAvailability = {
   lxd: Record<StatusClass, number>;
   /** The part of `lxd.unknown` in which the whole cluster was unreachable, as an incident confirms. */
   unreachableMs: number;
+  /** That part of `probe.unknown`. The probes failed, but Rollcall's own network can have been the cause. */
+  unprovenMs: number;
   /** The fraction of the recorded time in which the member responded to probes. */
   upShare: number | null;
   /** The fraction of `presentMs` for which a probe result was recorded. */
@@ -168,7 +170,6 @@ function withoutHidden(
   lane: Lane<ProbeClass>,
   member: string,
   problems: readonly ProblemRecord[],
-  unreachable: readonly Period[],
 ): Lane<ProbeClass> {
   const hiding = problems.filter(
     (problem) =>
@@ -189,7 +190,6 @@ function withoutHidden(
     const isUnproven =
       (value === 'silent' || value === 'wrong') &&
       hidingIn(fromMs - SAME_CHANGE_MS, toMs + SAME_CHANGE_MS).length > 0 &&
-      !(value === 'silent' && timeIn(unreachable, interval) > 0) &&
       !outagesIn(fromMs, toMs).some(({ code }) => value === 'silent' || code === 'wrong-answer');
     return isUnproven ? { ...interval, value: 'unknown' } : interval;
   });
@@ -301,13 +301,9 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
     members: Object.entries(history.members).map(([member, spans]) => {
       const intervals = intervalsOf(spans, history, fromMs, toMs);
       const problems = [...shared, ...(byMember.get(member) ?? [])];
-      const probes = withoutHidden(
-        reachability(intervals, member, problems),
-        member,
-        problems,
-        unreachable,
-      ).map((each, index): TimeInterval<ProbeClass> =>
-        isProbedAndWaiting(intervals[index]?.value) ? { ...each, value: 'silent' } : each,
+      const probes = withoutHidden(reachability(intervals, member, problems), member, problems).map(
+        (each, index): TimeInterval<ProbeClass> =>
+          isProbedAndWaiting(intervals[index]?.value) ? { ...each, value: 'silent' } : each,
       );
       // A member still responds while it shuts down.
       const shutdowns = problems.filter((each) => isMemberOutage(each) && atWorst(each).params.isShutdown);
@@ -359,7 +355,7 @@ function measure(
   const outages = unreachable
     .map((each) => ({ fromMs: Math.max(fromMs, each.fromMs), toMs: Math.min(toMs, each.toMs) }))
     .filter((each) => each.fromMs < each.toMs);
-  const unreachableIn = (lane: Lane<Level | StatusClass>): number =>
+  const unreachableIn = (lane: Lane<Level | StatusClass | ProbeClass>): number =>
     outages.length === 0
       ? 0
       : lane.reduce((sum, each) => sum + (each.value === 'unknown' ? timeIn(outages, each) : 0), 0);
@@ -389,6 +385,7 @@ function measure(
         probe: probeTimes,
         lxd: statusTimes,
         unreachableMs: unreachableIn(lxd),
+        unprovenMs: unreachableIn(probe),
         upShare: shareOf(probeTimes.answering, presentMs - probeTimes.unknown),
         recordedShare: shareOf(presentMs - probeTimes.unknown, presentMs),
         onlineShare: shareOf(statusTimes.online, presentMs - statusTimes.unknown),
@@ -457,6 +454,9 @@ export const formatAvailableShare = ({
 /** Names the time of which `formatAvailableShare` is a share. */
 export const describeMeasuredTime = ({ unreachableMs }: ClusterAvailability): string =>
   unreachableMs === 0 ? 'the time with a known status' : 'the observed time';
+
+export const formatUpShare = ({ probe, upShare, unprovenMs }: MemberAvailability): string =>
+  formatKnownShare(probe.answering, upShare, unprovenMs);
 
 export const formatOnlineShare = ({ lxd, onlineShare, unreachableMs }: MemberAvailability): string =>
   formatKnownShare(lxd.online, onlineShare, unreachableMs);

@@ -81,10 +81,13 @@ async function uptimeAt({ history }: Cluster, atMs: number, nowMs: number): Upti
           ...(upAtLeast !== undefined && { upAtLeast }),
         },
         members: Object.fromEntries(
-          members.map(({ member, upShare, recordedShare }) => [
-            member,
-            { up: upShare, recorded: recordedShare },
-          ]),
+          members.map(({ member, upShare, recordedShare, probe, unprovenMs }) => {
+            const bound = lowerBoundOf(probe.answering, upShare, unprovenMs);
+            return [
+              member,
+              { up: upShare, recorded: recordedShare, ...(bound !== undefined && { upAtLeast: bound }) },
+            ];
+          }),
         ),
       };
     }),

@@ -3,10 +3,9 @@ import { useMemo } from 'react';
 import { memberOutagesOf } from '~domain/account/member-outages.ts';
 import { underLastNames } from '~domain/members/renames.ts';
 import { latestProblems } from '~domain/problems/record.ts';
-import { availability } from '~domain/summary/availability.ts';
+import { availability, formatUpShare } from '~domain/summary/availability.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import { formatDuration } from '~domain/text/duration.ts';
-import { formatShare } from '~domain/text/share.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import { statusHistoryQuery } from '#web/core/api/member-queries.ts';
 import { kindLabel } from '#web/core/components/lanes/kind-label.ts';
@@ -94,7 +93,7 @@ export function MemberOutages({ query, problems, followed, outages }: ReturnType
   return (
     <Panel
       title="Outages"
-      count={typeof own?.upShare === 'number' ? `${formatShare(own.upShare)} reachable over ${period}` : ''}
+      count={typeof own?.upShare === 'number' ? `${formatUpShare(own)} reachable over ${period}` : ''}
       tools={
         <TextLink to={paths.timeline(cluster, { period: bounds, member: name })} className="ml-auto">
           Timeline

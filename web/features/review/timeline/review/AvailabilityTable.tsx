@@ -1,7 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Terms } from '~domain/members/terms.ts';
-import { type MemberAvailability, formatOnlineShare } from '~domain/summary/availability.ts';
-import { formatShare } from '~domain/text/share.ts';
+import { type MemberAvailability, formatOnlineShare, formatUpShare } from '~domain/summary/availability.ts';
 import { MemberLink } from '#web/core/components/MemberLink.tsx';
 import { TONES } from '#web/core/components/StatusShape.tsx';
 import { useTerms } from '#web/core/components/useTerms.ts';
@@ -81,7 +80,7 @@ function createColumns(
       cell: (row) => (
         <span className="flex items-center gap-3 max-md:justify-end">
           <Bar row={row} />
-          <span className="font-medium md:w-20">{formatShare(row.upShare)}</span>
+          <span className="font-medium md:w-20">{formatUpShare(row)}</span>
         </span>
       ),
     },

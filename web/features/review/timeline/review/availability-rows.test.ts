@@ -15,6 +15,7 @@ const row = (
     probe,
     lxd: { online: answering, offline: 0, evacuated: 0, other: 0, unknown: 0, absent: probe.absent },
     unreachableMs: 0,
+    unprovenMs: 0,
     upShare: presentMs === 0 ? null : answering / presentMs,
     recordedShare: 1,
     onlineShare: presentMs === 0 ? null : answering / presentMs,

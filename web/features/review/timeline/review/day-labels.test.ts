@@ -17,6 +17,7 @@ function day(differs: Partial<MemberAvailability['probe']> = {}): MemberAvailabi
     probe: { answering, silent, wrong, unknown, absent },
     lxd: { online: presentMs - silent, offline: silent, evacuated: 0, other: 0, unknown: 0, absent },
     unreachableMs: 0,
+    unprovenMs: 0,
     upShare: presentMs === unknown ? null : answering / (presentMs - unknown),
     recordedShare: of(presentMs - unknown),
     onlineShare: of(presentMs - silent),

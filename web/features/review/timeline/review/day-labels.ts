@@ -6,6 +6,7 @@ import {
   type MemberAvailability,
   formatAvailableShare,
   timesByLook,
+  formatUpShare,
 } from '~domain/summary/availability.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
@@ -56,7 +57,7 @@ export function memberDayLabel(day: MemberAvailability, product: string): string
     ['other', lxd.other],
   ]);
   return [
-    `reachable ${formatUptime(formatShare(upShare ?? 0), recordedShare, probe.answering)}`,
+    `reachable ${formatUptime(upShare === null ? formatShare(0) : formatUpShare(day), recordedShare, probe.answering)}`,
     ...formatDurations([
       ['unreachable', probe.silent],
       ['unexpected response', probe.wrong],
