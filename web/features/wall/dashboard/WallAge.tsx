@@ -75,7 +75,10 @@ export function DataAge({ observedAtMs, rollCallIntervalMs, nowMs, state }: Data
   const fresh = state === null && !isFromFuture;
   const age = isFromFuture ? 'age unknown' : `${formatDuration(ageMs)} old`;
   return (
-    <p aria-label="Data age" className={`min-w-0 text-[1.2em] ${fresh ? 'text-soft' : 'font-semibold'}`}>
+    <p
+      aria-label="Data age"
+      className={`min-w-0 text-[1.2em] ${fresh ? 'shrink-0 text-soft' : 'font-semibold'}`}
+    >
       {isOpening
         ? `as of ${formatInstant(observedAtMs, zone, nowMs)}`
         : (fresh ? 'live · ' : (state ?? 'not live · ')) + age}

@@ -4,6 +4,7 @@ import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
 import { formatShare } from '#web/lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { MoreInstances } from '../text/MoreInstances.tsx';
+import { useWallDisplay } from '../wall-display.ts';
 import { type TileGrid, lineShareOf } from './wall-grid.ts';
 import type { MemberShape, WallMember } from './wall-members.ts';
 import { longestNameEm, nameLines } from './wall-names.ts';
@@ -29,12 +30,16 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
     instances = [],
     trend,
   } = member;
+  const { show } = useWallDisplay();
   const secondary = { fontSize: `${secondaryEm}em` };
   const showsUsage = shows === 'numbers' && isCalm && usage.length > 0;
   // A site's wall has no other place for the load, if the trend does not fit.
   const addsLoad = caption !== undefined && !hasTrend && load !== null && overload === null;
   const figures = addsLoad ? [...usage.map((text) => `${load} · ${text}`), ...usage] : usage;
-  const texts = showsUsage ? figures : status;
+  // On a site's wall, a tile that is too narrow for both lines of figures has them in place of Online.
+  const replacesStatus = caption !== undefined && shows === 'status' && isCalm && show.includes('numbers');
+  const inOneLine = [...usage.flatMap((text) => running.map((count) => `${count} · ${text}`)), ...running];
+  const texts = showsUsage ? figures : replacesStatus ? [...inOneLine, ...status] : status;
   const showsOverload = overload !== null && !hasTrend;
   const showsRunning = shows === 'numbers' && running.length > 0;
   return (

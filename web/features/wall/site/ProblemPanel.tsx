@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { NO_SPARE_VOTER } from '~domain/account/spare-voters.ts';
 import { seriousnessOf } from '~domain/verdict/attention.ts';
 import type { BriefingItem, ProblemSummary } from '~wire/briefing.ts';
 import { useFollow, useNow } from '#web/core/api/live-context.tsx';
@@ -16,6 +17,7 @@ import { WallAffected } from '../dashboard/WallAffected.tsx';
 import { longestNameEm } from '../members/wall-names.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
+import { useWallDisplay } from '../wall-display.ts';
 import type { WallSummary } from '../wall-summary.ts';
 import type { Room } from './map-layout.ts';
 import { outageTitleOf } from './problem-title.ts';
@@ -49,11 +51,14 @@ const detailEm = (detail: string, { widthEm }: Room): number =>
 function useDetails(cluster: string, { key }: ProblemSummary): BriefingItem | undefined {
   useFollow(cluster);
   const [nowMs, zone] = [useNow(), useZone()];
+  const hasFooterNote = useWallDisplay().show.includes('quorum');
   const { data: view } = useQuery({ ...clusterQuery(cluster), enabled: false });
   if (view === undefined) return undefined;
   const { briefing } = assessmentInZone(pageAssessment(view, nowMs, false), view.snapshot.observedAtMs, zone);
   const item = briefing.find((each) => each.key === key && each.standing !== undefined);
-  return item && { ...item, detail: detailOf(item, view.snapshot) };
+  if (item === undefined) return undefined;
+  const detail = detailOf(item, view.snapshot);
+  return { ...item, detail: hasFooterNote ? detail.replace(NO_SPARE_VOTER, '').trim() : detail };
 }
 
 type ProblemPanelProps = {

@@ -74,8 +74,9 @@ function ClusterTotals({ cluster }: { cluster: MapCluster }) {
   const texts = totalsOf(cluster);
   if (texts.length === 0) return null;
   return (
-    <p className="wall-small shrink-0 text-soft">
-      <FittingText texts={texts} />
+    <p className="wall-small flex shrink-0 gap-[0.6em] text-soft">
+      <FittingText texts={[cluster.name]} className="max-w-1/4 font-semibold" />{' '}
+      <FittingText plain texts={texts} className="w-0 flex-1" />
     </p>
   );
 }

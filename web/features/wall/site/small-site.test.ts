@@ -81,14 +81,14 @@ describe("a cluster's totals", () => {
   it('count the members that are up if one is not, and keep that count longest', () => {
     const texts = totalsWith(['online', 'online', 'offline']);
     expect([texts[0], texts.at(-1)]).toEqual([
-      'lab: 2 of 3 up · 14 running · load 5% · memory 59% · fullest pool 40%',
-      'lab: 2 of 3 up',
+      '2 of 3 up · 14 running · load 5% · memory 59% · fullest pool 40%',
+      '2 of 3 up',
     ]);
   });
 
   it('have no figures on a wall without numbers', () => {
     expect(totalsWith(['online', 'online'], false)).toEqual([]);
-    expect(totalsWith(['online', 'offline'], false)).toEqual(['lab: 1 of 2 up']);
+    expect(totalsWith(['online', 'offline'], false)).toEqual(['1 of 2 up']);
   });
 
   it('do not repeat a single tile', () => {

@@ -6,7 +6,7 @@ import type { WallMember } from '../members/wall-members.ts';
 import { type WallSummary, levelAppearance } from '../wall-summary.ts';
 import type { MapCluster } from './site-clusters.ts';
 
-/** This many tiles still have room for their figures beside a problem's panel. */
+/** This many tiles still have room for a line of figures beside a problem's panel. */
 const MAX_TILES = 8;
 
 /** Members count whatever their state, so a fault does not change the layout. A cluster that was never read takes one tile. */
@@ -38,11 +38,11 @@ export function siteTilesOf(summary: WallSummary, members: readonly WallMember[]
 }
 
 /** Returns a cluster's totals, from longest to shortest. There are none if they would repeat its only tile. */
-export function totalsOf({ name, memberCount, totals, usage }: MapCluster): string[] {
+export function totalsOf({ memberCount, totals, usage }: MapCluster): string[] {
   if (memberCount < 2) return [];
   const options = [
     ...usage.map((text) => [...totals, text]),
     ...totals.map((_, index) => totals.slice(0, totals.length - index)),
   ];
-  return options.map((parts) => `${name}: ${parts.join(' · ')}`);
+  return options.map((parts) => parts.join(' · '));
 }
