@@ -1,7 +1,6 @@
 import type { ClusterSummary } from '#core/wire/api.ts';
-import type { ProblemSummary } from '#core/wire/briefing.ts';
+import type { Assessment, BriefingItem, ProblemSummary } from '#core/wire/briefing.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
-import type { Verdict } from '#core/wire/verdict.ts';
 import { spareVotersOf } from '../account/spare-voters.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import { briefingOf } from '../briefing/briefing.ts';
@@ -11,18 +10,22 @@ import { reportedStatusOf } from '../members/member-status.ts';
 import { isStandalone } from '../members/standalone.ts';
 import { situationOf } from '../problems/situation.ts';
 import { assess, leadingReason } from './assess.ts';
-import { confirmedFaults } from './attention.ts';
+import { confirmedFaults, rankedFaults } from './attention.ts';
 import { usageOf } from './cluster-usage.ts';
 import { lookOfCluster } from './look.ts';
 
 /** The cluster list is sent with every poll. */
 const MAX_PROBLEMS = 10;
 
-function problemsOf(snapshot: ClusterSnapshot, nowMs: number): ProblemSummary[] {
-  const briefing = isSnapshotCurrent(snapshot, snapshot.parts.members, nowMs)
+const currentBriefingOf = (snapshot: ClusterSnapshot, nowMs: number): BriefingItem[] =>
+  isSnapshotCurrent(snapshot, snapshot.parts.members, nowMs)
     ? assessmentOf(snapshot).briefing
     : briefingOf(situationOf(snapshot, nowMs));
-  return confirmedFaults(briefing).map(({ key, level, title, sinceMs, witnessed, standing }) => ({
+
+/** A past snapshot has no incident that could confirm a fault, so it lists the unconfirmed ones too. */
+function problemsOf(snapshot: ClusterSnapshot, nowMs: number, past?: Assessment): ProblemSummary[] {
+  const faults = past ? rankedFaults(past.briefing) : confirmedFaults(currentBriefingOf(snapshot, nowMs));
+  return faults.map(({ key, level, title, sinceMs, witnessed, standing }) => ({
     key,
     level,
     title,
@@ -33,17 +36,14 @@ function problemsOf(snapshot: ClusterSnapshot, nowMs: number): ProblemSummary[] 
 }
 
 /**
- * Summarizes a cluster for the cluster list. Pass `verdict` to override the one computed from the snapshot.
+ * Summarizes a cluster for the cluster list. `past` is the assessment of a snapshot from history.
  */
-export function summaryOf(
-  snapshot: ClusterSnapshot,
-  nowMs: number,
-  verdict: Verdict = assess(snapshot, nowMs),
-): ClusterSummary {
+export function summaryOf(snapshot: ClusterSnapshot, nowMs: number, past?: Assessment): ClusterSummary {
+  const verdict = past?.verdict ?? assess(snapshot, nowMs);
   const { cluster, members, parts, rollCallIntervalMs, incident, maintenanceRun } = snapshot;
   const { level, sentence, quorum } = verdict;
   const reason = leadingReason(verdict.reasons);
-  const problems = level === 'ok' ? [] : problemsOf(snapshot, nowMs);
+  const problems = level === 'ok' ? [] : problemsOf(snapshot, nowMs, past);
   const isUnreachable = lookOfCluster({ level, problems }) === 'unreachable';
   const spareVoters = quorum.state === 'holds' ? spareVotersOf(situationOf(snapshot, nowMs)) : undefined;
   const states = memberStates(snapshot, nowMs, verdict, isUnreachable);

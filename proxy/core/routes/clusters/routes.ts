@@ -6,7 +6,6 @@ import { listVisibleClusters } from '#core/auth/viewer.ts';
 import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import { assessmentAtTime, assessmentOf } from '#core/domain/briefing/assessment.ts';
-import { assessAtTime } from '#core/domain/verdict/assess.ts';
 import { summariesOf, summaryOf } from '#core/domain/verdict/cluster-summary.ts';
 import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { cacheControlFor, historyUnavailable, parseAtParam } from '#core/http/request/at.ts';
@@ -73,8 +72,8 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
       for (const { found: result, labels } of await Promise.all(historical)) {
         if (!result.ok) return reply.code(503).send(historyUnavailable(result.error));
         const { view, moment } = result.value;
-        const verdict = assessAtTime(view.snapshot, moment);
-        response.clusters.push({ ...summaryOf(view.snapshot, atMs, verdict), labels });
+        const past = assessmentAtTime(view.snapshot, moment);
+        response.clusters.push({ ...summaryOf(view.snapshot, atMs, past), labels });
         if (moment.blind !== null) gaps.push(moment.blind);
       }
       return sendWithEtag(request, reply, jsonBody(response, cacheControlFor(atMs, nowMs, gaps)));
