@@ -2,8 +2,6 @@
 
 import { type ReactNode, useState } from 'react';
 import { isFaultItem } from '~domain/briefing/statement.ts';
-import { openWithKey } from '~domain/problems/record.ts';
-import { describeNamedUsers } from '~domain/resources/named-user.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { usePaths } from '#web/core/url/paths.ts';
@@ -20,6 +18,7 @@ import type { ClusterDashboard } from '../useDashboard.ts';
 import { AffectedInstances } from './AffectedInstances.tsx';
 import { Evidence } from './Evidence.tsx';
 import { LastRunning } from './LastRunning.tsx';
+import { NamedUsers } from './NamedUsers.tsx';
 import { NextStepButton, NextStepText } from './NextStep.tsx';
 import { PastIncident } from './PastIncident.tsx';
 
@@ -68,10 +67,6 @@ function Consequences({ board, item, member, children }: ItemProps & { children?
 
 function ProblemRow({ board, item, member }: ItemProps) {
   const { level, title, members, subjects } = item;
-  // A row has no line of details, unlike the headline.
-  const users = describeNamedUsers(
-    item.problems.flatMap((key) => openWithKey(key, board.view.snapshot) ?? []),
-  );
   return (
     <li className="grid grid-cols-[1.5rem_minmax(0,1fr)] gap-y-1 border-t border-line py-2 pr-5 pl-4 *:not-first:col-start-2">
       {level === 'notice' ? (
@@ -88,11 +83,7 @@ function ProblemRow({ board, item, member }: ItemProps) {
         </p>
         <NextStepButton board={board} item={item} look="small" />
       </div>
-      {users.length > 0 && (
-        <p className="text-soft md:pr-48">
-          <Sentence text={users.join(' ')} members={members} unlinked={member} />
-        </p>
-      )}
+      <NamedUsers item={item} snapshot={board.view.snapshot} member={member} className="md:pr-48" />
       <Consequences board={board} item={item} member={member} />
     </li>
   );

@@ -3,6 +3,7 @@ import { isFaultItem } from '~domain/briefing/statement.ts';
 import { useFollow } from '#web/core/api/live-context.tsx';
 import { clusterQuery } from '#web/core/api/queries.ts';
 import { AffectedInstances } from '#web/core/components/band/AffectedInstances.tsx';
+import { NamedUsers } from '#web/core/components/band/NamedUsers.tsx';
 import { NextStepButton, NextStepText } from '#web/core/components/band/NextStep.tsx';
 import { useDashboard } from '#web/core/components/useDashboard.ts';
 import { ActionRuns } from '#web/features/actions/ActionRuns.tsx';
@@ -34,6 +35,7 @@ function LiveSteps({ cluster }: { cluster: string }) {
           >
             <div className="flex min-w-0 flex-[1_1_24rem] flex-col gap-2 empty:hidden">
               {items.length > 1 && <UntrustedText text={item.title} className="leading-6 font-semibold" />}
+              <NamedUsers item={item} snapshot={board.view.snapshot} />
               <NextStepText board={board} item={item} />
               <AffectedInstances
                 cluster={cluster}
