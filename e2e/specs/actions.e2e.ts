@@ -138,7 +138,7 @@ test(
       .toBe('Offline');
     await page.getByRole('button', { name: 'Actions on node-3' }).click();
     const menu = page.getByRole('group', { name: 'Actions on node-3' });
-    await expect(menu).toContainText('This action runs on the member itself');
+    await expect(menu).toContainText('This action runs on that server');
     await expect(menu.getByRole('button', { name: /^Evacuate/ })).toHaveCount(0);
     await expect(menu.getByRole('button', { name: /^Remove/ })).toBeVisible();
     await expectAccessible(page, 'the menu of a dead member');

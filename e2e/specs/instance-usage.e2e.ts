@@ -27,7 +27,7 @@ usageTest(
     const details = page.getByRole('region', { name: 'Details' });
     await expect(details).toContainText(/Memory used3\.00\sGiB of 4\.00\sGiB/);
     await expect(details).toContainText(/Swap1\.00\sGiBProcesses499 of 500, at its limit/);
-    await expect(details).toContainText('Pool local (shared)');
+    await expect(details).toContainText('All of pool local');
     await expect(details).not.toContainText('Root disk');
   },
 );

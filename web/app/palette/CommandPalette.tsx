@@ -2,6 +2,7 @@ import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useState } from 'react';
 import { useReadClock } from '#web/core/api/live-context.tsx';
 import { logOut } from '#web/core/api/login.ts';
+import { usePageCluster } from '#web/core/components/incidents/useIncidentCluster.ts';
 import { useTerms } from '#web/core/components/useTerms.ts';
 import { useDisplay } from '#web/core/url/display.tsx';
 import { permalinkAt } from '#web/core/url/permalink.ts';
@@ -35,7 +36,9 @@ export function CommandPalette({ initialQuery, onClose, onCommand }: CommandPale
   const [offer, setOffer] = useState<Offer | null>(null);
   const { index, search } = useEntries(typed);
   const act = useRunCommand(onClose, onCommand, setMessage, setOffer);
-  const { member } = useTerms();
+  const terms = useTerms();
+  // The pages of the whole site call members and standalone servers alike.
+  const member = usePageCluster() === '' ? 'server' : terms.member;
   const results = find(typed, index);
   if (offer !== null) return <LazyActionDialog offer={offer} onClose={onClose} />;
   return (

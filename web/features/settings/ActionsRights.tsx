@@ -14,7 +14,7 @@ export function ActionsRights({ actions: { rights, withoutLogIn }, hasLogin, now
   return (
     <>
       {rights === null && (
-        <StatusLine shape="unknown">Waiting for the cluster to report the rights.</StatusLine>
+        <StatusLine shape="unknown">Waiting for the server to report the rights.</StatusLine>
       )}
       {rights?.state === 'unreadable' && (
         <StatusLine shape="unknown">

@@ -95,7 +95,7 @@ export function CertificateTable({
   const monitoringRights = (
     <>
       {grant === null ? (
-        <StatusLine shape="unknown">The cluster has not reported the rights.</StatusLine>
+        <StatusLine shape="unknown">The server has not reported the rights.</StatusLine>
       ) : (
         <GrantNote grant={grant} server={cluster} />
       )}
@@ -114,7 +114,7 @@ export function CertificateTable({
   );
   const actionsOffer = (
     <>
-      <p className="text-soft">Not configured. Operators cannot change this cluster from Rollcall.</p>
+      <p className="text-soft">Not configured. Operators cannot make changes from Rollcall.</p>
       {from === 'file' ? (
         <StepsButton
           label="Enable actions"
@@ -189,7 +189,7 @@ export function CertificateTable({
           'Server',
           { fingerprint: cluster.pin, notAfterMs: cluster.serverNotAfterMs },
           <p className="text-soft">
-            The cluster’s own certificate, which Rollcall has pinned. Rollcall checks its fingerprint, not its
+            The server’s own certificate, which Rollcall has pinned. Rollcall checks its fingerprint, not its
             expiry date.
           </p>,
         ),

@@ -135,7 +135,7 @@ function StandaloneName({ cluster, row }: { cluster: ClusterSummary; row: Member
       <span className="font-semibold">
         <RowLink to={usePaths().cluster(cluster.key)} name={cluster.name} />
       </span>{' '}
-      <span className="flex gap-x-2 text-xs font-normal whitespace-nowrap text-faint">
+      <span className="flex flex-wrap gap-x-2 text-xs font-normal whitespace-nowrap text-faint">
         <RunningInstances cluster={cluster} />{' '}
         <span className="one-line">
           <ClusterVersion cluster={cluster} />

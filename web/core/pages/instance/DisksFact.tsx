@@ -8,7 +8,7 @@ import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 
 /** With `pool`, the figures are those of the whole pool, and say nothing about this instance. */
 function labelOf(path: string, pool: string | undefined): string {
-  if (pool !== undefined) return `Pool ${pool} (shared), at ${path}`;
+  if (pool !== undefined) return `All of pool ${pool}, at ${path}`;
   return path === '/' ? 'Root disk' : path;
 }
 
