@@ -376,6 +376,17 @@ describe("a profile's edit", () => {
     expect(lines()).toEqual(['ben web: limits.memory 1GiB → 64MiB']);
   });
 
+  it.each([
+    ['before', 1, ''],
+    ['after', 60_000, ', in 1 instance'],
+  ])('counts only what is certain if an unknown instance was created %s it', (_when, createdAtMs, count) => {
+    const { edit, editProfile, settle, lines } = start({ a: {} });
+    edit('a', null);
+    editProfile('web', 'ana');
+    settle({ a: { inherited: memory('1GiB') }, b: { inherited: memory('1GiB'), createdAtMs } });
+    expect(lines()).toEqual([`ana web: limits.memory unset → 1GiB${count}`]);
+  });
+
   it('has no count if the list was read before a PATCH was saved', () => {
     const { edit, editProfile, read, lines } = start(using('1GiB'));
     editProfile('web', 'ben');

@@ -125,6 +125,15 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
     return found.filter((each) => hasDifferences(each) || followsEvent);
   };
 
+  /** An earlier edit of its profile can have changed the instance too, so that edit gets no count. */
+  const noteFirstReading = (instance: MonitoredInstance): void => {
+    unread.delete(instanceId(instance));
+    const { createdAtMs } = instance;
+    uncheckedProfiles = uncheckedProfiles.filter(
+      ({ event }) => !usesProfile(instance, event) || (createdAtMs !== null && createdAtMs > event.atMs),
+    );
+  };
+
   const compareList = (
     list: readonly MonitoredInstance[],
     readAtMs: (id: string) => number,
@@ -146,7 +155,7 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
       const isRecreated =
         instance.createdAtMs !== null && known?.instance.createdAtMs !== instance.createdAtMs;
       const last = isRecreated ? undefined : known;
-      if (last === undefined) unread.delete(id);
+      if (last === undefined) noteFirstReading(instance);
       if (!jsonEqual(last?.instance.profiles, instance.profiles)) profilesSince.set(id, readAtMs(id));
       const isNews =
         settingsOf(instance) !== undefined &&
