@@ -80,10 +80,11 @@ test.describe('with access to instances', () => {
       await create('legacy', { 'boot.autostart': 'true' });
       await page.goto('/clusters/prod/instances?q=legacy');
       await expect(page.getByRole('row', { name: /legacy/ })).toContainText('Running');
+      const observedAtMs = async () => (await rollcall.cluster('prod')).snapshot.observedAtMs;
+      // The live list shows an instance before the next snapshot records it.
+      await expect.poll(observedAtMs).toBeGreaterThan(Date.now());
       const before = Date.now();
-      await expect
-        .poll(async () => (await rollcall.cluster('prod')).snapshot.observedAtMs)
-        .toBeGreaterThan(before);
+      await expect.poll(observedAtMs).toBeGreaterThan(before);
       await page.goto(`/clusters/prod/compare?from=${iso(before)}&to=now`);
       const changes = page.getByRole('region', { name: 'Instance changes' });
       await expect(changes).toContainText('No changes');
