@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { assessmentAtTime } from '../briefing/assessment.ts';
 import {
   MINUTE,
   POLL_INTERVAL_MS,
@@ -157,6 +158,18 @@ describe('the summary for a map of the site', () => {
     expect(summaryOf(snapshotOf({ members, parts, incident }), NOW_MS).problems).toMatchObject([
       { standing: { outage: 'unreachable', handling: null } },
     ]);
+  });
+
+  it.each([
+    ['recorded', null, [{ standing: { outage: 'unreachable' } }]],
+    ['blind', { fromMs: NOW_MS, toMs: null, cause: 'not-running' }, []],
+  ] as const)('has the outage of a past time only if it was recorded (%s)', (state, blind, expected) => {
+    const members = threeHealthy().map((each) => ({ ...each, probe: silent({ forMs: MINUTE }) }));
+    const parts = { members: failed('timeout', MINUTE), server: failed('timeout', MINUTE) };
+    const snapshot = snapshotOf({ members, parts });
+    const atMs = blind === null ? NOW_MS : NOW_MS + 10 * MINUTE;
+    const past = assessmentAtTime(snapshot, { atMs, state, blind, firstMs: 0, unreadable: 0 });
+    expect(summaryOf(snapshot, atMs, past).problems ?? []).toMatchObject(expected);
   });
 
   it('has no usage once the readings are old', () => {
