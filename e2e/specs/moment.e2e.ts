@@ -153,7 +153,11 @@ test.describe('with access to instances', () => {
       .getByRole('navigation', { name: 'About this member' })
       .getByRole('link', { name: 'Overview' })
       .click();
-    await expect(page).toHaveURL(new RegExp(`\\?at=${encodeURIComponent(rfc(wellMs))}$`));
+    // Links omit the fraction of a whole second.
+    await expect(page).toHaveURL(
+      ({ pathname, searchParams }) =>
+        pathname.endsWith('/node-3') && Date.parse(searchParams.get('at') ?? '') === wellMs,
+    );
     await page
       .getByRole('link', { name: 'Next member' })
       .or(page.getByRole('link', { name: 'Previous member' }))
