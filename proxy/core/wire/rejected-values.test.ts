@@ -93,3 +93,26 @@ it('keeps the reason of a failed edit that has no value', () => {
   const err = 'Failed updating device "root": no space left on device';
   expect(errorOfOperation({ description: 'Updating instance', err })).toBe(err);
 });
+
+it.each([
+  [
+    'Failed creating file "/srv/hunter": open /srv/hunter: disk quota exceeded',
+    'Failed creating file [hidden]: open [hidden]: disk quota exceeded',
+  ],
+  [
+    'Failed starting device "http": Failed listening on 0.0.0.0:80: bind: address already in use',
+    'Failed starting device "http": Failed listening on [hidden]: address already in use',
+  ],
+  [
+    'Failed running: mkdir /srv/hunter: exit status 1 (mkdir: /srv/hunter: No space left on device)',
+    'Failed running: mkdir [hidden]: No space left on device',
+  ],
+  [
+    'Invalid config: Invalid value: /srv/hunter: permission denied',
+    'Invalid config: Invalid value: [hidden]: permission denied',
+  ],
+  ['Failed running: mount -o password=a: permission denied hunter', 'Failed running: mount [hidden]'],
+])("keeps the system's fixed reason at the end of %j, also on a second pass", (err, expected) => {
+  expect(errorOfOperation({ description: 'Updating instance', err })).toBe(expected);
+  expect(withoutRejectedValues(expected)).toBe(expected);
+});

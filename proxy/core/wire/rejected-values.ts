@@ -43,6 +43,34 @@ const WRAPS_ERROR =
   /^(?:Failed|Cannot|Error|Unable) |(?:["'\]]|config|configuration|parameter|devices|" value)$/;
 const LXC_KEY = /lxc\.[\w.]+=/y;
 
+/** The fixed texts of the errors that say what is wrong with a host. Programs capitalize them, and Go does not. */
+const SYSTEM_ERRORS = [
+  'address already in use',
+  'cannot allocate memory',
+  'cannot assign requested address',
+  'connection refused',
+  'connection timed out',
+  'context deadline exceeded',
+  'device or resource busy',
+  'disk quota exceeded',
+  'file exists',
+  'input/output error',
+  'invalid argument',
+  'network is unreachable',
+  'no route to host',
+  'no space left on device',
+  'no such device',
+  'no such file or directory',
+  'operation not permitted',
+  'operation not supported',
+  'out of space',
+  'permission denied',
+  'read-only file system',
+  'too many open files',
+];
+/** The server puts the output of a program in parentheses. */
+const FINAL_SYSTEM_ERROR = new RegExp(`: (?:${SYSTEM_ERRORS.join('|')})(?=\\.?\\)?$)`, 'i');
+
 function matchAt(pattern: RegExp, text: string, index: number): string {
   pattern.lastIndex = index;
   return pattern.exec(text)?.[0] ?? '';
@@ -62,8 +90,14 @@ export const errorOfOperation = ({ description, err }: { description: string; er
     ? withoutValuesFrom(err, 0)
     : withoutRejectedValues(err);
 
-/** A value without quotes has no recognizable end, so the rest of the text goes with it. */
 function withoutValuesFrom(error: string, start: number): string {
+  const kept = safeTextOf(error, start);
+  const [reason = ''] = FINAL_SYSTEM_ERROR.exec(error) ?? [];
+  return FINAL_SYSTEM_ERROR.test(kept) ? kept : kept + reason;
+}
+
+/** A value without quotes has no recognizable end, so the rest of the text goes with it. */
+function safeTextOf(error: string, start: number): string {
   let index = start;
   let kept = error.slice(0, index);
   let clause = '';
