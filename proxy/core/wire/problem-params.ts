@@ -106,6 +106,8 @@ const READINGS = {
   id: text,
   percent: number,
   reservedPercent: number,
+  /** The reserve that is assumed for a btrfs pool without a measurement. */
+  assumedPercent: number,
   isOutOfSpace: flag,
   threshold: number,
   isEstimated: flag,

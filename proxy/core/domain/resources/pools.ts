@@ -66,6 +66,10 @@ export const REPLICAS_NOTE =
 /** The share that ext4 keeps for root by default. */
 export const EXT4_RESERVE = 0.05;
 
+/** The usual share that btrfs keeps. Full pools of 5 and 30 GiB had 0.5 GiB left, and one of 1 GiB had 11%. */
+export const btrfsReserveOf = ({ totalBytes }: PoolSpace): number =>
+  Math.min(0.11, share(0.5 * 1024 ** 3, totalBytes));
+
 /**
  * Whether writes to a pool may be failing for lack of space. Some drivers report reserved space as free: ext4
  * under `dir` keeps 5% for root, and btrfs keeps room for metadata, which was 25% of a 300 MiB pool.

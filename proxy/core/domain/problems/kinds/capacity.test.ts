@@ -309,7 +309,42 @@ describe('a pool whose file system reserves space', () => {
     },
   );
 
-  it.each(['btrfs', 'zfs', 'lvm', null])('assumes no reserve for the driver %s', (driver) => {
+  describe('on btrfs', () => {
+    const BTRFS = [total({ name: 'local', driver: 'btrfs', remote: false })];
+
+    it.each([
+      [1, 0.89, ['degraded']],
+      [1, 0.75, []],
+      [5, 0.897, ['degraded']],
+      [5, 0.82, ['notice']],
+      [30, 0.94, ['degraded']],
+      [30, 0.87, []],
+      [1000, 0.88, []],
+      [1000, 0.93, ['notice']],
+    ])('assumes a reserve in bytes, with %i GiB at a share of %d', (totalGib, used, levels) => {
+      const problems = track(BTRFS)(pool(used * totalGib, 'local', totalGib));
+      expect(problems.map(({ level }) => level)).toEqual(levels);
+    });
+
+    it('says why the assumed reserve counts', () => {
+      expect(verdictOf({ ...with3(pool(4.45, 'local', 5)), pools: BTRFS }).reasons).toMatchObject([
+        { text: expect.stringMatching(/89% full.*almost full.*btrfs.*10%/) },
+      ]);
+    });
+
+    it('prefers a measured reserve', () => {
+      const fullestPool = { name: 'local', usedBytes: 4.4 * GIB, totalBytes: 5 * GIB, reservedBytes: 0 };
+      expect(track(BTRFS)({ fullestPool })).toEqual([]);
+    });
+
+    it('stays a fault while a restarted Rollcall does not know the driver yet', () => {
+      const full = pool(4.45, 'local', 5);
+      const pass = track([total({ name: 'local', driver: null, remote: null })], track(BTRFS)(full), NOW_MS);
+      expect([full, full].map(pass)).toMatchObject([[{ level: 'degraded' }], [{ level: 'degraded' }]]);
+    });
+  });
+
+  it.each(['zfs', 'lvm', null])('assumes no reserve for the driver %s', (driver) => {
     const pass = track([total({ name: 'local', driver, remote: false })]);
     expect([pool(880), pool(930)].map(pass)).toMatchObject([[], [{ level: 'notice' }]]);
   });

@@ -11,7 +11,13 @@ import {
   nameUser,
   namedUserOf,
 } from '#core/domain/resources/named-user.ts';
-import { EXT4_RESERVE, REPLICAS_NOTE, countsReplicas, poolSpacesOf } from '#core/domain/resources/pools.ts';
+import {
+  EXT4_RESERVE,
+  REPLICAS_NOTE,
+  btrfsReserveOf,
+  countsReplicas,
+  poolSpacesOf,
+} from '#core/domain/resources/pools.ts';
 import { hasOwnLimits, memoryLimits, poolLimits } from '#core/domain/resources/thresholds.ts';
 import { memoryShare, percentOf, share } from '#core/domain/resources/usage.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
@@ -62,10 +68,18 @@ function poolTitle(group: ProblemGroup): string {
 }
 
 function explainUsage(group: ProblemGroup): string | undefined {
-  const { reservedPercent, isOutOfSpace, isEstimated, hasReplicas } = group.first.params;
+  const {
+    reservedPercent,
+    isOutOfSpace,
+    isEstimated,
+    hasReplicas,
+    assumedPercent = null,
+  } = group.first.params;
   if (hasReplicas === true) return REPLICAS_NOTE;
   if (isEstimated === true)
     return `It counts as almost full, because ext4 reserves another ${percentOf(EXT4_RESERVE)}% by default.`;
+  if (assumedPercent !== null)
+    return `It counts as almost full, because btrfs usually reserves about ${assumedPercent}% of a pool of this size.`;
   const percent = Math.round(reservedPercent ?? 0);
   if (percent === 0) return undefined;
   return isOutOfSpace === true
@@ -118,19 +132,22 @@ function awaitsReserve(
   return nowMs - Math.max(snapshot.watchedSinceMs, readableSinceMs) < GRACE_MS.unread;
 }
 
-/** Incus omits the figures that show the reserve of a `dir` pool, which is usually on ext4. */
-function assumesExt4(
+/** Incus omits the figures that show a pool's reserve. A `dir` pool is usually on ext4. Null if none is assumed. */
+function assumeReserve(
   { member, pool }: FullPool,
   open: ProblemRecord | undefined,
   situation: Situation,
-): boolean {
+): ProblemRecord['params'] | null {
   const { snapshot } = situation;
   // Whoever set limits for this pool knows its file system.
-  if (hasOwnLimits(snapshot, pool.name)) return false;
-  const driver = snapshot.pools.find(({ name }) => name === pool.name)?.driver ?? null;
+  if (hasOwnLimits(snapshot, pool.name)) return null;
+  const { isEstimated, assumedPercent = null } = open?.params ?? {};
+  const assumedDriver = isEstimated === true ? 'dir' : assumedPercent === null ? null : 'btrfs';
+  if (assumedDriver === null && awaitsReserve(member, open, situation)) return null;
   // After a start of Rollcall, the usage can be read before the driver and the reserve.
-  if (open?.params.isEstimated === true) return driver === 'dir' || driver === null;
-  return driver === 'dir' && !awaitsReserve(member, open, situation);
+  const driver = snapshot.pools.find(({ name }) => name === pool.name)?.driver ?? assumedDriver;
+  if (driver === 'btrfs') return { assumedPercent: Math.ceil(1000 * btrfsReserveOf(pool)) / 10 };
+  return driver === 'dir' ? { isEstimated: true } : null;
 }
 
 /**
@@ -152,11 +169,13 @@ function findLocalUsage(report: FullPool, limits: UsageLimits, situation: Situat
   const used = usedShare(report);
   if (reservedPercent === null) {
     const plain = findUsage(subject, used, limits, member);
-    if (!assumesExt4(report, open, situation)) return plain;
-    const assumed = findUsage(subject, share(used, 1 - EXT4_RESERVE), limits, member);
+    const assumption = assumeReserve(report, open, situation);
+    if (assumption === null) return plain;
+    const percent = assumption.assumedPercent ?? 100 * EXT4_RESERVE;
+    const assumed = findUsage(subject, share(used, 1 - percent / 100), limits, member);
     // The assumption is mentioned only if the level depends on it.
     if (assumed[0]?.level === plain[0]?.level) return plain;
-    return assumed.map((each) => ({ ...each, params: { percent: percentOf(used), isEstimated: true } }));
+    return assumed.map((each) => ({ ...each, params: { percent: percentOf(used), ...assumption } }));
   }
   const usable = 1 - reservedPercent / 100;
   const isStillOut = reservedPercent > 0 && used + MIN_WRITABLE_BYTES / totalBytes >= usable;
@@ -235,6 +254,7 @@ export const poolFull: ProblemKind = {
     subject.name,
     params.isOutOfSpace,
     params.isEstimated,
+    params.assumedPercent,
     Math.round(params.reservedPercent ?? 0),
   ],
   title: poolTitle,
