@@ -9,6 +9,7 @@ import type { SimResponse } from './envelope.ts';
 import type { Node } from './fleet.ts';
 import type { EventBus, EventFrame } from './lifecycle.ts';
 import { denial, isTrue, mayViewAll, mayView } from './permissions.ts';
+import type { Projects } from './projects.ts';
 import type { Client, Trust } from './trust.ts';
 import type { SimulatedVersion } from './versions.ts';
 
@@ -19,6 +20,7 @@ type Options = {
   clock: Clock;
   events: EventBus;
   delays: Delays;
+  projects: Projects;
   version: SimulatedVersion;
   pingIntervalMs: number;
 };
@@ -123,12 +125,19 @@ export class EventSockets {
     return undefined;
   }
 
-  /** Except on LXD 5.0, a restricted certificate receives only the events of its own projects. */
+  /**
+   * Except on LXD 5.0, a restricted certificate receives only the events of its own projects. An identity receives
+   * those of the projects that exist when the socket opens.
+   */
   #projectFilter(query: URLSearchParams, client: Client): Subscriber['includesProject'] {
     const project = query.get('project') || 'default';
     const wantsAll = isTrue(query.get('all-projects'));
-    const isLimited = !mayViewAll(client) && this.#options.version.name !== 'lxd-5.0';
+    const { version, projects } = this.#options;
+    const isLimited = !mayViewAll(client) && version.name !== 'lxd-5.0';
+    const existing = new Set(projects.list().map(({ name }) => name));
+    const isIdentity = client.trust === 'viewer' && version.product === 'lxd' && version.name !== 'lxd-5.0';
     return (each) => {
+      if (isIdentity && each !== undefined && !existing.has(each)) return false;
       if (isLimited && (each === undefined || !mayView(client, each))) return false;
       return wantsAll || each === undefined || each === project;
     };

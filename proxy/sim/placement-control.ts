@@ -36,6 +36,16 @@ export function placementControls(cluster: Cluster, memberNamed: (name: string) 
       z.tuple([Name, Config]),
       (project, config) => projects.configure(project, config, world.actor()),
     ),
+    deleteProject: fault(
+      'Deletes a project that has no instances.',
+      { project: 'staging' },
+      z.tuple([Name]),
+      (project) => {
+        if (cluster.instances.list().some((each) => each.project === project))
+          throw new ControlError('not-possible', `project ${project} has instances`);
+        projects.remove(project, world.actor());
+      },
+    ),
     setServerConfig: fault(
       'Replaces the extra cluster-wide keys in `GET /1.0`. A scriptlet is shown but never run.',
       { config: { 'instances.placement.scriptlet': 'def instance_placement(request, members): return' } },

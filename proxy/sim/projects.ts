@@ -41,6 +41,14 @@ export class Projects {
     });
   }
 
+  remove(name: string, location: string): void {
+    if (!this.#all.delete(name)) return;
+    this.#events.lifecycle('project-deleted', `/1.0/projects/${encodeURIComponent(name)}`, location, {
+      project: name,
+      name,
+    });
+  }
+
   /** Projects are numbered in the order of their creation. */
   idOf(name: string): number {
     return [...this.#all.keys()].indexOf(name) + 1;

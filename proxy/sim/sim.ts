@@ -223,6 +223,7 @@ export async function startSim(options: SimOptions = {}) {
     clock,
     events,
     delays,
+    projects: cluster.projects,
     version,
     pingIntervalMs: timings.pingIntervalMs,
   });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { snapshotOf } from '#core/domain/testing/snapshots.ts';
 import type { PartState } from '#core/wire/snapshot.ts';
-import { detectAccessChange, detectSilentProject } from './access-change.ts';
+import { detectAccessChange } from './access-change.ts';
 
 it.each<[PartState['status'][], number]>([
   [['pending', 'ok', 'failed', 'ok'], 0],
@@ -14,18 +14,5 @@ it.each<[PartState['status'][], number]>([
   const { rings: slowPolls, ...rest } = snapshotOf();
   for (const status of statuses)
     check({ ...rest, rings: { ...slowPolls, instances: { ...slowPolls.instances, status } } });
-  expect(count).toBe(expected);
-});
-
-it.each([
-  [[], 1],
-  [[{ project: 'shop' }], 0],
-])('with the events %j, reports a new project %i times', (events, expected) => {
-  let count = 0;
-  const check = detectSilentProject(() => (count += 1));
-  const web = instance('web', 'node-1');
-  check([web], []);
-  check([web, { ...web, project: 'shop' }], events);
-  check([web, { ...web, project: 'shop' }], []);
   expect(count).toBe(expected);
 });

@@ -17,7 +17,9 @@ import type { ClusterPolls } from './cluster-polls.ts';
 import { type EventStream, listenToEvents } from './event-socket.ts';
 import type { MemberListPoll } from './member-list-poll.ts';
 import type { PollEach } from './poll-each.ts';
+import type { PollFailures } from './poll-failures.ts';
 import type { PollScheduler } from './poll-scheduler.ts';
+import { startProjectPoll } from './project-poll.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
 import type { TrustWatch } from './trust-watch.ts';
 
@@ -37,6 +39,7 @@ export type EventDispatcherDeps = {
   clusterPolls: ClusterPolls;
   memberPolls: PollEach<ListedMember>;
   trustWatch: TrustWatch;
+  failures: PollFailures;
   onLifecycleEvent?(event: LifecycleEvent): void;
   /** Receives each WebSocket message before it is validated. */
   onFrame(frame: unknown): void;
@@ -73,10 +76,23 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
       clusterPolls.refreshInstances();
   };
 
-  return listenToEvents({
+  const pickOrigin = (): string | null =>
+    snapshot().parts.server.status === 'ok' ? (listPoll.candidates()[0] ?? null) : null;
+  const isFiltered = (): boolean => {
+    const { grant } = snapshot().trust;
+    return grant?.kind !== 'unrestricted' && grant?.scriptlet !== true;
+  };
+  const projectPoll = startProjectPoll({
+    ...deps,
+    pickOrigin,
+    isNeeded: isFiltered,
+    onList: (names) => events.cover(names),
+  });
+
+  const events = listenToEvents({
     client,
-    pickOrigin: () => (snapshot().parts.server.status === 'ok' ? (listPoll.candidates()[0] ?? null) : null),
-    isFiltered: () => (snapshot().trust.grant?.kind ?? 'identity') === 'identity',
+    pickOrigin,
+    isFiltered,
     onFrame(raw) {
       deps.onFrame(raw);
       const receivedAtMs = now();
@@ -90,7 +106,12 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
       const isOpen = scope !== null;
       const leftOut = scope === 'default-project' ? DEFAULT_PROJECT_ONLY : null;
       // The server does not replay missed events, so reload the lists that depend on them.
-      if (isOpen) clusterPolls.reload();
+      if (isOpen) {
+        clusterPolls.reload();
+        // A project that was deleted since the last list is not covered, even if its name is used again.
+        projectPoll.refreshNow();
+        trustWatch.refreshGrant();
+      }
       publisher.update((before) => {
         const part = isOpen
           ? succeededAt(now(), leftOut)
@@ -102,4 +123,5 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
     random,
     signal,
   });
+  return events;
 }

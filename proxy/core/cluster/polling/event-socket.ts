@@ -31,7 +31,13 @@ export type EventScope = keyof typeof PATHS;
 const isRejection = (status: number | null, previous: number | null): boolean =>
   status === 400 || status === 403 || (status === 500 && previous === 500);
 
-type Connection = EventSocket & { origin: string };
+type Connection = EventSocket & {
+  origin: string;
+  /** The projects that were listed before the socket opened, and in every list since. */
+  covered: ReadonlySet<string>;
+  /** Opens a socket to take the place of this one, unless that is already under way. */
+  renew(): void;
+};
 
 export type EventStreamDeps = {
   client: Pick<LxdClient, 'openEvents'>;
@@ -56,6 +62,8 @@ export type EventStream = {
   disconnectFrom(origin: string): void;
   /** Ends the backoff, if there is one. */
   retryNow(): void;
+  /** Takes a complete list of the projects, and renews the socket if it may lack the events of one of them. */
+  cover(projects: readonly string[]): void;
   /** Calls `onPong` once the events that the server has already sent have arrived, unless the socket closes. */
   ping(onPong: () => void): void;
 };
@@ -80,6 +88,7 @@ export function listenToEvents({
   let failures = 0;
   let slowOpenings = 0;
   let lastStatus: number | null = null;
+  let projects: ReadonlySet<string> = new Set();
 
   const retry = (): void => {
     if (signal.aborted) return;
@@ -95,7 +104,12 @@ export function listenToEvents({
 
   /** A renewal takes the place of the scope's socket only once it is open, so that no event is lost in between. */
   const connect = (origin: string, scope: EventScope, onRenewalFailed?: () => void): Connection => {
-    const stream = { ...client.openEvents(origin, PATHS[scope]), origin };
+    const stream: Connection = {
+      ...client.openEvents(origin, PATHS[scope]),
+      origin,
+      covered: projects,
+      renew: () => renew(),
+    };
     let status: number | null = null;
     const { socket } = stream;
     if (onRenewalFailed === undefined) streams.set(scope, stream);
@@ -111,13 +125,17 @@ export function listenToEvents({
     const requestedAtMs = clock.nowMs();
     let hasOpened = false;
     let cancelRenewal = (): void => {};
+    let renewal: Connection | null = null;
+    const renew = (): void => {
+      if (!hasOpened || renewal !== null || !isFiltered()) return;
+      cancelRenewal();
+      renewal = connect(origin, scope, () => {
+        renewal = null;
+        renewLater();
+      });
+    };
     const renewLater = (): void => {
       if (streams.get(scope) !== stream) return;
-      const renew = (): void => {
-        if (!isFiltered()) return;
-        const renewal = connect(origin, scope, renewLater);
-        cancelRenewal = () => streams.get(scope) === renewal || renewal.end();
-      };
       cancelRenewal = clock.setTimeout(renew, IDLE_CHECK_INTERVAL_MS * 2 ** Math.min(slowOpenings, 8));
       slowOpenings += 1;
     };
@@ -151,6 +169,7 @@ export function listenToEvents({
     socket.addEventListener('close', () => {
       cancelWatch();
       cancelRenewal();
+      if (streams.get(scope) !== renewal) renewal?.end();
       stream.end();
       if (streams.get(scope) !== stream) return hasOpened ? undefined : onRenewalFailed?.();
       streams.delete(scope);
@@ -178,6 +197,13 @@ export function listenToEvents({
       if (signal.aborted || streams.has('all-projects')) return;
       cancelRetry();
       open();
+    },
+    cover(names) {
+      projects = new Set(names);
+      const stream = streams.get('all-projects');
+      if (stream === undefined) return;
+      stream.covered = new Set(names.filter((name) => stream.covered.has(name)));
+      if (stream.covered.size < projects.size) stream.renew();
     },
     ping(onPong) {
       if (listening !== null) streams.get(listening)?.ping(onPong);

@@ -30,7 +30,8 @@ const POLLS: readonly { path: RegExp; reported: string; version?: 'lxd-5.0' }[] 
   { path: /^\/1\.0\/storage-pools\/[^/]+\?target=/, reported: 'pool-status' },
   { path: /^\/1\.0\/networks\?/, reported: 'networks' },
   { path: /^\/1\.0\/networks\/[^/]+\?/, reported: 'network-status' },
-  { path: /^\/1\.0\/(?:projects(?:\?|$)|placement-groups\?)/, reported: 'placement' },
+  { path: /^\/1\.0\/projects$/, reported: 'projects' },
+  { path: /^\/1\.0\/(?:projects|placement-groups)\?/, reported: 'placement' },
   { path: /^\/1\.0\/(?:auth\/identities\/current|certificates\/|projects\/rollcall-)/, reported: 'grant' },
 ];
 

@@ -43,7 +43,7 @@ import type { MemberDetails } from '../state/member-details.ts';
 import { withMonitoring, withOfflineThreshold } from '../state/monitoring.ts';
 import { createOperations } from '../state/operations.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
-import { detectAccessChange, detectSilentProject } from './access-change.ts';
+import { detectAccessChange } from './access-change.ts';
 import { createAvailabilityPoll } from './availability-poll.ts';
 import type { RotatedCertificate } from './certificate-rotation.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
@@ -174,12 +174,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     };
   };
 
-  const onAccessChange = (): void => {
+  const checkAccess = detectAccessChange(() => {
     trustWatch.refreshGrant();
     for (const origin of candidates()) events.disconnectFrom(origin);
-  };
-  const checkAccess = detectAccessChange(onAccessChange);
-  const checkProjects = detectSilentProject(onAccessChange);
+  });
   const checkIgnores = warnOfInvalidIgnores((message) => deps.warn?.(message));
 
   const conditions = createMemberConditions(deps.first.members, details);
@@ -254,7 +252,6 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       availabilityPoll.onPublish(published, received);
       clusterPolls.onPublish(published);
       checkAccess(published);
-      checkProjects(details.instances.list(), received);
       checkIgnores(details.instances.list());
     },
   });

@@ -20,6 +20,7 @@ export const QUIET_POLLS = {
   warnings: { per: 'cluster', what: 'the list of warnings' },
   pools: { per: 'cluster', what: 'the list of storage pools' },
   networks: { per: 'cluster', what: 'the list of networks' },
+  projects: { per: 'cluster', what: 'the list of projects' },
   placement: { per: 'cluster', what: 'the placement configuration' },
   cluster: { per: 'cluster', what: 'the clustering mode' },
   grant: { per: 'cluster', what: "the access of Rollcall's certificate" },
