@@ -396,6 +396,15 @@ describe('a pool whose file system reserves space', () => {
       expect(levelsWith(() => ({ watchedSinceMs: NOW_MS }))).toEqual(['notice', 'notice', 'degraded']);
     });
 
+    it('does not wait for one from Incus, which measures none', () => {
+      const cluster = { ...snapshotOf().cluster, product: 'incus' as const };
+      expect(levelsWith(() => ({ watchedSinceMs: NOW_MS, cluster }))).toEqual([
+        'degraded',
+        'degraded',
+        'degraded',
+      ]);
+    });
+
     it('waits for one from a member that has just begun to respond, but only once', () => {
       const reconnected = (nowMs: number): Partial<ClusterSnapshot> => ({
         members: snapshotOf(with3({ ...pool(930), poolsAtMs: nowMs })).members.map((each) => ({

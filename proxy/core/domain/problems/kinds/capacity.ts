@@ -124,6 +124,8 @@ function awaitsReserve(
   open: ProblemRecord | undefined,
   { snapshot, nowMs }: Situation,
 ): boolean {
+  // Incus omits the figures that show the reserve.
+  if (snapshot.cluster.product === 'incus') return false;
   // Only the instance list says which containers are on the pool.
   if (snapshot.rings.instances.status === 'refused') return false;
   if (open !== undefined && open.level !== 'notice') return false;
@@ -132,7 +134,7 @@ function awaitsReserve(
   return nowMs - Math.max(snapshot.watchedSinceMs, readableSinceMs) < GRACE_MS.unread;
 }
 
-/** Incus omits the figures that show a pool's reserve. A `dir` pool is usually on ext4. Null if none is assumed. */
+/** Returns the parameters of the reserve that counts without a measurement, if any. A `dir` pool is usually on ext4. */
 function assumeReserve(
   { member, pool }: FullPool,
   open: ProblemRecord | undefined,
