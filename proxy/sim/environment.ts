@@ -38,6 +38,7 @@ const versionOf = (driver: string): string =>
 export function environmentOf(member: Member, cluster: Cluster) {
   const { version } = cluster.world;
   const drivers = cluster.pools.list().map(({ driver }) => driver);
+  const ownName = version.keepsOldName ? member.nameAtStart : member.name;
   return {
     addresses: [new URL(member.clientUrl).host],
     architectures: architecturesOf(member),
@@ -60,7 +61,7 @@ export function environmentOf(member: Member, cluster: Cluster) {
     server: version.product,
     server_clustered: cluster.world.isClustered,
     server_event_mode: 'full-mesh',
-    server_name: cluster.world.isClustered ? member.name : member.hostname,
+    server_name: cluster.world.isClustered ? ownName : member.hostname,
     server_pid: member.pid,
     server_version: serverVersionOf(member, version),
     storage: drivers.join(' | '),

@@ -90,6 +90,8 @@ export function memberFrom(
     url,
     clientUrl,
     hostname: name,
+    /** The name that the daemon read when it started. */
+    nameAtStart: name,
     kernel: kernelVersion,
     isHostOff: false,
     frozen: false,

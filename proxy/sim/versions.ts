@@ -59,6 +59,8 @@ const defaults = {
   warningNamesMember: false,
   /** One instance of an unreachable member is read from the database, with the status Error. */
   readsInstanceFromDatabase: false,
+  /** `GET /1.0` of a renamed member has the old name until the daemon restarts. */
+  keepsOldName: true,
   groupNotFoundError: 'Cluster group not found',
   /**
    * The HTTP status codes for subscribing to a forbidden event type and for forwarding to a member that is
@@ -179,6 +181,7 @@ const lxd6: SimulatedVersion = {
   operationErrorCode: true,
   progressOnlyInEvents: true,
   anonymousInstanceEvents: false,
+  keepsOldName: false,
   duplicateNameError: 'Certificate already exists',
   joinTokensHaveProject: false,
   foreignCertificateError: 'Forbidden',
@@ -219,6 +222,7 @@ const incus6: SimulatedVersion = {
   waitReturnsError: true,
   noticesKilledQemu: true,
   anonymousInstanceEvents: false,
+  keepsOldName: false,
   patchesOnlyGroupsOfOne: true,
   omitsUnmeasuredDisks: true,
 };

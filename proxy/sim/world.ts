@@ -138,6 +138,7 @@ export class World {
 
   powerOn(member: Member): void {
     member.power = 'up';
+    member.nameAtStart = member.name;
     member.pid += 1 + Math.floor(this.#random() * 400);
     this.#setResponsive(member, 'crash');
     member.awaitsQuorum = this.#database.kind === 'lost';

@@ -50,7 +50,7 @@ export async function examineTrust(
   const { product, version, serverName } = server.value.value;
   report(reporter.ok('trust', `trusts Rollcall: ${serverName}, ${PRODUCTS[product]} ${version}`));
   if (expected !== null && serverName !== expected) {
-    const remedy = `check which member has this address: lxc or incus cluster list, core.https_address on both`;
+    const remedy = `check which member has this address: lxc or incus cluster list, core.https_address on both. If it was renamed, restart its daemon`;
     report(reporter.problem('identity', `${serverName} responds at the address of ${expected}`, remedy));
   }
   return server.value.value;

@@ -35,6 +35,20 @@ describe('gates', () => {
     });
   });
 
+  it('says to restart a renamed LXD 5.0 daemon, which still counts for the quorum', async () => {
+    const { sim, cluster } = await startCluster({ version: 'lxd-5.0' });
+    await sim.control.rename('node-3', 'node-x');
+    await waitFor(async () =>
+      expect((await gatesOf(cluster)).slice(0, 2)).toMatchObject([
+        failedWith('Restart the daemon of node-x'),
+        { id: 'quorum', state: 'passed' },
+      ]),
+    );
+    await sim.control.stop('node-x');
+    await sim.control.start('node-x');
+    await waitFor(async () => expect(await gateOf(cluster, 'incident')).toMatchObject({ state: 'passed' }));
+  });
+
   it('fails while an incident is open, even if it is acknowledged', async () => {
     const { cluster } = await startCluster();
     cluster.showIncident({

@@ -9,7 +9,7 @@ import { assessAction, refusedPreview } from '#features/actions/preview/preview.
 import { quorumCauses } from './causes.ts';
 import { cephGates } from './ceph-gate.ts';
 import { gatingChecks, httpGate } from './http-gate.ts';
-import { incidentGate } from './incident-gate.ts';
+import { incidentGate, withStaleNames } from './incident-gate.ts';
 import { readServer } from './member-reads.ts';
 import { previewGates, unknownPreviewGates } from './preview-gates.ts';
 import type { GateResult } from './types.ts';
@@ -52,7 +52,7 @@ export async function surveyCluster(
   now: () => number,
 ): Promise<Survey> {
   const [first = '', ...others] = names;
-  const [assessed, failures, ceph, http] = await Promise.all([
+  const [assessed, { failures, ownNames }, ceph, http] = await Promise.all([
     assessAction(cluster, evacuationOf(first), now, others),
     probeMembers(cluster),
     cephGates(cluster, now),
@@ -63,7 +63,8 @@ export async function surveyCluster(
   const polled = cluster.view().snapshot;
   const read = assessed.ok ? assessed.value.context : undefined;
   const members = read?.snapshot.members ?? polled.members;
-  const incident = (name: string): GateResult => incidentGate(name, polled, members, failures, nowMs);
+  const incident = (name: string): GateResult =>
+    withStaleNames(incidentGate(name, polled, members, failures, nowMs), members, ownNames);
 
   if (!assessed.ok || read === undefined) {
     const refusal = assessed.ok
@@ -107,17 +108,22 @@ export async function surveyCluster(
 }
 
 /**
- * Returns the members that do not respond now. The cluster takes 20 s to report a dead member as Offline, and
- * the last periodic probe can be seconds old.
+ * Returns the members that do not respond now, and the names that the others give themselves. The cluster takes 20 s
+ * to report a dead member as Offline, and the last periodic probe can be seconds old.
  */
-async function probeMembers(cluster: Cluster): Promise<Map<string, Failure>> {
-  const failures = await Promise.all(
-    cluster.view().snapshot.members.map(async ({ server_name: name }): Promise<[string, Failure][]> => {
+async function probeMembers(
+  cluster: Cluster,
+): Promise<{ failures: Map<string, Failure>; ownNames: Map<string, string> }> {
+  const failures = new Map<string, Failure>();
+  const ownNames = new Map<string, string>();
+  await Promise.all(
+    cluster.view().snapshot.members.map(async ({ server_name: name }) => {
       const server = await readServer(cluster, name);
-      return server.ok ? [] : [[name, server.error]];
+      if (server.ok) ownNames.set(name, server.value.serverName);
+      else failures.set(name, server.error);
     }),
   );
-  return new Map(failures.flat());
+  return { failures, ownNames };
 }
 
 function withProbes(context: Context, failures: ReadonlyMap<string, Failure>): Context {

@@ -123,3 +123,29 @@ export function incidentGate(
             : `${namesWithBe(outOfService)} out of service (evacuated and silenced). The cluster has no other problem.`,
       };
 }
+
+/**
+ * Up to LXD 5.0.2, a renamed daemon looks up and creates instances under its old name until it restarts, so it can
+ * neither be evacuated nor take instances. See `clusterNodePost` in lxd/api_cluster.go.
+ */
+export function withStaleNames(
+  gate: GateResult,
+  members: readonly Member[],
+  ownNames: ReadonlyMap<string, string>,
+): GateResult {
+  const stale = members
+    .map((each) => each.server_name)
+    .filter((name) => (ownNames.get(name) ?? name) !== name);
+  if (stale.length === 0) return gate;
+  const advice = summarize(
+    stale.map(
+      (name) => `Restart the daemon of ${name}, which still uses its old name ${ownNames.get(name)}.`,
+    ),
+  );
+  return {
+    ...GATE,
+    causes: [...(gate.causes ?? []), ...stale.map((name) => `old-name ${name}`)],
+    state: 'failed',
+    message: gate.state === 'passed' ? advice : `${gate.message} ${advice}`,
+  };
+}

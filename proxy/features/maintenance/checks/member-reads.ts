@@ -41,7 +41,10 @@ const clientOf = (cluster: Cluster, via: string): Pick<LxdClient, 'get'> => ({
   get: (_origin, path) => get(cluster, path, via),
 });
 
-/** Asks the member itself, unless `via` names another member that must forward the request. */
+/**
+ * Asks the member itself, unless `via` names another member that must forward the request. Like a probe, it accepts a
+ * name that is not listed, because a renamed LXD 5.0.2 keeps its old one until it restarts.
+ */
 export async function readServer(
   cluster: Cluster,
   member: string,
@@ -50,8 +53,9 @@ export async function readServer(
   const isDirect = via === member && isRoutable(cluster, member);
   const response = await fetchServer(clientOf(cluster, via), '', OPTIONS, isDirect ? null : member);
   if (!response.ok) return response;
-  const { serverName } = response.value.value;
-  return serverName === member
+  const { serverName, clustered } = response.value.value;
+  const isListed = cluster.view().snapshot.members.some(({ server_name }) => server_name === serverName);
+  return serverName === member || (clustered && !isListed)
     ? ok(response.value.value)
     : err({ kind: 'other-member', message: `${serverName} responded instead of ${member}` });
 }
