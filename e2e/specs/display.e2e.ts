@@ -111,7 +111,7 @@ test(
     await expect(wallOf(screen).title).toHaveText(SITE_HEALTHY);
 
     const { rows } = displaysOf(page);
-    await expect(rows).toHaveText([/Hall, left.*all clusters.*by ana.*seen in the last hour/]);
+    await expect(rows).toHaveText([/Hall, left.*all clusters.*by ana.*last seen just now/]);
     await revoke(page);
     const refusal = screen.getByRole('heading', { name: 'This display link was revoked' });
     await expect(refusal).toBeVisible();

@@ -37,8 +37,9 @@ test('an API token is shown once and grants access until it is revoked', async (
 
   const row = panel.getByRole('row', { name: 'prometheus' });
   await expect(row).toContainText('viewer, all clusters');
-  // The last use and the expiry.
-  await expect(row.locator('time')).toHaveCount(2);
+  await expect(row).toContainText('just now');
+  // The expiry.
+  await expect(row.locator('time')).toHaveCount(1);
   await row.getByRole('button', { name: 'Revoke prometheus' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click();
   await expect(panel).toContainText('No tokens yet');

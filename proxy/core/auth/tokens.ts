@@ -5,7 +5,7 @@
  */
 
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
-import { DAY_MS } from '../domain/time.ts';
+import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 import type { StoredToken, StoreFailure, StoreResult } from '../history/store.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import type { DisplayClusters } from '../wire/display.ts';
@@ -28,7 +28,7 @@ const TOKEN_BYTES = 32;
 /** Maximum number of valid display links and API tokens combined. */
 export const MAX_TOKENS = 500;
 /** The last-used time is saved at most this often. */
-const LAST_USED_INTERVAL_MS = 3_600_000;
+const LAST_USED_INTERVAL_MS = MINUTE_MS;
 
 /** `unreadable` means that the tokens could not be loaded from the store. */
 export type DisplayLoginError =
@@ -109,7 +109,13 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
       for (const token of found.value) {
         const cached = tokensById.get(token.id);
         if (cached === undefined) tokensById.set(token.id, token);
-        else cached.revokedAtMs ??= token.revokedAtMs;
+        else {
+          cached.revokedAtMs ??= token.revokedAtMs;
+          // Another process may have served the token since.
+          cached.firstUsedAtMs ??= token.firstUsedAtMs;
+          if ((token.lastSeenAtMs ?? 0) > (cached.lastSeenAtMs ?? 0))
+            cached.lastSeenAtMs = token.lastSeenAtMs;
+        }
       }
     } else if (tokensById === null && !errorReported) {
       errorReported = true;

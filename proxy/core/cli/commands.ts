@@ -283,7 +283,8 @@ export const COMMANDS = [
   {
     name: 'token list',
     summary: 'list API tokens and when they were last used',
-    details: 'Lists the API tokens that have not been revoked. The time of last use is accurate to one hour.',
+    details:
+      'Lists the API tokens that have not been revoked. The time of last use is accurate to one minute.',
     options: ['config'],
   },
   {

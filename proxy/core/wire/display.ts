@@ -19,7 +19,7 @@ export const Display = z.object({
   /** The user who created the link, or null if anonymous. */
   madeBy: z.nullable(z.string()),
   firstUsedAtMs: z.nullable(z.number()),
-  /** When the link was last used, accurate to one hour. */
+  /** When the link was last used, accurate to one minute. */
   lastSeenAtMs: z.nullable(z.number()),
   revokedAtMs: z.nullable(z.number()),
 });

@@ -14,7 +14,7 @@ export const Token = z.object({
   madeAtMs: z.number(),
   /** The user who created the token, or null if anonymous. */
   madeBy: z.nullable(z.string()),
-  /** When the token was last used, accurate to one hour. */
+  /** When the token was last used, accurate to one minute. */
   lastUsedAtMs: z.nullable(z.number()),
   expiresAtMs: z.nullable(z.number()),
 });

@@ -2,10 +2,9 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ClusterSettings } from '~wire/settings.ts';
 import type { Token, CreateTokenResponse } from '~wire/token.ts';
-import { ClusterScope } from '#web/core/components/access/DisplayList.tsx';
+import { ClusterScope, LastUse } from '#web/core/components/access/DisplayList.tsx';
 import { RevokeDialog } from '#web/core/components/access/RevokeDialog.tsx';
 import { StackedTable } from '#web/core/components/StackedTable.tsx';
-import { RelativeTime } from '#web/core/components/time/RelativeTime.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { Button } from '#web/ui/Button.tsx';
 import { CopyButton } from '#web/ui/CopyButton.tsx';
@@ -41,11 +40,7 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
       <span key="access">
         {token.role}, <ClusterScope scope={token.clusters} clusters={clusters} />
       </span>,
-      token.lastUsedAtMs === null ? (
-        'never'
-      ) : (
-        <RelativeTime key="used" atMs={token.lastUsedAtMs} nowMs={nowMs} />
-      ),
+      token.lastUsedAtMs === null ? 'never' : <LastUse key="used" atMs={token.lastUsedAtMs} nowMs={nowMs} />,
       <Expiry key="expiry" atMs={token.expiresAtMs} nowMs={nowMs} />,
       <Button
         key="revoke"

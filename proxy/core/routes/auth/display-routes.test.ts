@@ -21,7 +21,8 @@ import { type TestHistory, makeHistory } from '#testing/history.ts';
 import { type TestRequestOptions, createRequester, cookieOf } from '#testing/requests.ts';
 import { openStream } from '#testing/stream-client.ts';
 
-const HOUR = 3_600_000;
+const MINUTE = 60_000;
+const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 const PASSWORD = 'correct horse';
 const ACCOUNTS = [
@@ -389,23 +390,33 @@ describe('a display session', () => {
     expect((await enter(token)).statusCode).toBe(200);
   });
 
-  it('updates its last-seen time hourly from requests and streams', async () => {
+  it('updates its last-seen time every minute from requests and streams', async () => {
     const { cookie } = await entered();
     const seen = async () => (await listed())[0]?.lastSeenAtMs ?? 0;
     expect(await listed()).toMatchObject([{ firstUsedAtMs: NOW_MS, lastSeenAtMs: NOW_MS }]);
-    nowMs += HOUR - 1;
+    nowMs += MINUTE - 1;
     await get('/api/clusters', cookie);
     expect(await seen()).toBe(NOW_MS);
     nowMs += 1;
     await get('/api/clusters', cookie);
-    expect(await seen()).toBe(NOW_MS + HOUR);
+    expect(await seen()).toBe(NOW_MS + MINUTE);
     const port = await listen(app);
     const stream = openStream(port, '?cluster=lab', [`Cookie: ${cookie}`]);
     await until(() => stream.events().some(({ event }) => event === 'view'));
-    nowMs += HOUR;
-    await expect.poll(seen).toBe(NOW_MS + 2 * HOUR);
-    expect(await history.store.tokens()).toMatchObject({ value: [{ lastSeenAtMs: NOW_MS + 2 * HOUR }] });
+    nowMs += MINUTE;
+    await expect.poll(seen).toBe(NOW_MS + 2 * MINUTE);
+    expect(await history.store.tokens()).toMatchObject({ value: [{ lastSeenAtMs: NOW_MS + 2 * MINUTE }] });
     stream.socket.destroy();
+  });
+
+  it('shows the last-seen time that another process recorded', async () => {
+    const { cookie } = await entered();
+    const [first, second] = [app, await start()];
+    nowMs += 5 * MINUTE;
+    app = second;
+    await get('/api/clusters', cookie);
+    app = first;
+    await expect.poll(listed).toMatchObject([{ lastSeenAtMs: nowMs }]);
   });
 });
 

@@ -94,18 +94,17 @@ export function DisplayList({ clusters, empty }: DisplayListProps) {
   );
 }
 
-/**
- * The last-seen time is stored once an hour, so it has no finer resolution. The extra 10 minutes are a
- * margin.
- */
-const LAST_SEEN_RESOLUTION_MS = 70 * 60_000;
+/** The time of the last use is stored once a minute. The rest is a margin for the refresh of the list. */
+const LAST_USE_RESOLUTION_MS = 90_000;
+
+export const LastUse = ({ atMs, nowMs }: { atMs: number; nowMs: number }) =>
+  nowMs - atMs < LAST_USE_RESOLUTION_MS ? 'just now' : <RelativeTime atMs={atMs} nowMs={nowMs} />;
 
 function LastSeen({ atMs, nowMs }: { atMs: number | null; nowMs: number }) {
   if (atMs === null) return <>never opened</>;
-  if (nowMs - atMs < LAST_SEEN_RESOLUTION_MS) return <>seen in the last hour</>;
   return (
     <>
-      last seen <RelativeTime atMs={atMs} nowMs={nowMs} />
+      last seen <LastUse atMs={atMs} nowMs={nowMs} />
     </>
   );
 }
