@@ -128,7 +128,7 @@ describe('the OpenAPI document', () => {
       '/api/clusters/{cluster}/export': [200, 400, 401, 403, 404, 503],
       '/api/clusters/{cluster}/lead-up': [200, 400, 401, 403, 404, 503],
       '/api/clusters/{cluster}/review': [200, 400, 401, 403, 404, 503],
-      '/api/clusters/{cluster}/instance-matches': [200, 400, 401, 403, 404],
+      '/api/clusters/{cluster}/instance-matches': [200, 400, 401, 403, 404, 429],
       '/api/clusters/{cluster}/instance-spans': past,
       '/api/clusters/{cluster}/instance-states': [200, 304, 401, 403, 404],
       '/api/clusters/{cluster}/last-incident': [200, 304, 401, 403, 404, 503],

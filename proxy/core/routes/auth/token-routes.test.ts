@@ -255,3 +255,34 @@ async function tokensKept() {
   const found = await history.store.tokens();
   return found.ok ? found.value : [];
 }
+
+describe('the filter by user keys', () => {
+  const filter = (secret: string, ...values: number[]) =>
+    get(
+      `/api/clusters/lab/instance-matches?${values.map((each) => `filter=user.pin%3D${each}`).join('&')}`,
+      secret,
+    );
+  async function exhausted(): Promise<string> {
+    const { secret } = await make();
+    for (let first = 0; first < 600; first += 8)
+      expect(
+        (await filter(secret, ...Array.from({ length: 8 }, (_, index) => first + index))).statusCode,
+      ).toBe(200);
+    return secret;
+  }
+
+  it('rejects a new value after 600 different ones, until the minute ends', async () => {
+    const secret = await exhausted();
+    nowMs += 45_000;
+    const refused = await filter(secret, 0, 600);
+    expect([refused.statusCode, refused.headers['retry-after']]).toEqual([429, '15']);
+    nowMs += 15_000;
+    expect((await filter(secret, 600)).statusCode).toBe(200);
+  });
+
+  it('still accepts repeated values and other clients', async () => {
+    const secret = await exhausted();
+    expect((await filter(secret, 0, 599)).statusCode).toBe(200);
+    expect((await filter((await make({ name: 'other' })).secret, 600)).statusCode).toBe(200);
+  });
+});

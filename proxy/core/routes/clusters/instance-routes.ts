@@ -2,10 +2,13 @@
 
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
+import type { Authenticator } from '#core/auth/authenticator.ts';
+import { clientNetworkOf } from '#core/auth/client-address.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
 import { asUnknown } from '#core/domain/instances/unknown-instances.ts';
 import { MAX_USER_TERMS, isUserKey } from '#core/domain/instances/user-filter.ts';
+import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { apiError } from '#core/http/plugins/errors.ts';
 import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
 import { compressResponse } from '#core/http/request/compress.ts';
@@ -16,6 +19,7 @@ import { ApiError } from '#core/wire/api.ts';
 import { InstancesResponse } from '#core/wire/detail.ts';
 import { InstanceMatches } from '#core/wire/instance-matches.ts';
 import { InstanceStates } from '#core/wire/instance-states.ts';
+import { MAX_VALUES_PER_MINUTE, createGuessLimit } from './guess-limit.ts';
 import { withWatched } from './with-watched.ts';
 
 const MatchQuery = z.object({ filter: z.optional(z.union([z.string(), z.array(z.string())])) });
@@ -27,13 +31,20 @@ const BAD_FILTER = apiError(
   'Send each term as a "filter" parameter, such as filter=user.team%3Dbilling.',
 );
 
+const TOO_MANY_VALUES = apiError(
+  'too-many-attempts',
+  `You have filtered by ${MAX_VALUES_PER_MINUTE} different user.* values within a minute.`,
+  'Try again in a minute.',
+);
+
 const isUserTerm = (term: string): boolean =>
   term.includes('=') && isUserKey(term.slice(0, term.indexOf('=')));
 
 export function registerInstances(
   app: FastifyInstance,
-  { clusters, now }: { clusters: Clusters; now(): number },
+  { clusters, access, now }: { clusters: Clusters; access: Authenticator; now(): number },
 ): void {
+  const waitBeforeGuess = createGuessLimit(now);
   app.get(
     '/api/clusters/:cluster/instances',
     {
@@ -73,7 +84,7 @@ export function registerInstances(
           'Each `filter` is `user.KEY=VALUE`. An instance must have all of them, directly or from a profile. Only whole values match, and case matters.',
         params: ClusterParams,
         querystring: MatchQuery,
-        response: { 200: InstanceMatches, 400: ApiError, 404: ApiError },
+        response: { 200: InstanceMatches, 400: ApiError, 404: ApiError, 429: ApiError },
       },
       preValidation: rejectUnknownParams(MatchQuery),
     },
@@ -83,6 +94,15 @@ export function registerInstances(
       const terms = [MatchQuery.parse(request.query).filter ?? []].flat();
       if (terms.length === 0 || terms.length > MAX_USER_TERMS || !terms.every(isUserTerm))
         return reply.code(400).send(BAD_FILTER);
+      // Counting by user keeps a second session or address from raising the limit.
+      const { by, name } = viewerOf(request);
+      const client = `${by} ${name ?? clientNetworkOf(access.clientOf(request.raw).address)}`;
+      const waitMs = waitBeforeGuess(client, terms);
+      if (waitMs > 0)
+        return reply
+          .code(429)
+          .header('retry-after', Math.ceil(waitMs / 1000))
+          .send(TOO_MANY_VALUES);
       const { members, userKeys, view } = cluster.value;
       const byResult = Map.groupBy(members.instances.lastKnown(), userKeys().matcher(terms));
       const idsOf = (result: true | null): string[] => byResult.get(result)?.map(instanceId).toSorted() ?? [];
