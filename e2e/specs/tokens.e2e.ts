@@ -37,6 +37,7 @@ test('an API token is shown once and grants access until it is revoked', async (
 
   const row = panel.getByRole('row', { name: 'prometheus' });
   await expect(row).toContainText('viewer, all clusters');
+  await expect(row.getByRole('cell', { name: 'ana' })).toBeVisible();
   await expect(row).toContainText('just now');
   // The expiry.
   await expect(row.locator('time')).toHaveCount(1);

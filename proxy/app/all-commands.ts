@@ -102,7 +102,7 @@ export const HANDLERS: Readonly<Record<Exclude<CommandName, 'start'>, Handler>> 
   'user add': ofUser('user add'),
   'user list': ofUser('user list'),
   'user passwd': ofUser('user passwd'),
-  'user remove': ofUser('user remove'),
+  'user remove': withData((_settings, context) => ofUser('user remove')(context)),
   'token create': ofTokens('token create'),
   'token list': ofTokens('token list'),
   'token revoke': ofTokens('token revoke'),

@@ -11,6 +11,7 @@ import { openStore } from '../core/history/open.ts';
 import type { HistoryStore } from '../core/history/store.ts';
 import { err } from '../core/util/result.ts';
 import { CreateDisplayResponse } from '../core/wire/display.ts';
+import { CreateTokenResponse } from '../core/wire/token.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
 import type { Service } from './serve.ts';
@@ -31,11 +32,15 @@ afterEach(async () => {
 });
 
 /** Replaces the running service. With `demo`, no cluster is configured. */
-async function start({ demo = false, wrap = (store: HistoryStore) => store } = {}): Promise<string> {
+async function start({
+  demo = false,
+  name = 'ana',
+  wrap = (store: HistoryStore) => store,
+} = {}): Promise<string> {
   await running?.close();
   const access = {
     sessions: DEFAULT_LIMITS,
-    accounts: [{ name: 'ana', password: cheapHash('correct horse'), role: 'operator' as const }],
+    accounts: [{ name, password: cheapHash('correct horse'), role: 'operator' as const }],
     oidc: null,
     header: null,
   };
@@ -76,6 +81,21 @@ it('sessions and logouts survive restarts', async () => {
   expect(await ask(await start(), other)).toBe(401);
   for (const secret of ['correct horse', one.slice(one.indexOf('=') + 1), cheapHash('correct horse')])
     expect(logged).not.toContain(secret);
+});
+
+it("an account's API token ends for good once the account is missing from the configuration", async () => {
+  const url = await start();
+  const created = await fetch(`${url}/api/tokens`, {
+    method: 'POST',
+    headers: { cookie: await logIn(url), 'x-rollcall': '1', 'content-type': 'application/json' },
+    body: JSON.stringify({ name: 'deploy', role: 'operator', clusters: 'all', forMs: null }),
+  });
+  const headers = { authorization: `Bearer ${CreateTokenResponse.parse(await created.json()).secret}` };
+  const statusWith = async (name: string) =>
+    (await fetch(`${await start({ name })}/api/clusters`, { headers })).status;
+  expect([await statusWith('ana'), await statusWith('ben'), await statusWith('ana')]).toEqual([
+    200, 401, 401,
+  ]);
 });
 
 it('requires a new login if logout records are unreadable', async () => {

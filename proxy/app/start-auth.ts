@@ -3,7 +3,7 @@ import type { FastifyBaseLogger } from 'fastify';
 import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
 import { startAuthenticator } from '../core/auth/login-authenticator.ts';
 import { KEY_ROTATION_MS, openSessionKeys } from '../core/auth/session-keys.ts';
-import { openTokens, DISPLAY_LIMITS } from '../core/auth/tokens.ts';
+import { accountOf, openTokens, DISPLAY_LIMITS } from '../core/auth/tokens.ts';
 import { type HeaderAuthConfig, type HeaderAuth, createHeaderAuth } from '../core/auth/trusted-header.ts';
 import type { Config } from '../core/config/config.ts';
 import type { HistoryStore } from '../core/history/store.ts';
@@ -56,6 +56,14 @@ export async function startAuth({
     onError: (description, { kind, message }) => log.error({ kind, reason: message }, description),
     now,
   });
+  // `rollcall user remove` revokes an account's tokens itself, but an edit of the file does not.
+  for (const token of tokens.list() ?? []) {
+    const account = accountOf(token);
+    if (account === null || token.revokedAtMs !== null || accounts.some(({ name }) => name === account))
+      continue;
+    const { ok: saved } = await tokens.revoke(token);
+    log.warn({ name: token.name, account, saved }, 'revoked an API token, because its account was removed');
+  }
   const longestMs = Math.max(limits.longestMs, DISPLAY_LIMITS.idleMs);
   const localKeys = openSessionKeys({
     path: demo ? null : join(config.dataDir, 'session.keys'),

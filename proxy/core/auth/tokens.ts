@@ -15,6 +15,7 @@ import { clientNetworkOf } from './client-address.ts';
 import type { SessionLimits } from './session.ts';
 import type { SessionClaims, Identity, SessionGrant } from './session.ts';
 import { type Throttle, createThrottle } from './throttle.ts';
+import type { Viewer } from './viewer.ts';
 
 /**
  * The longest cookie lifetime that browsers allow. The cookie is renewed on use. Source: RFC 6265bis, 5.5.
@@ -53,7 +54,7 @@ export type Tokens = {
   /** Resolves once the token is stored. This is the only time that the secret is available. */
   create(
     draft: { name: string; clusters: DisplayClusters; role: Role | null; expiresAtMs: number | null },
-    by: string | null,
+    by: Pick<Viewer, 'name' | 'by'> | null,
     /** The API token that makes the request. The new token is valid only as long as that one. */
     parentId?: string,
   ): Promise<Result<{ issued: IssuedToken; secret: string }, CreateTokenError>>;
@@ -168,12 +169,13 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
         return err({ kind: 'name-taken' });
       const secret =
         (draft.role === null ? '' : API_TOKEN_PREFIX) + randomBytes(TOKEN_BYTES).toString('base64url');
+      const id = (draft.role !== null && by?.by === 'account' ? ACCOUNT_PREFIX : '') + randomUUID();
       const token: StoredToken = {
         ...draft,
-        id: parentId === undefined ? randomUUID() : randomUUID() + PARENT_SEPARATOR + parentId,
+        id: parentId === undefined ? id : id + PARENT_SEPARATOR + parentId,
         tokenSha256: digestOf(secret),
         madeAtMs: now(),
-        madeBy: by,
+        madeBy: by?.name ?? null,
         firstUsedAtMs: null,
         lastSeenAtMs: null,
         revokedAtMs: null,
@@ -233,7 +235,13 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
  * relation survives every export, import and move of the history.
  */
 const PARENT_SEPARATOR = '_';
-const parentIdOf = (id: string): string | null => id.split(PARENT_SEPARATOR)[1] ?? null;
+export const parentIdOf = (id: string): string | null => id.split(PARENT_SEPARATOR)[1] ?? null;
+
+/** Marks the API tokens of local accounts, because a user of another login method can have the same name. */
+const ACCOUNT_PREFIX = 'account-';
+/** The local account with which the token ends. A display link has none, so that no wall goes dark unexpectedly. */
+export const accountOf = ({ id, madeBy }: IssuedToken): string | null =>
+  id.startsWith(ACCOUNT_PREFIX) ? madeBy : null;
 
 const digestOf = (token: string): string => createHash('sha256').update(token).digest('hex');
 

@@ -258,8 +258,8 @@ export const COMMANDS = [
     name: 'user remove',
     summary: 'remove an account',
     details:
-      'Removes the account NAME from the configuration file. The last account can be removed only if another login\n' +
-      'method is configured.',
+      'Removes the account NAME from the configuration file, and revokes the API tokens that it created. The last\n' +
+      'account can be removed only if another login method is configured.',
     options: ['config'],
     operand: { name: 'NAME', required: true },
   },

@@ -36,7 +36,9 @@ test('makes a token, lists it and revokes it, and the audit log has both', async
   await makeHistory();
   const made = await run('create', 'prometheus', '--clusters', 'prod', '--expires', '90d');
   expect(made).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/^rollcall_[\w-]{43}\n$/) });
-  expect((await run('list')).stdout).toMatch(/^prometheus +viewer +prod +never +2027-03-20 00:00:00 UTC$/m);
+  expect((await run('list')).stdout).toMatch(
+    /^prometheus +viewer +prod +never +2027-03-20 00:00:00 UTC +command line$/m,
+  );
   expect(await run('revoke', 'prometheus')).toMatchObject({
     exitCode: 0,
     stdout: 'prometheus was revoked\n',

@@ -4,7 +4,7 @@
  */
 
 import { existsSync } from 'node:fs';
-import { type IssuedToken, type Tokens, openTokens } from '../auth/tokens.ts';
+import { type IssuedToken, type Tokens, accountOf, openTokens, parentIdOf } from '../auth/tokens.ts';
 import type { Config } from '../config/config.ts';
 import { parseDuration } from '../config/values.ts';
 import { formatUtcTimestamp } from '../domain/text/utc.ts';
@@ -12,6 +12,7 @@ import { type StoreLocation, formatLocation } from '../history/location/location
 import { openStore } from '../history/open.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { TOKEN_LIFETIME, validateTokenDraft } from '../routes/auth/token-draft.ts';
+import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 import { INVOCATION } from '../util/invocation.ts';
 import type { AuditKind } from '../wire/audit.ts';
 import { Role } from '../wire/session.ts';
@@ -25,12 +26,25 @@ export type TokenCommand = Extract<CommandName, `token${string}`>;
 
 type TokenCommandDeps = { config: Config; given: CommandArgs; now(): number };
 type TokenCommandContext = TokenCommandDeps & { tokens: Tokens; store: HistoryStore };
+type Runner = (context: TokenCommandContext) => Promise<Output>;
+type RemovedAccount = { name: string; atMs: number; hasOtherLogin: boolean };
+
+const RUNNERS = { 'token create': create, 'token list': list, 'token revoke': revoke } as const;
 
 export const token = (command: TokenCommand, deps: TokenCommandDeps): Promise<Output> =>
-  withActiveHistory(deps.config, (place) => runOn(place, command, deps));
+  withActiveHistory(deps.config, async (place) =>
+    isMissing(place) ? noHistory(place) : runOn(place, RUNNERS[command], deps),
+  );
 
-async function runOn(place: StoreLocation, command: TokenCommand, deps: TokenCommandDeps): Promise<Output> {
-  if (typeof place === 'string' && !existsSync(place)) return noHistory(place);
+/** Revokes the API tokens of an account that was removed at `atMs`, and names what has ended and what has not. */
+export const endTokensOf = (account: RemovedAccount, deps: TokenCommandDeps): Promise<Output> =>
+  withActiveHistory(deps.config, async (place) =>
+    isMissing(place) ? successOutput('') : runOn(place, (context) => revokeAll(account, context), deps),
+  );
+
+const isMissing = (place: StoreLocation): place is string => typeof place === 'string' && !existsSync(place);
+
+async function runOn(place: StoreLocation, run: Runner, deps: TokenCommandDeps): Promise<Output> {
   const opened = await openStore(place);
   if (!opened.ok) return failureOutput(`${formatLocation(place)} could not be opened`, opened.error);
   const store = opened.value;
@@ -40,7 +54,6 @@ async function runOn(place: StoreLocation, command: TokenCommand, deps: TokenCom
     onError: (what, failure) => (loadError = failureOutput(what, failure)),
     now: deps.now,
   });
-  const run = { 'token create': create, 'token list': list, 'token revoke': revoke }[command];
   const output = loadError ?? (await run({ ...deps, tokens, store }));
   await store.close();
   return output;
@@ -85,15 +98,16 @@ async function create({
 }
 
 async function list({ tokens, now }: TokenCommandContext): Promise<Output> {
-  const rows = activeTokens(tokens).map(({ name, role, clusters, lastSeenAtMs, expiresAtMs }) => [
+  const rows = activeTokens(tokens).map(({ name, role, clusters, lastSeenAtMs, expiresAtMs, madeBy }) => [
     name,
     role ?? '',
     clusters === 'all' ? 'all' : clusters.join(','),
     lastSeenAtMs === null ? 'never' : formatUtcTimestamp(lastSeenAtMs),
     expiresAtMs === null ? 'never' : expiresAtMs <= now() ? 'expired' : formatUtcTimestamp(expiresAtMs),
+    escapeControlCharacters(madeBy ?? 'command line'),
   ]);
   return successOutput(
-    `${toColumns([['name', 'role', 'clusters', 'last used', 'expires'], ...rows]).join('\n')}\n`,
+    `${toColumns([['name', 'role', 'clusters', 'last used', 'expires', 'created by'], ...rows]).join('\n')}\n`,
   );
 }
 
@@ -105,6 +119,40 @@ async function revoke({ given: commandArgs, tokens, store, now }: TokenCommandCo
   if (!revoked.ok) return failureOutput('the token could not be revoked', revoked.error);
   await writeAudit(store, 'token-revoked', found, now());
   return successOutput(`${found.name} was revoked\n`);
+}
+
+async function revokeAll(
+  account: RemovedAccount,
+  { tokens, store, now }: TokenCommandContext,
+): Promise<Output> {
+  // A running server may already have revoked some, after it reloaded the file.
+  const all = (tokens.list() ?? []).filter(
+    ({ revokedAtMs }) => revokedAtMs === null || revokedAtMs >= account.atMs,
+  );
+  const created = all.filter(({ id, madeBy }) => madeBy === account.name && parentIdOf(id) === null);
+  // The name alone identifies the account only if there is no other way to log in.
+  const owned = created.filter(
+    (each) => each.role !== null && (accountOf(each) !== null || !account.hasOtherLogin),
+  );
+  for (const each of owned) {
+    const revoked = await tokens.revoke(each);
+    if (!revoked.ok) return failureOutput(`the token ${each.name} could not be revoked`, revoked.error);
+    await writeAudit(store, 'token-revoked', each, now());
+  }
+  const ended = [...owned, ...all.filter(({ id }) => owned.some((parent) => parent.id === parentIdOf(id)))];
+  const kept = created.filter(
+    (each) => !owned.includes(each) && (each.expiresAtMs === null || each.expiresAtMs > now()),
+  );
+  const label = ({ role, name }: IssuedToken): string =>
+    `${role === null ? 'display link' : 'API token'} "${name}"`;
+  const lines = [
+    ...ended.map((each) => `Revoked the ${label(each)}.`),
+    ...kept.map(
+      (each) =>
+        `The ${label(each)} by ${account.name} stays valid. To end it, revoke it at /settings/tokens.`,
+    ),
+  ];
+  return successOutput(lines.map((line) => `${escapeControlCharacters(line)}\n`).join(''));
 }
 
 /** API tokens that are not revoked, newest first. */

@@ -13,11 +13,13 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { isCommandOf } from '#testing/commands.ts';
 import { cheapHash } from '../auth/testing/cheap-hash.ts';
+import { openTokens } from '../auth/tokens.ts';
 import { systemFiles } from '../config/files.ts';
 import { parseConfig } from '../config/parse-config.ts';
+import { openStore } from '../history/open.ts';
 import { parseCommandLine } from './command-line.ts';
 import { userCommand } from './user.ts';
 
@@ -43,7 +45,7 @@ function user(args: string, input = 'correct horse\n') {
   const stdin = Readable.from([input]);
   return userCommand(line.command, {
     given: line.given,
-    env: {},
+    env: { ROLLCALL_DATA: cwd },
     cwd,
     stdin,
     prompt: new PassThrough(),
@@ -125,5 +127,49 @@ it('reports other problems that keep the change from taking effect', async () =>
   expect(await user('add ana')).toMatchObject({
     stdout: expect.stringContaining('only after you correct'),
     stderr: expect.stringContaining('lisen'),
+  });
+});
+
+describe('removing an account with tokens', () => {
+  const TOKEN = { clusters: 'all', role: 'operator', expiresAtMs: null } as const;
+  const LINK = { ...TOKEN, role: null };
+
+  /** Returns the output, and the names of the tokens and display links that are still valid. */
+  async function removeBen(otherLogin = '') {
+    await user('add ana --role operator');
+    await user('add ben --role operator');
+    writeFileSync(file, readFileSync(file, 'utf8') + otherLogin);
+    const opened = await openStore(join(cwd, 'rollcall.db'));
+    if (!opened.ok) throw new Error(opened.error.message);
+    const load = () => openTokens({ store: opened.value, onError: () => {}, now: Date.now });
+    const tokens = await load();
+    const deploy = await tokens.create({ ...TOKEN, name: 'deploy' }, { by: 'account', name: 'ben' });
+    if (!deploy.ok) throw new Error(deploy.error.kind);
+    await tokens.create(
+      { ...LINK, name: 'derived' },
+      { by: 'token', name: 'deploy' },
+      deploy.value.issued.id,
+    );
+    await tokens.create({ ...LINK, name: 'lobby' }, { by: 'account', name: 'ben' });
+    await tokens.create({ ...TOKEN, name: 'unmarked' }, { by: 'header', name: 'ben' });
+    await tokens.create({ ...TOKEN, name: 'of-ana' }, { by: 'account', name: 'ana' });
+    await tokens.create({ ...TOKEN, name: 'of-cli' }, null);
+    const { stdout } = await user('remove ben');
+    const valid = (await load()).list()?.filter(({ revokedAtMs }) => revokedAtMs === null);
+    await opened.value.close();
+    return { stdout, valid: valid?.map(({ name }) => name).toSorted() };
+  }
+
+  it('revokes and names its API tokens, and names the display links that stay', async () => {
+    const { stdout, valid } = await removeBen();
+    expect(valid).toEqual(['lobby', 'of-ana', 'of-cli']);
+    expect(stdout.match(/(?<=^Revoked .*")\w+/gm)?.toSorted()).toEqual(['deploy', 'derived', 'unmarked']);
+    expect(stdout).toMatch(/"lobby".* stays valid/);
+  });
+
+  it('keeps and names a token that may belong to another user with the same name', async () => {
+    const { stdout, valid } = await removeBen('  header: { name: X-User, from: [127.0.0.1] }\n');
+    expect(valid).toEqual(['lobby', 'of-ana', 'of-cli', 'unmarked']);
+    expect(stdout).toMatch(/"unmarked".* stays valid/);
   });
 });

@@ -12,7 +12,7 @@ import {
 import { saveConfigText } from '../config/edit-file.ts';
 import type { Environment } from '../config/environment.ts';
 import { readText, systemFiles } from '../config/files.ts';
-import { DEFAULT_FILE, parseConfig } from '../config/parse-config.ts';
+import { type ConfigResult, DEFAULT_FILE, parseConfig } from '../config/parse-config.ts';
 import { type Problem, quote } from '../config/problems.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 import { INVOCATION } from '../util/invocation.ts';
@@ -24,6 +24,7 @@ import type { CommandName } from './commands.ts';
 import { toColumns } from './history/columns.ts';
 import { EXIT, type Output, errorOutput, successOutput } from './output.ts';
 import { type PasswordInput, readPasswordHash } from './passwd.ts';
+import { endTokensOf } from './token.ts';
 
 export type UserCommand = Extract<CommandName, `user ${string}`>;
 
@@ -53,14 +54,22 @@ export async function userCommand(command: UserCommand, deps: UserDeps): Promise
   }
   if (!edit.ok) return errorOutput(edit.error);
   const { text, message } = edit.value;
+  const atMs = Date.now();
   const saved = saveConfigText(path, text);
   if (!saved.ok) return errorOutput(saved.error, EXIT.failed);
-  const problems = problemsOf(path, text, deps);
+  const settings = settingsOf(path, text, deps);
+  const problems = problemsOf(settings);
   const effect =
     problems.length === 0
       ? 'A running Rollcall applies the change within seconds.'
       : 'The change takes effect only after you correct the other problems in the file.';
-  return successOutput(`${message}\n${effect}\n`, formatWarnings(problems));
+  const config = settings.ok ? settings.config : settings.partial;
+  const account = { name: nameOf(deps), atMs, hasOtherLogin: hasOtherLogin(text) };
+  const { exitCode, stdout, stderr } =
+    command === 'user remove'
+      ? await endTokensOf(account, { config, given: deps.given, now: Date.now })
+      : successOutput('');
+  return { exitCode, stdout: `${message}\n${stdout}${effect}\n`, stderr: formatWarnings(problems) + stderr };
 }
 
 function readConfig(path: string, mayBeMissing: boolean): Result<ConfigText, string> {
@@ -123,7 +132,7 @@ function planAdd(file: ConfigText, password: string, deps: UserDeps): Result<Edi
   if (clusters?.length === 0) return err('--clusters names no cluster; list cluster IDs, or omit it for all');
   const text = withAccount(file.text, { name, password, role, ...(clusters !== undefined && { clusters }) });
   const prefix = `access.accounts[${file.accounts.length}].`;
-  const invalid = problemsOf(file.path, text ?? '', deps).find(
+  const invalid = problemsOf(settingsOf(file.path, text ?? '', deps)).find(
     ({ key }) => key.startsWith(prefix) && key !== `${prefix}password`,
   );
   if (invalid !== undefined) return err(`${invalid.what}; ${invalid.remedy}`);
@@ -158,8 +167,9 @@ function planPassword(file: ConfigText, hash: string, deps: UserDeps): Result<Ed
 }
 
 /** Validates the configuration as if the file contained `text`. */
-function problemsOf(path: string, text: string, { env, cwd }: UserDeps): Problem[] {
+function settingsOf(path: string, text: string, { env, cwd }: UserDeps): ConfigResult {
   const files = { ...systemFiles, read: (each: string) => (each === path ? text : systemFiles.read(each)) };
-  const result = parseConfig({ env, flags: { config: path }, cwd, files, nowMs: Date.now() });
-  return result.ok ? [] : result.problems;
+  return parseConfig({ env, flags: { config: path }, cwd, files, nowMs: Date.now() });
 }
+
+const problemsOf = (settings: ConfigResult): Problem[] => (settings.ok ? [] : settings.problems);

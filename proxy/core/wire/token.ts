@@ -12,7 +12,7 @@ export const Token = z.object({
   role: Role,
   clusters: DisplayClusters,
   madeAtMs: z.number(),
-  /** The user who created the token, or null if anonymous. */
+  /** The user who created the token, or null for the command line. */
   madeBy: z.nullable(z.string()),
   /** When the token was last used, accurate to one minute. */
   lastUsedAtMs: z.nullable(z.number()),

@@ -22,6 +22,7 @@ type TokensPanelProps = { clusters: readonly ClusterSettings[]; nowMs: number };
 const COLUMNS = [
   { head: 'Name' },
   { head: 'Access' },
+  { head: 'Created by' },
   { head: 'Last used' },
   { head: 'Expires' },
   { head: 'Actions', width: 'w-28', isAction: true },
@@ -40,6 +41,7 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
       <span key="access">
         {token.role}, <ClusterScope scope={token.clusters} clusters={clusters} />
       </span>,
+      token.madeBy === null ? 'command line' : <UntrustedText key="creator" text={token.madeBy} />,
       token.lastUsedAtMs === null ? 'never' : <LastUse key="used" atMs={token.lastUsedAtMs} nowMs={nowMs} />,
       <Expiry key="expiry" atMs={token.expiresAtMs} nowMs={nowMs} />,
       <Button

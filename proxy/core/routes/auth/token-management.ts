@@ -113,7 +113,7 @@ export const createToken =
     // The token can be revoked while the request body is being received.
     if (parentId === null) return reply.code(401).send(TOKEN_REFUSED);
     const expiresAtMs = forMs === null ? null : now() + Math.round(forMs);
-    const created = await tokens.create({ ...draft.value, role, expiresAtMs }, viewer.name, parentId);
+    const created = await tokens.create({ ...draft.value, role, expiresAtMs }, viewer, parentId);
     if (!created.ok) return sendCreateTokenError(reply, created.error);
     const { issued, secret } = created.value;
     audit.add(`${kind.auditPrefix}-made`, viewer, request.raw, tokenAuditDetail(issued));
