@@ -8,6 +8,7 @@ import { DAY_MS, createScenario } from '../e2e/fixtures/month/scenario.ts';
 import { recordCluster } from '../proxy/core/cluster/recording.ts';
 import { createMemberDetails } from '../proxy/core/cluster/state/member-details.ts';
 import { DEFAULT_ALERTS } from '../proxy/core/config/options/alerts.ts';
+import { USER } from '../proxy/core/domain/access/audience.ts';
 import { NOW_MS } from '../proxy/core/domain/testing/snapshots.ts';
 import { readSavedState } from '../proxy/core/history/resume/saved-state.ts';
 import { DEFAULT_RETENTION } from '../proxy/core/history/upkeep/retention.ts';
@@ -103,7 +104,15 @@ async function simulateDays(
     now,
   });
   await alerts.setActive(true);
-  const hub = createHub({ clusters, run: 'run', version: '1', build: null, beatMs: BEAT_MS, now });
+  const hub = createHub({
+    audience: USER,
+    clusters,
+    run: 'run',
+    version: '1',
+    build: null,
+    beatMs: BEAT_MS,
+    now,
+  });
   const reader = { write: () => true, on: () => reader, end: () => reader, destroy: () => reader };
   hub.join(reader, { keys: [KEY], visibleClusters: 'all', lastEventId: undefined });
 

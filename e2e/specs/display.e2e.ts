@@ -12,7 +12,7 @@ import {
 } from '../fixtures.ts';
 import { startKiosk } from '../fixtures/kiosk.ts';
 import { SITE_HEALTHY, siteWallOf } from '../fixtures/site-wall.ts';
-import { expectBriefingFromSnapshot, wallOf } from '../fixtures/wall.ts';
+import { wallOf } from '../fixtures/wall.ts';
 
 test.use({
   plans: { prod: { members: 3, speed: 10 }, lab: { members: 2, speed: 10 } },
@@ -104,9 +104,6 @@ test(
       await screen.goto(path);
       await expect(wallOf(screen).tiles.first()).toBeVisible();
     }
-    // Pages other than the wall are denied.
-    await screen.goto('/clusters/prod/members/node-1');
-    await expect(screen.getByText('Your role does not allow this.').first()).toBeVisible();
     await screen.goto('/wall?theme=light');
     await expect(wallOf(screen).title).toHaveText(SITE_HEALTHY);
 
@@ -153,11 +150,27 @@ test(
   },
 );
 
+test('other pages lead a display to the wall, until a user logs in', async ({ page, rollcall }) => {
+  await page.goto(await makeLink(page));
+  await expect(wallOf(page).title).toHaveText(SITE_HEALTHY);
+  await page.goto('/clusters/prod/members/node-1');
+  await expect(page).toHaveURL(`${rollcall.url}/wall`);
+
+  await page.goto('/wall/prod?theme=light');
+  await awaitKeyboard(page);
+  await page.keyboard.type('go');
+  await expect(page).toHaveURL(`${rollcall.url}/wall`);
+  await expect(wallOf(page).title).toHaveText(SITE_HEALTHY);
+
+  await openAs(page, 'ben', '/login?next=/clusters/prod');
+  await expect(page).toHaveURL(`${rollcall.url}/clusters/prod`);
+});
+
 test.describe('with access to instances', () => {
   test.use({ certificate: 'admin', plans: { prod: { members: 3, instances: 0, speed: 10 } } });
 
   test(
-    'a display shows an outage from nothing but the snapshot',
+    'a display shows an outage without its events',
     { tag: '@slow' },
     async ({ page, newVisitor, rollcall, sim }) => {
       const db = { project: 'default', name: 'db-1', status: 'Running' } as const;
@@ -181,7 +194,7 @@ test.describe('with access to instances', () => {
       await page.getByRole('dialog').getByRole('button', { name: 'Acknowledge' }).click();
       await expect(acknowledgment).toHaveText(/^Acknowledged by ana at \d\d:\d\d: “On my way”$/);
 
-      expectBriefingFromSnapshot(await read(''));
+      expect(await read('')).toMatchObject({ events: [], snapshot: { operations: [], warnings: [] } });
     },
   );
 });

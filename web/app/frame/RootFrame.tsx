@@ -1,5 +1,5 @@
 import { type ReactNode, lazy, useLayoutEffect, useMemo } from 'react';
-import { Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
+import { Navigate, Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
 import { useReloadProblemAtMs, useStream, useViewer } from '#web/core/api/live-context.tsx';
 import { LoginNotice } from '#web/core/components/frame/LoginNotice.tsx';
 import { ClusterProvider } from '#web/core/components/useCluster.tsx';
@@ -27,6 +27,8 @@ const ReloadBanner = lazy(async () => ({
 /** Layout for all pages. Renders the header and provides the appearance and the time selected in the URL. */
 export function RootFrame() {
   useStream();
+  // The proxy redirects a page load, but a keyboard shortcut of the wall navigates without one.
+  if (useViewer()?.by === 'display') return <Navigate to="/wall" replace />;
   return (
     <DisplayProvider>
       <AtProvider>

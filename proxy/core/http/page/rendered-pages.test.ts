@@ -125,7 +125,7 @@ describe('rendering per viewer', () => {
       ['/clusters/prod', as('lea')],
       ['/clusters/prod', {}],
       ['/', {}],
-      ['/clusters/lab?at=2026-11-23T03:00:00Z', as('wall')],
+      ['/clusters/lab', as('wall')],
     ] as const)
       expect(await shownAt(url, headers)).toBeUndefined();
   });

@@ -10,7 +10,8 @@ import { listCookies } from '#core/auth/cookie.ts';
 import { type Viewer, listVisibleClusters, toSessionViewer } from '#core/auth/viewer.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import { appearanceCookieName } from '#core/domain/access/appearance-cookie.ts';
-import { assessmentAtTime, assessmentOf } from '#core/domain/briefing/assessment.ts';
+import { type Audience, audienceOf } from '#core/domain/access/audience.ts';
+import { assessmentAtTime } from '#core/domain/briefing/assessment.ts';
 import { clustersByAttention, leadingConcern, inOrderOfAttention } from '#core/domain/verdict/attention.ts';
 import { summariesOf } from '#core/domain/verdict/cluster-summary.ts';
 import { hasServerRows } from '#core/domain/verdict/server-rows.ts';
@@ -168,6 +169,7 @@ async function firstPageOf(
   // Skip server rendering for legacy URLs with `zone` or `theme` parameters, because the browser rewrites
   // those URLs.
   if (matched === undefined || (!isWall && (params.has('zone') || params.has('theme')))) return null;
+  const audience = audienceOf(viewer);
   const visible = listVisibleClusters(clusters, viewer.clusters);
   const list = { nowMs, clusters: summariesOf(visible, nowMs) };
   const page = {
@@ -176,12 +178,12 @@ async function firstPageOf(
     appearance: appearanceOf(request),
   };
   const requestedTime = parseAtParam(isWall ? undefined : (params.get('at') ?? undefined), nowMs);
-  if (!requestedTime.ok || (requestedTime.value !== null && viewer.by === 'display')) return null;
+  if (!requestedTime.ok) return null;
   const keyInPath = pageKey ?? wallKey;
   const [first, ...others] = clustersByAttention(list.clusters);
   const views = (): ClusterResponse[] =>
     requestedTime.value === null && hasServerRows(list.clusters)
-      ? visible.map((each) => liveResponseOf(each.view()))
+      ? visible.map((each) => liveResponseOf(each.view(), audience))
       : [];
   // The home page lists the clusters if there are several, and otherwise shows the only cluster.
   if (keyInPath === undefined && !isWall && others.length > 0)
@@ -196,15 +198,16 @@ async function firstPageOf(
   if (cluster === undefined) return null;
   const url =
     path === '/' ? `/clusters/${encodeURIComponent(cluster.key)}${query && `?${query}`}` : request.url;
-  if (requestedTime.value === null) return { ...page, url, cluster: liveResponseOf(cluster.view()) };
+  if (requestedTime.value === null)
+    return { ...page, url, cluster: liveResponseOf(cluster.view(), audience) };
   const historical = await cluster.history.view(requestedTime.value);
   if (!historical.ok) return null;
   const { view, moment } = historical.value;
   return { ...page, url, cluster: { ...view, ...assessmentAtTime(view.snapshot, moment), moment } };
 }
 
-const liveResponseOf = (view: ClusterView): ClusterResponse => ({
-  ...view,
-  ...assessmentOf(view.snapshot),
+const liveResponseOf = (view: ClusterView, audience: Audience): ClusterResponse => ({
+  ...audience.view(view),
+  ...audience.assessment(view.snapshot),
   moment: null,
 });

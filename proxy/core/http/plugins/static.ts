@@ -37,6 +37,9 @@ const PAGE_PATHS = [
   /^\/clusters\/[^/]+\/members\/[^/]+(?:\/(?:usage|hardware|instances|storage|events|raw))?$/,
 ];
 
+/** The pages that a display link can open. A login replaces its session. */
+const DISPLAY_PATHS = /^\/(?:wall(?:\/[^/]+)?|login)$/;
+
 /** Disables conditional and range requests, which would leave a 404 response without its body. */
 const FULL_RESPONSE: SendOptions = { etag: false, lastModified: false, acceptRanges: false };
 
@@ -116,6 +119,8 @@ export async function registerStatic(
       options: SendOptions = {},
     ): Promise<FastifyReply> => {
       void reply.headers(PAGE_HEADERS).header('cache-control', 'no-cache');
+      if (request.viewer?.by === 'display' && !DISPLAY_PATHS.test(pathOf(request.url)))
+        return reply.redirect(`${root}/wall`, 302);
       const rendered = reply.statusCode === 404 ? null : await render(request);
       if (rendered !== null) {
         void reply.headers(rendered.headers).header('vary', 'accept-encoding');

@@ -5,7 +5,8 @@ import * as z from 'zod/mini';
 import { listVisibleClusters } from '#core/auth/viewer.ts';
 import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
-import { assessmentAtTime, assessmentOf } from '#core/domain/briefing/assessment.ts';
+import { type Audience, audienceOf } from '#core/domain/access/audience.ts';
+import { assessmentAtTime } from '#core/domain/briefing/assessment.ts';
 import { summariesOf, summaryOf } from '#core/domain/verdict/cluster-summary.ts';
 import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { cacheControlFor, historyUnavailable, parseAtParam } from '#core/http/request/at.ts';
@@ -29,13 +30,19 @@ type CachedResponse = { view: ClusterView; etag: string; body: Buffer };
 export function registerClusters(app: FastifyInstance, { clusters, run, now }: ClusterRoutesDeps): void {
   /** Caches the serialized response of each cluster, so that all requests share it until the next poll. */
   const cache = new Map<string, CachedResponse>();
-  const responseFor = ({ key, view: viewNow }: Cluster): CachedResponse => {
+  const responseFor = ({ key, view: viewNow }: Cluster, audience: Audience): CachedResponse => {
     const view = viewNow();
-    const cached = cache.get(key);
+    const cacheKey = `${audience.name}/${key}`;
+    const cached = cache.get(cacheKey);
     if (cached?.view === view) return cached;
-    const response: ClusterResponse = { ...view, ...assessmentOf(view.snapshot), moment: null };
-    const fresh = { view, etag: `"${run}-${view.seq}"`, body: Buffer.from(JSON.stringify(response)) };
-    cache.set(key, fresh);
+    const response: ClusterResponse = {
+      ...audience.view(view),
+      ...audience.assessment(view.snapshot),
+      moment: null,
+    };
+    const etag = `"${run}-${view.seq}${audience.name === 'user' ? '' : '-display'}"`;
+    const fresh = { view, etag, body: Buffer.from(JSON.stringify(response)) };
+    cache.set(cacheKey, fresh);
     return fresh;
   };
 
@@ -116,7 +123,7 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
         );
         return sendWithEtag(request, reply, jsonBody(response, caching));
       }
-      const { etag, body } = responseFor(cluster.value);
+      const { etag, body } = responseFor(cluster.value, audienceOf(viewerOf(request)));
       void reply.header('etag', etag).header('cache-control', 'no-cache');
       if (matchesEtag(request.headers['if-none-match'], etag)) return reply.code(304).send();
       // Sending a buffer bypasses the serializer, which would validate the same response for every request.

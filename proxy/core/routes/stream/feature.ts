@@ -1,3 +1,4 @@
+import { DISPLAY, USER } from '#core/domain/access/audience.ts';
 import type { Feature } from '#core/http/feature.ts';
 import { readBuildId } from '#core/http/plugins/static.ts';
 import { createQuota } from '#core/http/quota.ts';
@@ -10,7 +11,7 @@ const MAX_STREAMS_PER_ADDRESS = 100;
 export const streamFeature: Feature = (app, deps) => {
   const { config, clusters, access, staticDir, run, version, reloadProblem, now } = deps;
   const beatMs = config.rollCallIntervalMs;
-  const hub = createHub({
+  const shared = {
     clusters,
     run,
     version,
@@ -18,8 +19,12 @@ export const streamFeature: Feature = (app, deps) => {
     beatMs,
     reloadProblemAtMs: () => reloadProblem()?.atMs,
     now,
-  });
+  };
+  const hubs = {
+    user: createHub({ ...shared, audience: USER }),
+    display: createHub({ ...shared, audience: DISPLAY }),
+  };
   const quota = createQuota(MAX_STREAMS_PER_ADDRESS);
-  registerStream(app, { clusters, hub, access, maxReaders: MAX_STREAMS, quota });
-  return { stop: hub.close };
+  registerStream(app, { clusters, hubs, access, maxReaders: MAX_STREAMS, quota });
+  return { stop: () => Object.values(hubs).forEach((hub) => hub.close()) };
 };

@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { USER } from '#core/domain/access/audience.ts';
 import {
   NOW_MS,
   member,
@@ -59,7 +60,15 @@ let hub: Hub;
 beforeEach(() => {
   vi.useFakeTimers({ now: NOW_MS });
   clusters = createTestClusters([scene('prod'), scene('lab')]);
-  hub = createHub({ clusters, run: RUN, version: '1.2.3', build: 'b1', beatMs: BEAT_MS, now: Date.now });
+  hub = createHub({
+    audience: USER,
+    clusters,
+    run: RUN,
+    version: '1.2.3',
+    build: 'b1',
+    beatMs: BEAT_MS,
+    now: Date.now,
+  });
 });
 afterEach(() => {
   hub.close();

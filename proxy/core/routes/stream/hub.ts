@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type VisibleClusters, listVisibleClusters } from '#core/auth/viewer.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
-import { assessmentOf } from '#core/domain/briefing/assessment.ts';
+import type { Audience } from '#core/domain/access/audience.ts';
 import { summariesOf } from '#core/domain/verdict/cluster-summary.ts';
 import type { Assessment } from '#core/wire/briefing.ts';
 import type { ClusterView, Delta } from '#core/wire/delta.ts';
@@ -27,6 +27,8 @@ export type Sink = {
 
 export type HubDeps = {
   clusters: Clusters;
+  /** Messages are shared, so each audience needs its own hub. */
+  audience: Audience;
   /** A random ID that changes at every server start. Event IDs from before a restart are ignored. */
   run: string;
   version: string;
@@ -92,7 +94,8 @@ type Reader = {
 type DeltaFrame = { from: number; frame: Buffer; assessment: Assessment };
 type MissedDeltas = { key: string; steps: DeltaFrame[] };
 
-export function createHub({ clusters, run, version, build, beatMs, reloadProblemAtMs, now }: HubDeps): Hub {
+export function createHub(deps: HubDeps): Hub {
+  const { clusters, audience, run, version, build, beatMs, reloadProblemAtMs, now } = deps;
   const readers = new Set<Reader>();
   const steps = new Map<string, DeltaFrame[]>();
   const viewFrames = new Map<string, { seq: number; madeAtMs: number; frame: Buffer }>();
@@ -109,8 +112,8 @@ export function createHub({ clusters, run, version, build, beatMs, reloadProblem
     const madeAtMs = now();
     // Messages include the server time, so a cached message expires even if the cluster has not changed.
     if (cached?.seq === view.seq && madeAtMs - cached.madeAtMs < beatMs) return cached.frame;
-    const assessment = assessmentOf(view.snapshot);
-    const frame = sseFrame('view', { nowMs: madeAtMs, cluster: key, view, assessment }, idOf(key, view.seq));
+    const shown = { view: audience.view(view), assessment: audience.assessment(view.snapshot) };
+    const frame = sseFrame('view', { nowMs: madeAtMs, cluster: key, ...shown }, idOf(key, view.seq));
     viewFrames.set(key, { seq: view.seq, madeAtMs, frame });
     return frame;
   };
@@ -183,9 +186,10 @@ export function createHub({ clusters, run, version, build, beatMs, reloadProblem
       return;
     }
     const earlier = steps.get(key) ?? [];
-    const assessment = assessmentOf(view.snapshot);
+    const assessment = audience.assessment(view.snapshot);
     const news = isDeepStrictEqual(assessment, earlier.at(-1)?.assessment) ? {} : { assessment };
-    const frame = sseFrame('delta', { nowMs: now(), cluster: key, delta, ...news }, idOf(key, view.seq));
+    const message = { nowMs: now(), cluster: key, delta: audience.delta(delta), ...news };
+    const frame = sseFrame('delta', message, idOf(key, view.seq));
     steps.set(key, [...earlier, { from: delta.from, frame, assessment }].slice(-MAX_BUFFERED_DELTAS));
     for (const reader of readers) {
       if (reader.keys.has(key)) sendOrDefer(reader, key, frame);

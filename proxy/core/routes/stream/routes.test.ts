@@ -5,6 +5,7 @@ import fastify, { type FastifyInstance } from 'fastify';
 import { serializerCompiler, validatorCompiler } from 'fastify-type-provider-zod';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createOpenAuthenticator } from '#core/auth/authenticator.ts';
+import { USER } from '#core/domain/access/audience.ts';
 import { NOW_MS, offline, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { registerAuthorization } from '#core/http/plugins/authorize.ts';
 import { createQuota } from '#core/http/quota.ts';
@@ -124,6 +125,7 @@ describe('concurrent readers', () => {
     small.setValidatorCompiler(validatorCompiler);
     small.setSerializerCompiler(serializerCompiler);
     const hub = createHub({
+      audience: USER,
       clusters,
       run: RUN,
       version: '1.2.3',
@@ -135,7 +137,7 @@ describe('concurrent readers', () => {
     registerAuthorization(small, { access: createOpenAuthenticator(), clusters: clusters.keys });
     registerStream(small, {
       clusters,
-      hub,
+      hubs: { user: hub, display: { ...hub, readers: () => 0 } },
       access: createOpenAuthenticator(),
       maxReaders,
       quota: createQuota(1),

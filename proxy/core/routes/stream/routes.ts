@@ -5,6 +5,7 @@ import * as z from 'zod/mini';
 import type { Authenticator } from '#core/auth/authenticator.ts';
 import { toSessionViewer, listVisibleClusters } from '#core/auth/viewer.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
+import { type Audience, audienceOf } from '#core/domain/access/audience.ts';
 import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '#core/http/plugins/errors.ts';
 import { SECURITY_HEADERS } from '#core/http/plugins/headers.ts';
@@ -15,7 +16,7 @@ import type { Hub } from './hub.ts';
 
 export type StreamRoutesDeps = {
   clusters: Clusters;
-  hub: Hub;
+  hubs: Record<Audience['name'], Hub>;
   access: Authenticator;
   maxReaders: number;
   quota: Quota;
@@ -45,7 +46,7 @@ const Query = z.object({
 
 export function registerStream(
   app: FastifyInstance,
-  { clusters, hub, access, maxReaders, quota }: StreamRoutesDeps,
+  { clusters, hubs, access, maxReaders, quota }: StreamRoutesDeps,
 ): void {
   app.get(
     '/api/stream',
@@ -67,6 +68,7 @@ export function registerStream(
       const { cluster, once, compress } = Query.parse(request.query);
       const keys = cluster === undefined ? [] : Array.isArray(cluster) ? cluster : [cluster];
       const viewer = viewerOf(request);
+      const hub = hubs[audienceOf(viewer).name];
       const visibleKeys = listVisibleClusters(clusters, viewer.clusters).map(({ key }) => key);
       const unknown = keys.find((key) => !visibleKeys.includes(key));
       if (unknown !== undefined) return reply.code(404).send(unknownCluster(unknown, visibleKeys));
@@ -83,7 +85,7 @@ export function registerStream(
           .header('cache-control', 'no-store')
           .send(hub.framesNow(reader));
       }
-      if (hub.readers() >= maxReaders) {
+      if (hubs.user.readers() + hubs.display.readers() >= maxReaders) {
         const error = apiError(
           'too-many-readers',
           `The limit of ${maxReaders} open streams has been reached.`,

@@ -3,6 +3,7 @@
 import { type ServerResponse, createServer } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { USER } from '#core/domain/access/audience.ts';
 import { NOW_MS, memberRow, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { createTestClusters, type TestClusters } from '#testing/clusters.ts';
@@ -33,7 +34,15 @@ beforeEach(async () => {
   step = 0;
   mostBytes = 0;
   clusters = createTestClusters([bigScene(0)]);
-  hub = createHub({ clusters, run: 'run-1', version: '1', build: null, beatMs: 20, now: () => nowMs });
+  hub = createHub({
+    audience: USER,
+    clusters,
+    run: 'run-1',
+    version: '1',
+    build: null,
+    beatMs: 20,
+    now: () => nowMs,
+  });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   port = typeof address === 'object' && address !== null ? address.port : 0;

@@ -20,7 +20,9 @@ export function LogInPage() {
   const [params] = useSearchParams();
   const next = nextOf(params);
   const { data: session, error } = useQuery(sessionQuery());
-  const isAuthenticated = session !== undefined && session.viewer !== null;
+  // A display link opens only the wall, so this page is the way back to a user's session.
+  const needsLogin = session !== undefined && (session.viewer === null || session.viewer.by === 'display');
+  const isAuthenticated = session !== undefined && !needsLogin;
   useEffect(() => {
     // Login is disabled, or the user is already logged in.
     if (isAuthenticated) location.replace(withBasePath(next));
@@ -33,9 +35,7 @@ export function LogInPage() {
           <h1 className="text-xl font-semibold">Log in</h1>
         </div>
         {error !== null && session === undefined && <Alert>{error.message}</Alert>}
-        {session?.viewer === null && (
-          <LoginMethods session={session} problem={problemOf(params)} next={next} />
-        )}
+        {needsLogin && <LoginMethods session={session} problem={problemOf(params)} next={next} />}
       </div>
     </main>
   );

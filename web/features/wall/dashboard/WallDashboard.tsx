@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { wallRuns } from '~domain/activity/wall-runs.ts';
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { termsOf } from '~domain/members/terms.ts';
@@ -14,7 +15,6 @@ import { useWatchdog } from '../recovery/useWatchdog.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { isPortrait, useWallDisplay } from '../wall-display.ts';
 import { wallLookOf } from './wall-look.ts';
-import { wallRuns } from './wall-runs.ts';
 import { WallFooter } from './WallFooter.tsx';
 import { WallMaintenance } from './WallMaintenance.tsx';
 import { WallNight } from './WallNight.tsx';
@@ -32,8 +32,6 @@ export function WallDashboard({ cluster }: { cluster: string }) {
   const portrait = isPortrait(useWallDisplay());
   const { name } = view.snapshot.cluster;
   const { maintenanceRun: run, actions = [] } = view.snapshot;
-  // The line of the maintenance run stands for its actions.
-  const otherActions = actions.filter((action) => action.maintenanceRun === undefined);
   useLevelTitle(board.look, name);
   useWatchdog(board);
   return (
@@ -54,7 +52,7 @@ export function WallDashboard({ cluster }: { cluster: string }) {
           </div>
           <div className={`flex shrink-0 flex-col gap-[inherit] ${level === 'critical' ? 'loud' : ''}`}>
             {run !== undefined && <WallMaintenance run={run} />}
-            <WallActions runs={wallRuns(otherActions, nowMs)} />
+            <WallActions runs={wallRuns(actions, nowMs)} />
             <WallFooter board={board} />
           </div>
         </div>

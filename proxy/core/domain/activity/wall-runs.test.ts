@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
-import type { ActionRun } from '~wire/action.ts';
+import type { ActionRun } from '#core/wire/action.ts';
+import { MINUTE, NOW_MS } from '../testing/snapshots.ts';
 import { wallRuns } from './wall-runs.ts';
 
 it('puts a running action first and drops a failure after five minutes', () => {
