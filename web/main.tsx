@@ -9,6 +9,7 @@ import { type Root, createRoot, hydrateRoot } from 'react-dom/client';
 import { type HydrationState, createBrowserRouter } from 'react-router';
 import type { FirstPage } from '~wire/first-page.ts';
 import { App, createQueryClient, seedQueryCache, loadPage } from './app/app.tsx';
+import { guardDoubleClicks } from './app/double-clicks.ts';
 import { preloadPagesOnIntent } from './app/preload-pages.ts';
 import { appRoutes } from './app/routes.tsx';
 import { captureDisplayToken } from './core/api/display-token.ts';
@@ -69,6 +70,7 @@ live.subscribe(() => {
     void leaveRemovedCluster(queryClient, clock.nowMs() - (connection.sinceMs ?? -Infinity));
 });
 watchBrowser(live, clock);
+guardDoubleClicks(queryClient);
 
 const HYDRATION_TIMEOUT_MS = 5000;
 

@@ -16,6 +16,12 @@ const STEP = { timeout: 45_000 };
 const statusOf = (page: Page) => page.getByRole('region', { name: 'Run status' });
 const press = (page: Page, name: string) => statusOf(page).getByRole('button', { name }).click();
 
+/** Completes a double click at the pointer, after the page has reacted to the first click. */
+async function secondClick(page: Page): Promise<void> {
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+}
+
 async function startRun(page: Page): Promise<string[]> {
   const order = page.getByRole('list', { name: 'Order' }).getByRole('button', { name: /^\d node-\d/ });
   await expect(order.first()).toBeVisible();
@@ -73,11 +79,30 @@ test('takes a cluster through a run and reports the downtime', async ({ page, si
   await expect(status).toContainText(`${second} is ready for maintenance.`, STEP);
   await expect(page.getByRole('region', { name: 'Progress' })).toContainText('6.8.0-99-generic');
 
-  await press(page, 'Pause');
-  await expect(status).toContainText(`The run is paused at ${second}.`);
-  await press(page, 'Resume');
-  await expect(status).toContainText(`${second} is ready for maintenance.`, STEP);
+  await test.step('a double click pauses or resumes once, and no button moves', async () => {
+    const commands: unknown[] = [];
+    page.on(
+      'request',
+      (request) => request.url().endsWith('/commands') && commands.push(request.postDataJSON()),
+    );
+    const buttons = status.getByRole('group', { name: 'Commands' }).getByRole('button');
+    const places = async () => Promise.all((await buttons.all()).map((each) => each.boundingBox()));
+    const before = await places();
+    for (const [name, result] of [
+      ['Pause', `The run is paused at ${second}.`],
+      ['Resume', `${second} is ready for maintenance.`],
+    ] as const) {
+      await press(page, name);
+      await expect(status).toContainText(result, STEP);
+      await secondClick(page);
+      expect(await places()).toEqual(before);
+    }
+    expect(commands).toEqual([{ command: 'pause' }, { command: 'resume' }]);
+  });
   await press(page, 'Continue without reboot');
+  await expect(page.getByRole('dialog')).toContainText('The next member is then evacuated.');
+  await secondClick(page);
+  await page.getByRole('dialog').getByRole('button', { name: 'Continue without reboot' }).click();
   await expect(status).toContainText(`${leader} is ready for maintenance.`, STEP);
   await press(page, 'Skip member');
   await expect(page.getByRole('dialog')).toContainText('Rollcall restores it first');

@@ -61,3 +61,23 @@ test('a display link is listed and revoked next to the tokens', { tag: '@slow' }
   await expect(panel).toContainText('No active display links');
   await expect(panel).toContainText('Revoked: 1');
 });
+
+test('a retry after a lost response shows the secret of the first request', async ({ page }) => {
+  await openAs(page, 'ana', '/help/wall');
+  let lostToken = '';
+  await page.route(
+    (url) => url.pathname === '/api/displays',
+    async (route) => {
+      if (route.request().method() !== 'POST' || lostToken !== '') return route.continue();
+      lostToken = (await (await route.fetch()).json()).token;
+      return route.abort();
+    },
+  );
+  const panel = page.getByRole('region', { name: 'Display links' });
+  await panel.getByLabel('Display name').fill('Lobby');
+  await panel.getByRole('button', { name: 'Create display link' }).dblclick();
+  await expect(panel).toContainText('cannot reach Rollcall');
+  await panel.getByRole('button', { name: 'Create display link' }).click();
+  await expect(panel.locator('output')).toContainText(`#display=${lostToken}`);
+  expect((await (await page.request.get('/api/displays')).json()).displays).toHaveLength(1);
+});

@@ -14,6 +14,7 @@ import { limitConnections } from '../core/http/plugins/connections.ts';
 import { apiError, sendError, rejectConnection, registerErrors } from '../core/http/plugins/errors.ts';
 import { registerHeaders } from '../core/http/plugins/headers.ts';
 import { registerHost } from '../core/http/plugins/host.ts';
+import { registerIdempotency } from '../core/http/plugins/idempotency.ts';
 import { registerOtherOriginReport } from '../core/http/plugins/other-origin.ts';
 import { registerRouteDefaults } from '../core/http/plugins/rules.ts';
 import { registerStatic } from '../core/http/plugins/static.ts';
@@ -48,6 +49,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   registerRouteDefaults(app);
   registerOtherOriginReport(app);
   registerAuthorization(app, { access, clusters: clusters.keys });
+  registerIdempotency(app);
   await registerOpenApi(app, deps);
 
   const featureDeps: FeatureDeps = {

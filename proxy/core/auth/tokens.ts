@@ -180,9 +180,13 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
         lastSeenAtMs: null,
         revokedAtMs: null,
       };
-      const written = await put(token);
-      if (!written.ok) return err({ kind: 'not-kept', failure: written.error });
+      // Cache it before the write, so that a concurrent request finds the name taken.
       tokensById.set(token.id, token);
+      const written = await put(token);
+      if (!written.ok) {
+        tokensById.delete(token.id);
+        return err({ kind: 'not-kept', failure: written.error });
+      }
       return ok({ issued: withoutDigest(token), secret });
     },
     async revoke({ id }) {

@@ -1,6 +1,7 @@
 import { type QueryClient, mutationOptions } from '@tanstack/react-query';
 import type { Note } from '~wire/history.ts';
 import type { NoteDraft, NoteEdit } from '~wire/note-draft.ts';
+import { newId } from '#web/lib/new-id.ts';
 import { urlOf } from '#web/lib/url.ts';
 import { reviewApiPaths } from '../url/review-paths.ts';
 import { request } from './client.ts';
@@ -9,15 +10,27 @@ import { notesKey } from './notes.ts';
 /** CSRF protection: a cross-site form cannot set a custom header. */
 const CSRF_HEADERS = { 'X-Rollcall': '1' };
 
-export const send = <T>(method: string, path: string, body?: unknown, timeoutMs?: number): Promise<T> =>
-  request(path, {
+/**
+ * The latest write, until it succeeds. Its response may have been lost, so a retry reuses the key. After any other
+ * write, which may have undone it, the same request is a new one.
+ */
+let unconfirmed: { write: string; key: string } | null = null;
+
+export async function send<T>(method: string, path: string, body?: unknown, timeoutMs?: number): Promise<T> {
+  const write = JSON.stringify([method, path, body]);
+  if (unconfirmed?.write !== write) unconfirmed = { write, key: newId() };
+  const headers = { ...CSRF_HEADERS, 'Idempotency-Key': unconfirmed.key };
+  const response = await request<T>(path, {
     method,
     ...(timeoutMs !== undefined && { timeoutMs }),
-    headers: body === undefined ? CSRF_HEADERS : { ...CSRF_HEADERS, 'Content-Type': 'application/json' },
+    headers: body === undefined ? headers : { ...headers, 'Content-Type': 'application/json' },
     ...(body !== undefined && { body: JSON.stringify(body) }),
     // Writes are never aborted, because the proxy applies them even if the client disconnects.
     signal: new AbortController().signal,
   });
+  if (unconfirmed?.write === write) unconfirmed = null;
+  return response;
+}
 
 /**
  * Refetches the cluster's notes. This also runs after a failed write, because another user may have changed

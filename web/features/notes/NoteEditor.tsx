@@ -6,7 +6,7 @@ import { Textarea } from '#web/ui/Field.tsx';
 import { useDraft } from './draft.ts';
 import { Markdown } from './Markdown.tsx';
 import { PinnedTo } from './PinnedTo.tsx';
-import { PIN_KINDS, type NotePin, type NotePinOptions } from './pins.ts';
+import { PIN_KINDS, type NotePin, type NotePinOptions, type PinKind } from './pins.ts';
 
 type NoteEditorProps = {
   /** Storage key of the draft, which survives navigation and reloads. */
@@ -21,6 +21,9 @@ type NoteEditorProps = {
   onSave(text: string, pin: NotePin): Promise<boolean>;
   onCancel(): void;
 };
+
+/** The choices whose time moves by itself. */
+const FOLLOW_CLOCK: ReadonlySet<PinKind> = new Set(['now', 'view']);
 
 const PIN_LABELS = {
   kept: 'Unchanged',
@@ -45,13 +48,18 @@ export function NoteEditor(props: NoteEditorProps) {
   const pin = pins.get(kind);
   const [mode, setMode] = useState<(typeof MODES)[number]>('write');
   const field = useRef<HTMLTextAreaElement>(null);
+  const sent = useRef<{ text: string; kind: PinKind; pin: NotePin }>(null);
   const counterId = useId();
   useEffect(() => field.current?.focus(), []);
 
   const remaining = MAX_NOTE_LENGTH - text.length;
   const ready = text.trim() !== '' && remaining >= 0 && !saving && pin !== undefined;
   const save = async (): Promise<void> => {
-    if (ready && (await onSave(text, pin))) setDraft(null);
+    if (!ready) return;
+    // A retry keeps its time, so that the proxy recognizes a request whose response was lost.
+    if (sent.current?.text !== text || sent.current.kind !== kind || !FOLLOW_CLOCK.has(kind))
+      sent.current = { text, kind, pin };
+    if (await onSave(text, sent.current.pin)) setDraft(null);
   };
   const cancel = (): void => {
     setDraft(null);

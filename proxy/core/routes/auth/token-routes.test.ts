@@ -286,3 +286,38 @@ describe('the filter by user keys', () => {
     expect((await filter((await make({ name: 'other' })).secret, 600)).statusCode).toBe(200);
   });
 });
+
+describe('a repeated request for a token', () => {
+  const keyed = (key: string) => ({ cookie: ana, headers: { 'idempotency-key': key } });
+
+  it('with the same key creates one and returns its secret again', async () => {
+    const answers = [
+      ...(await Promise.all([ask({}, keyed('a')), ask({}, keyed('a'))])),
+      await ask({}, keyed('a')),
+    ];
+    expect(answers.map(({ statusCode }) => statusCode)).toEqual([201, 201, 201]);
+    expect(new Set(answers.map((each) => CreateTokenResponse.parse(each.json()).secret)).size).toBe(1);
+    expect(await list()).toHaveLength(1);
+  });
+
+  it('without a key finds the name taken, even while the first is being saved', async () => {
+    const answers = await Promise.all([ask(), ask()]);
+    expect(answers.map(({ statusCode }) => statusCode)).toEqual([201, 409]);
+  });
+
+  it('runs again if the first one failed', async () => {
+    const { token } = await make();
+    expect((await ask({}, keyed('a'))).statusCode).toBe(409);
+    await send('DELETE', `/api/tokens/${token.id}`, undefined, { cookie: ana });
+    expect((await ask({}, keyed('a'))).statusCode).toBe(201);
+  });
+
+  it('is separate if its key, body or client differs', async () => {
+    const { secret } = await make({ name: 'program', role: 'operator' });
+    await ask({}, keyed('a'));
+    expect((await ask({}, keyed('b'))).statusCode).toBe(409);
+    expect((await ask({ name: 'other' }, keyed('a'))).json()).toMatchObject({ token: { name: 'other' } });
+    const headers = { ...bearer(secret).headers, 'idempotency-key': 'a' };
+    expect((await ask({}, { headers })).statusCode).toBe(403);
+  });
+});

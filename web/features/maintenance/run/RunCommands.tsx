@@ -2,8 +2,6 @@ import type { MaintenanceCommand, MaintenanceCommandName, MaintenanceRun } from 
 import { GatedButton } from '#web/ui/GatedButton.tsx';
 import { isBlocking } from '../GateList.tsx';
 
-const ORDER = ['resume', 'continue', 'override', 'pause', 'skip', 'abort'] as const;
-
 type RunCommandsProps = {
   run: MaintenanceRun;
   disabledReason: string | null;
@@ -11,13 +9,13 @@ type RunCommandsProps = {
   onCommand(command: MaintenanceCommand): void;
 };
 
-/** A button for each command that the run accepts now. */
+/** The buttons keep their places: an unavailable one shows its reason, and only the last one comes and goes. */
 export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCommandsProps) {
   const member = run.members.find(({ name }) => name === run.current);
   if (member === undefined) return null;
   const awaitsReboot = run.waitFor === 'reboot';
   const labels: Record<MaintenanceCommandName, string> = {
-    continue: awaitsReboot ? 'Continue without reboot' : 'Continue',
+    continue: awaitsReboot ? 'Continue without reboot…' : 'Continue',
     resume: run.pause?.kind === 'failure' ? 'Resume and retry' : 'Resume',
     override: 'Override…',
     pause: 'Pause',
@@ -35,19 +33,29 @@ export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCo
   });
   // `commands` also contains `skip` if only a waiting member can be skipped.
   const canSkip = member.step === 'gates' || member.step === 'ready' || run.pause?.kind === 'failure';
-  const accepted = ORDER.filter(
-    (command) => run.commands.includes(command) && (command !== 'skip' || canSkip),
-  );
-  const primary = accepted.find(
-    (command) => (command === 'continue' && !awaitsReboot && run.hold === undefined) || command === 'resume',
-  );
+  const reasons: Partial<Record<MaintenanceCommandName, string>> = {
+    ...(member.step !== 'ready' && { continue: `${member.name} is not waiting for maintenance.` }),
+    ...(!(canSkip && run.commands.includes('skip')) && {
+      skip: `${member.name} cannot be skipped during this step.`,
+    }),
+  };
+  const shown: MaintenanceCommandName[] = [
+    run.pause === null ? 'pause' : 'resume',
+    'continue',
+    'skip',
+    'abort',
+  ];
+  if (run.commands.includes('override')) shown.push('override');
+  const expectsContinue = !awaitsReboot && run.hold === undefined && member.step === 'ready';
+  const primary = run.pause !== null ? 'resume' : expectsContinue ? 'continue' : null;
   return (
     <div role="group" aria-label="Commands" aria-busy={isPending} className="flex flex-wrap gap-2">
-      {accepted.map((command) => (
+      {shown.map((command, index) => (
         <GatedButton
           key={command}
           look={command === primary && disabledReason === null ? 'primary' : 'secondary'}
-          disabledReason={disabledReason}
+          disabledReason={disabledReason ?? reasons[command] ?? null}
+          className={index === 0 ? 'min-w-36' : ''}
           onClick={() => onCommand(bodyOf(command))}
         >
           {labels[command]}

@@ -17,9 +17,15 @@ import { GateList, isBlocking } from '../GateList.tsx';
 import { RUN_STATES } from '../run-state.ts';
 import { headlineOf } from './headline.ts';
 
-type RunHeaderProps = { run: MaintenanceRun; stale: boolean; nowMs: number; children: ReactNode };
+type RunHeaderProps = {
+  run: MaintenanceRun;
+  stale: boolean;
+  nowMs: number;
+  commands: ReactNode;
+  children: ReactNode;
+};
 
-export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
+export function RunHeader({ run, stale, nowMs, commands, children }: RunHeaderProps) {
   const { cluster = '' } = useParams();
   const { actions = [] } = useDashboard(cluster).view.snapshot;
   const index = run.members.findIndex(({ name }) => name === run.current);
@@ -52,6 +58,8 @@ export function RunHeader({ run, stale, nowMs, children }: RunHeaderProps) {
       aria-label="Run status"
       className={`${TONES[shape]} ${tint} tint-tone flex flex-col gap-3 rounded-md border border-line border-l-[6px] border-l-(--glow) py-3.5 pr-5 pl-[0.9375rem]`}
     >
+      {/* Above the status, whose height changes with every command. */}
+      {commands}
       <div className="flex flex-col gap-1">
         <p className="flex flex-wrap items-center gap-x-2.5">
           <StatusShape shape={shape} className="size-4" />

@@ -75,14 +75,22 @@ function Run({ run, refreshError }: { run: MaintenanceReport; refreshError: Erro
   };
   return (
     <div data-stale={stale || undefined} className="flex flex-col gap-3">
-      {isActive && !proxyLost && <ErrorNotice error={refreshError} title="The run could not be refreshed." />}
-      <RunHeader run={run} stale={stale} nowMs={nowMs}>
-        <RunCommands
-          run={run}
-          disabledReason={disabledReason}
-          isPending={mutation.isPending}
-          onCommand={onCommand}
-        />
+      <RunHeader
+        run={run}
+        stale={stale}
+        nowMs={nowMs}
+        commands={
+          <RunCommands
+            run={run}
+            disabledReason={disabledReason}
+            isPending={mutation.isPending}
+            onCommand={onCommand}
+          />
+        }
+      >
+        {isActive && !proxyLost && (
+          <ErrorNotice error={refreshError} title="The run could not be refreshed." />
+        )}
         {isActive && refusal !== null && (
           <p className="text-sm text-soft">
             <Message prefix="You cannot control this run. " text={refusal} />
@@ -125,7 +133,12 @@ type CommandDialogProps = {
 function CommandDialog({ confirmation, ...form }: CommandDialogProps) {
   const { command, title, submitLabel, effects, gates } = confirmation;
   return (
-    <FormDialog title={title} submitLabel={submitLabel} isDestructive={command.command !== 'skip'} {...form}>
+    <FormDialog
+      title={title}
+      submitLabel={submitLabel}
+      isDestructive={command.command === 'override' || command.command === 'abort'}
+      {...form}
+    >
       {gates.length > 0 && <GateList gates={gates} />}
       {effects.map((effect) => (
         <p key={effect}>
