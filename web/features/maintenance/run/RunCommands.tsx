@@ -55,7 +55,8 @@ export function RunCommands({ run, disabledReason, isPending, onCommand }: RunCo
           key={command}
           look={command === primary && disabledReason === null ? 'primary' : 'secondary'}
           disabledReason={disabledReason ?? reasons[command] ?? null}
-          className={index === 0 ? 'min-w-36' : ''}
+          // The labels and font weights of the first two change.
+          className={index < 2 ? 'min-w-36' : ''}
           onClick={() => onCommand(bodyOf(command))}
         >
           {labels[command]}

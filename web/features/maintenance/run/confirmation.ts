@@ -19,13 +19,15 @@ export function confirmationOf(run: MaintenanceRun, command: MaintenanceCommand)
   const member = run.members.find((each) => each.name === name);
   if (member === undefined) return null;
   const step = name === run.current && run.hold !== undefined ? 'ready' : member.step;
+  // Continuing ends a pause at a gate, but no other.
+  const isHeld = run.pause !== null && run.pause.kind !== 'gate';
   if (command.command === 'continue' && run.waitFor === 'reboot')
     return {
       command,
       title: `Continue without rebooting ${name}`,
       submitLabel: 'Continue without reboot',
       effects: [
-        `Rollcall stops waiting for a reboot and restores ${name}. Make sure that no work is in progress on the host.`,
+        `Rollcall stops waiting for a reboot and restores ${name}${isHeld ? ' once you resume the run' : ''}. Make sure that no work is in progress on the host.`,
         run.members.some((each) => each.step === 'waiting')
           ? 'The next member is then evacuated.'
           : 'The run then ends.',
