@@ -144,3 +144,31 @@ it('applies a new client certificate and pin, and logs both without secrets', as
   ]);
   expect(JSON.stringify(logged)).not.toMatch(/PRIVATE KEY|BEGIN CERTIFICATE/);
 });
+
+it('applies a new name under the same key', async () => {
+  await expect.poll(membersOf('prod'), patience).toBe(1);
+  await clusters.reconfigure([{ ...configOf('prod'), name: 'Production' }]);
+  const snapshot = () => clusters.get('prod')?.view().snapshot;
+  await expect.poll(() => snapshot()?.parts.members.status, patience).toBe('ok');
+  expect(snapshot()?.cluster).toMatchObject({ key: 'prod', name: 'Production' });
+});
+
+it.each<[string, (before: ClusterConfig) => ClusterConfig[][]]>([
+  ['renamed', (before) => [[{ ...before, name: 'Production' }]]],
+  ['given an endpoint', (before) => [[{ ...before, endpoints: [...before.endpoints, ...before.endpoints] }]]],
+  ['removed and added again', (before) => [[], [before]]],
+])('keeps recording a cluster that is %s', async (_, reloads) => {
+  /** Reading the history writes a batch, so each call adds at least one. */
+  const describeAs = async (text: string) => {
+    await expect.poll(() => clusters.get('prod')?.view().snapshot.parts.members.status, patience).toBe('ok');
+    await sims[0]?.control.setDescription('node-1', text);
+    await expect
+      .poll(() => clusters.get('prod')?.view().snapshot.members[0]?.description, patience)
+      .toBe(text);
+    const past = await clusters.get('prod')?.history.view(Date.now());
+    return past?.ok && past.value.view.snapshot.members[0]?.description;
+  };
+  for (const text of ['one', 'two', 'three', 'four']) await describeAs(text);
+  for (const next of reloads(configOf('prod'))) await clusters.reconfigure(next);
+  expect(await describeAs('after')).toBe('after');
+});

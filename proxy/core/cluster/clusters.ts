@@ -93,6 +93,9 @@ export async function openClusters(
     if (haveEndpointsChanged(before, next)) {
       await reopen(cluster, next);
       log.info({ cluster: next.key, endpoints: next.endpoints }, 'cluster endpoints changed');
+    } else if (before.name !== next.name) {
+      await reopen(cluster, next);
+      log.info({ cluster: next.key, before: before.name, after: next.name }, 'cluster renamed');
     } else if (haveCertificatesChanged(before, next)) {
       cluster.use(next);
       logCertificateChanges(before, next, log);

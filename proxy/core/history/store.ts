@@ -134,7 +134,7 @@ export type Batch = {
   /** The history is complete up to this time. */
   atMs: number;
   /**
-   * Set only in the first batch of a run: the time at which the existing history ended. Undefined if there
+   * Set only in the first batch of a journal: the time at which the existing history ended. Undefined if there
    * was no history.
    */
   afterMs?: number | undefined;

@@ -77,6 +77,12 @@ export const STORE_TIMEOUT: StoreFailure = {
   message: 'the disk or database is not responding',
 };
 
+/**
+ * The last batch number of each cluster and run. A reload can give a cluster a new journal within the same run, and
+ * the store ignores a batch whose number it has seen.
+ */
+const lastSeqs = new WeakMap<JournalDeps['store'], Map<string, number>>();
+
 export function createJournal(deps: JournalDeps): Journal {
   const { store, cluster, run, onWritten, onFailure, onOverflow } = deps;
   let queued = emptyEntries();
@@ -84,7 +90,10 @@ export function createJournal(deps: JournalDeps): Journal {
   let seenMs: number | null = null;
   let writtenMs: number | null = null;
   let batch: Batch | null = null;
-  let seq = 0;
+  const seqs = lastSeqs.get(store) ?? new Map<string, number>();
+  lastSeqs.set(store, seqs);
+  const writer = `${cluster} ${run}`;
+  let isFirst = true;
   let writing: Promise<void> | null = null;
   let failing = false;
   let stopped = false;
@@ -99,8 +108,10 @@ export function createJournal(deps: JournalDeps): Journal {
   const nextBatch = (): Batch | null => {
     if (batch !== null) return batch;
     if (seenMs === null || (seenMs === writtenMs && isEmpty())) return null;
-    seq += 1;
-    batch = { cluster, run, seq, atMs: seenMs, ...(seq === 1 && { afterMs }), ...queued };
+    const seq = (seqs.get(writer) ?? 0) + 1;
+    seqs.set(writer, seq);
+    batch = { cluster, run, seq, atMs: seenMs, ...(isFirst && { afterMs }), ...queued };
+    isFirst = false;
     queued = emptyEntries();
     return batch;
   };
@@ -139,7 +150,8 @@ export function createJournal(deps: JournalDeps): Journal {
 
   const restart = (): void => {
     drop();
-    seq = 0;
+    seqs.delete(writer);
+    isFirst = true;
     failing = false;
   };
 
