@@ -127,6 +127,10 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
           process.stderr.write(formatWarnings(read.warnings));
           return read;
         },
+        configured() {
+          const read = readSettings();
+          return (read.ok ? read.config : served).clusters;
+        },
         ...succession,
       }),
       async openStore(place) {

@@ -14,13 +14,16 @@ import {
 
 type NewCluster = Awaited<ReturnType<typeof startUnenrolledCluster>>;
 
-const test = base.extend<{ strange: NewCluster }>({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
-  async strange({}, use) {
-    const strange = await startUnenrolledCluster();
-    await use(strange);
-    await strange.close();
-  },
+// oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
+async function newCluster({}, use: (cluster: NewCluster) => Promise<void>): Promise<void> {
+  const cluster = await startUnenrolledCluster();
+  await use(cluster);
+  await cluster.close();
+}
+
+const test = base.extend<{ strange: NewCluster; second: NewCluster }>({
+  strange: newCluster,
+  second: newCluster,
 });
 
 const tokenField = (page: Page) => page.getByRole('textbox', { name: 'Trust token' });
@@ -58,7 +61,7 @@ test.describe('with no cluster configured', () => {
   test(
     'tokens replace the demo with two live clusters without a restart',
     { tag: '@slow' },
-    async ({ board, newVisitor, strange }) => {
+    async ({ board, newVisitor, strange, second }) => {
       const { page } = board;
       await board.open();
       const [other, wall] = [await newVisitor(), await newVisitor()];
@@ -99,6 +102,8 @@ test.describe('with no cluster configured', () => {
 
       await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Add cluster' }).click();
       await enroll(page, await strange.token([]), 'Prod EU');
+      await expect(page.getByRole('alert')).toContainText('already configured as "Büro Süd"');
+      await enroll(page, await second.token([]), 'Prod EU');
       await expectLiveDashboard(board);
       await page.getByRole('button', { name: /Prod EU/ }).click();
       const clusters = page.getByRole('navigation', { name: 'Clusters' });

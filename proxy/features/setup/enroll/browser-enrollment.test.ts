@@ -1,8 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { dirname, join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Config } from '#core/config/config.ts';
 import { fileWith, parse } from '#core/config/testing/settings.ts';
 import { err, ok } from '#core/util/result.ts';
-import { scene } from '#testing/enrollment.ts';
+import { CONFIG, scene } from '#testing/enrollment.ts';
 import { createBrowserEnrollment } from './browser-enrollment.ts';
 
 /** Starts without a configuration file. `after` is the file's content after enrollment. */
@@ -20,6 +21,7 @@ async function begin({
     enroll: async (draft) =>
       refused ? err({ kind: 'server', what: 'no', remedy: 'ask again' }) : enroll(draft.token),
     readSettings: () => parse(after),
+    configured: () => [],
     successor(read) {
       if (!read.ok) return err("the settings can't be used");
       return claimed === null ? ok(read.config) : err(claimed);
@@ -63,5 +65,53 @@ describe('enrollment in a running process', () => {
     const { outcome, served } = await begin({ refused: true });
     expect(outcome.ok).toBe(false);
     expect(served).toEqual([]);
+  });
+});
+
+describe('errors in the browser', () => {
+  async function withForm() {
+    const here = await scene('lxd-5.21', { members: 1 });
+    onTestFinished(() => here.sim.close());
+    const read = parse(fileWith());
+    const configured = read.ok ? [...read.config.clusters] : [];
+    const form = createBrowserEnrollment({
+      configFile: CONFIG,
+      endsDemo: false,
+      enroll: ({ token, name }) => here.enroll(token, { name }),
+      readSettings: () => read,
+      configured: () => configured,
+      successor: () => err('not needed'),
+      serveNext() {},
+    });
+    return { here, form, configured };
+  }
+
+  it('names the configured cluster that a token belongs to, and leaves the token unused', async () => {
+    const { here, form, configured } = await withForm();
+    const draft = { token: await here.token([]), name: 'again' };
+    const { serverFingerprint } = here.sim;
+    configured.push(...configured.map((each) => ({ ...each, name: 'Büro', serverFingerprint })));
+    expect(await form.enroll(draft)).toMatchObject({
+      error: { kind: 'settings', what: expect.stringContaining('"Büro"') },
+    });
+    configured.pop();
+    expect(await form.enroll(draft)).toMatchObject({ ok: true });
+  });
+
+  it.each([
+    ['an invalid name', '???', {}],
+    ['a name that is taken', 'lab', { [CONFIG]: 'clusters: [{ name: lab }]' }],
+    ['a file in the way', 'lab', { [join(dirname(CONFIG), 'lab.key')]: 'mine' }],
+    [
+      'several files in the way',
+      'lab',
+      { [join(dirname(CONFIG), 'lab.key')]: 'mine', [join(dirname(CONFIG), 'lab.crt')]: 'mine' },
+    ],
+  ])('mentions no flag for %s', async (_, name, files) => {
+    const { here, form } = await withForm();
+    for (const [path, text] of Object.entries(files)) here.place.create(path, text);
+    expect(await form.enroll({ token: await here.token([]), name })).toMatchObject({
+      error: { what: expect.not.stringContaining('--'), remedy: expect.not.stringContaining('--') },
+    });
   });
 });

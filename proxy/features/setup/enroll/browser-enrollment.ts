@@ -6,11 +6,14 @@
 import type { Config } from '#core/config/config.ts';
 import type { ConfigResult } from '#core/config/parse-config.ts';
 import type { Enroller } from '#core/http/enroller.ts';
-import { type Result, ok } from '#core/util/result.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import type { EnrollmentDraft } from '#core/wire/enrollment.ts';
 import type { Enrolled } from './enroll.ts';
-import type { EnrollFailure } from './failure.ts';
+import { type EnrollFailure, configFailure } from './failure.ts';
 import { toEnrollResponse } from './response.ts';
+import { parseToken } from './token.ts';
+
+const ALREADY_ADDED = 'to replace its certificate, see docs/enrollment.md';
 
 export type EnrollingDeps = {
   /** Absolute path. */
@@ -22,6 +25,7 @@ export type EnrollingDeps = {
   endsDemo: boolean;
   enroll(draft: EnrollmentDraft): Promise<Result<Enrolled, EnrollFailure>>;
   readSettings(): ConfigResult;
+  configured(): Config['clusters'];
 } & ServerHandover;
 
 /** Replaces the running server with a new one in the same process. */
@@ -45,8 +49,13 @@ export function createBrowserEnrollment(deps: EnrollingDeps): Enroller {
     configFile: deps.configFile,
     endsDemo: deps.endsDemo,
     async enroll(draft) {
+      const token = parseToken(draft.token, 0);
+      const same =
+        token.ok && deps.configured().find((each) => each.serverFingerprint === token.value.fingerprint);
+      if (same)
+        return err(configFailure(`this cluster is already configured as "${same.name}"`, ALREADY_ADDED));
       const outcome = await deps.enroll(draft);
-      if (!outcome.ok) return outcome;
+      if (!outcome.ok) return err({ ...outcome.error, ...outcome.error.inBrowser });
       const successor = deps.successor(deps.readSettings());
       next = successor.ok ? successor.value : null;
       return ok(toEnrollResponse(outcome.value, successor.ok ? null : successor.error));

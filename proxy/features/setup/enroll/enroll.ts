@@ -114,7 +114,8 @@ export function readConfig({
   EnrollFailure
 > {
   const named = name === null ? null : parseClusterName(name);
-  if (named?.ok === false) return err(configFailure(`--name: ${named.what}`, named.remedy));
+  if (named?.ok === false)
+    return err(configFailure(`--name: ${named.what}`, named.remedy, { what: named.what }));
   let text: string | null;
   try {
     text = place.read(configPath);
@@ -123,6 +124,7 @@ export function readConfig({
       configFailure(
         `${configPath} cannot be read: ${reasonOf(error)}`,
         'make it readable, or use another --config',
+        { remedy: 'make it readable' },
       ),
     );
   }
@@ -137,7 +139,11 @@ export function readConfig({
   const same = name === null ? undefined : known.value.find(({ id }) => id === idFromName(name));
   if (same !== undefined) {
     const remedy = `use another --name, or remove that cluster and its files with ${INVOCATION.command} unenroll ${same.id}`;
-    return err(configFailure(`${configPath} already has a cluster "${same.name}"`, remedy));
+    return err(
+      configFailure(`${configPath} already has a cluster "${same.name}"`, remedy, {
+        remedy: 'enter another name',
+      }),
+    );
   }
   return ok({ text, ids: known.value.map(({ id }) => id) });
 }
@@ -181,7 +187,7 @@ async function finishEnrollment(
     isConfigured ? [] : [{ append: ['clusters'], value: cluster }],
   );
   if (!added.ok) {
-    const remedy = `the certificate is trusted; run the same command again, or add the cluster manually: name ${name}, endpoints ${endpoints.join(', ')}`;
+    const remedy = `the certificate is trusted; try again to finish, or add the cluster manually: name ${name}, endpoints ${endpoints.join(', ')}`;
     return err(configFailure(added.error, remedy));
   }
   if (!learned.ok) {

@@ -1,18 +1,20 @@
 /**
  * `kind` is `settings` for invalid input or a file error, and `server` if the cluster rejected the request or
- * was unreachable.
+ * was unreachable. `inBrowser` replaces the texts that refer to the command line.
  */
-export type EnrollFailure = { kind: 'settings' | 'server'; what: string; remedy: string };
+export type EnrollFailure = { kind: 'settings' | 'server'; inBrowser?: Partial<Wording> } & Wording;
+type Wording = { what: string; remedy: string };
 
 export const serverFailure = (what: string, remedy: string): EnrollFailure => ({
   kind: 'server',
   what,
   remedy,
 });
-export const configFailure = (what: string, remedy: string): EnrollFailure => ({
+export const configFailure = (what: string, remedy: string, inBrowser?: Partial<Wording>): EnrollFailure => ({
   kind: 'settings',
   what,
   remedy,
+  ...(inBrowser && { inBrowser }),
 });
 
 /** Describes a `node:fs` error. */

@@ -10,6 +10,7 @@ const unwritable = (path: string, reason: string): Result<never, EnrollFailure> 
     configFailure(
       `${path} cannot be written: ${reason}`,
       'remove or move it, or use another --name or --config',
+      { remedy: 'remove or move it, or enter another name' },
     ),
   );
 
@@ -20,6 +21,7 @@ const inTheWay = (path: string, others: readonly string[]): Result<never, Enroll
         configFailure(
           `these files already exist: ${[path, ...others].join(', ')}`,
           'remove them if they are left from a former cluster, or use another --name or --config',
+          { remedy: 'remove them if they are left from a former cluster, or enter another name' },
         ),
       );
 

@@ -59,9 +59,14 @@ export function progressOf(
         place.replace(path, JSON.stringify({ ...read(), ...steps }));
         return ok(null);
       } catch (error) {
-        const remedy =
-          'check that its directory exists and that you can write to it, or use another --config';
-        return err(configFailure(`${path} cannot be written: ${reasonOf(error)}`, remedy));
+        const remedy = 'check that its directory exists and that you can write to it';
+        return err(
+          configFailure(
+            `${path} cannot be written: ${reasonOf(error)}`,
+            `${remedy}, or use another --config`,
+            { remedy },
+          ),
+        );
       }
     },
     clear() {

@@ -48,7 +48,7 @@ export type TrustedClient<Files> = {
   files: Files;
 };
 
-const RESUME_HINT = 'run the same command again to finish';
+const RESUME_HINT = 'try again to finish';
 const RETRY_HINT = 'create a new token (this one may be used up) and try again';
 
 export async function becomeTrusted<Files extends PairFiles, T>(
