@@ -229,3 +229,16 @@ test('charts offer a table and follow the range and theme', { tag: '@slow' }, as
     await expect(chartOf(page, 'Memory').locator('canvas')).toBeVisible();
   });
 });
+
+test('the old address of a renamed member leads to the same tab under its new name', async ({
+  page,
+  sim,
+}) => {
+  await page.goto(member('node-2', '/events'));
+  await expect(tabsOf(page)).toBeVisible();
+  await sim.control.rename('node-2', 'node-x');
+  await expect(page).toHaveURL(/\/members\/node-x\/events$/);
+  await page.goto(member('node-2'));
+  await expect(page).toHaveURL(/\/members\/node-x$/);
+  await expect(tabsOf(page)).toBeVisible();
+});

@@ -4,10 +4,11 @@
  */
 
 import { queryOptions } from '@tanstack/react-query';
-import { DAY_MS, HOUR_MS } from '~domain/time.ts';
+import { DAY_MS, HOUR_MS, MAX_RANGE_MS } from '~domain/time.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { UsageBreakdown } from '~wire/breakdown.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '~wire/detail.ts';
+import type { ChangesResponse } from '~wire/history.ts';
 import type { Series, SeriesRange, StatusHistory } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
 import { RANGE_MS } from '../url/chart-range.ts';
@@ -117,3 +118,12 @@ export function statusHistoryQuery(cluster: string, member: string, startMs: num
     ...CACHE_OPTIONS,
   });
 }
+
+/** Reaches further back than the recent changes of a view. The margin keeps the range valid when it arrives. */
+export const renamesQuery = (cluster: string, nowMs: number) =>
+  queryOptions({
+    queryKey: ['cluster', cluster, 'renames'],
+    queryFn: ({ signal }) =>
+      get<ChangesResponse>(historyApiPaths.renames(cluster, nowMs - MAX_RANGE_MS + DAY_MS), signal),
+    refetchOnMount: 'always',
+  });

@@ -14,6 +14,12 @@ export const historyApiPaths = {
   /** Pass a null cursor for the first page. */
   changes: (cluster: string, range: TimeRange, limit: number, cursor: string | null): string =>
     apiPaths.inCluster(cluster, '/changes', { ...rangeParams(range), limit, cursor }),
+  renames: (cluster: string, fromMs: number): string =>
+    apiPaths.inCluster(cluster, '/changes', {
+      ...rangeParams({ fromMs, toMs: null }),
+      kind: 'member-renamed',
+      limit: 1000,
+    }),
   /** Changes in all clusters. */
   allChanges: (range: TimeRange, limit: number, filter: Query): string =>
     urlOf(withBasePath('/api/changes'), { ...rangeParams(range), limit, ...filter }),

@@ -1,6 +1,9 @@
-import { Link, useSearchParams } from 'react-router';
+import { useQuery } from '@tanstack/react-query';
+import { Link, Navigate, useLocation, useSearchParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { RecordedChange } from '~wire/change.ts';
+import { useNow } from '#web/core/api/live-context.tsx';
+import { renamesQuery } from '#web/core/api/member-queries.ts';
 import { ActivityFeed } from '#web/core/components/activity/ActivityFeed.tsx';
 import { NoHistory } from '#web/core/components/moment/NoHistory.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
@@ -9,6 +12,7 @@ import { type At, withAt } from '#web/core/url/at.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
 import { Prose } from '#web/ui/Prose.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { otherNameOf } from './other-name.ts';
 
 type MemberNotFoundProps = {
   name: string;
@@ -17,16 +21,20 @@ type MemberNotFoundProps = {
   changes: readonly RecordedChange[];
 };
 
-/**
- * Shown when no member has this name at the selected time, because it was removed or renamed or never
- * existed.
- */
+/** Shown when no member has this name at the selected time. If the member has another name then, it leads there. */
 export function MemberNotFound({ name, board: { view, nowMs }, at, changes }: MemberNotFoundProps) {
   const paths = usePaths();
   const [params] = useSearchParams();
-  const { cluster, recording, watchedSinceMs } = view.snapshot;
+  const { cluster, members } = view.snapshot;
   const removal = changes.find(({ kind }) => kind === 'member-removed');
-  const renamed = view.changes.find(({ kind, before }) => kind === 'member-renamed' && before === name);
+  const { pathname, search } = useLocation();
+  const renames = useQuery(renamesQuery(cluster.key, useNow())).data?.changes ?? [];
+  const otherName = otherNameOf(name, [...view.changes, ...renames], at === 'live' ? Infinity : at);
+  if (otherName !== null && members.some(({ server_name }) => server_name === otherName)) {
+    // The path is /clusters/CLUSTER/members/NAME, and can continue with a tab.
+    const renamedPath = pathname.split('/').with(4, encodeURIComponent(otherName)).join('/');
+    return <Navigate to={{ pathname: renamedPath, search }} replace />;
+  }
   if (view.moment?.state === 'before') {
     return <NoHistory firstMs={view.moment.firstMs} cluster={cluster.name} />;
   }
@@ -53,24 +61,10 @@ export function MemberNotFound({ name, board: { view, nowMs }, at, changes }: Me
           <>
             : it left at <Timestamp atMs={removal.atMs} nowMs={nowMs} />.
           </>
-        ) : at === 'live' ? (
-          <>
-            , and has not been since <Timestamp atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />,
-            when the history starts.
-          </>
         ) : (
           '.'
         )}
       </p>
-      {renamed !== undefined && renamed.member !== null && (
-        <p>
-          {at === 'live' ? 'It is now called ' : 'It was called '}
-          <Link to={paths.member(cluster.key, renamed.member)}>
-            <UntrustedText text={renamed.member} />
-          </Link>
-          .
-        </p>
-      )}
       {changes.length > 0 && (
         <div className="rounded-md border border-line bg-surface text-base text-ink">
           <ActivityFeed changes={changes} nowMs={nowMs} member={name} className="max-h-96" />
