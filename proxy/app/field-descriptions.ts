@@ -120,6 +120,8 @@ export function registerFieldDescriptions(): void {
     instances: 'The instances that the cause affects. An instance that the title names is omitted.',
     evidence: 'The observations behind the title, as sentences.',
     problems: 'The keys of the first few problems, worst first.',
+    byMember:
+      'The next step and the problems of each member. Set only if several members have a problem here.',
   });
   describeFields(HistoryPoint, {
     state:

@@ -36,6 +36,10 @@ export const BriefingItem = z.extend(
     nextStep: z.nullable(NextStep),
     evidence: z.array(z.string()),
     problems: z.array(z.string()),
+    /** Set if several members have a problem in this item. A member's page uses its entry instead. */
+    byMember: z.exactOptional(
+      z.record(z.string(), z.object({ nextStep: z.nullable(NextStep), problems: z.array(z.string()) })),
+    ),
     /** Set if the failed members are exactly this failure domain. The title then names it instead of them. */
     failureDomain: z.exactOptional(z.string()),
     /** Set for a fault. */

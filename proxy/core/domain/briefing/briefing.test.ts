@@ -122,3 +122,23 @@ it('has a fault of the same level as the verdict, and covers every member with a
     }),
   );
 });
+
+it('gives each member with a full pool its own advice and problem', () => {
+  const problems = ['node-1', 'node-3'].map((member) => ({
+    ...fullPool,
+    key: `pool/${member}`,
+    subject: { ...fullPool.subject, member },
+    members: [member],
+  }));
+  expect(briefingOf({ problems })[0]?.byMember).toEqual({
+    'node-1': {
+      nextStep: { text: expect.stringContaining('on node-1'), action: null },
+      problems: ['pool/node-1'],
+    },
+    'node-3': {
+      nextStep: { text: expect.stringContaining('on node-3'), action: null },
+      problems: ['pool/node-3'],
+    },
+  });
+  expect(briefingOf({ problems: [fullPool] })[0]).not.toHaveProperty('byMember');
+});

@@ -1,6 +1,6 @@
 /** Arranges the open problems of a cluster for the pages: one item for each cause, worst first. */
 
-import type { Account, InstanceGroup, NextStep } from '#core/wire/account.ts';
+import type { Account, InstanceGroup } from '#core/wire/account.ts';
 import type { BriefingItem } from '#core/wire/briefing.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import { isOpenSpan } from '../account/account.ts';
@@ -9,7 +9,6 @@ import { accountOfRecords, currentAccount } from '../account/recorded.ts';
 import { NO_SPARE_VOTER, spareVotersOf } from '../account/spare-voters.ts';
 import { titleOf } from '../account/title.ts';
 import { clauseOfAlike, inState } from '../account/topics.ts';
-import { runWarning } from '../maintenance/maintenance-run.ts';
 import { evacuationBehind } from '../maintenance/maintenance.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import type { Detected } from '../problems/finding.ts';
@@ -21,6 +20,7 @@ import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { leading, paragraph } from '../text/clause.ts';
 import { leadingReason } from '../verdict/assess.ts';
+import { MAX_PROBLEMS, adviceByMember, maintenanceStep } from './advice.ts';
 import { causesOf, splitByPhase } from './causes.ts';
 import { describeWhyDown, detailOf } from './detail.ts';
 import { healthyItem, leftStoppedSuffix } from './healthy.ts';
@@ -29,8 +29,6 @@ import { isFaultItem } from './statement.ts';
 
 /** This fits one line of the overview on a laptop. */
 const MAX_TITLE_LENGTH = 64;
-/** The pages offer commands for this many problems of an item. */
-const MAX_PROBLEMS = 3;
 
 type Groups = readonly [ReasonGroup, ...ReasonGroup[]];
 
@@ -96,6 +94,11 @@ function causeItem(
     ),
     instances: inState(account, 'down', 'stopping', 'unknown', 'probably-running', 'moved', 'restarted'),
     nextStep: account.nextStep,
+    ...adviceByMember(
+      groups.flatMap(({ problems }) => problems),
+      account,
+      situation,
+    ),
     evidence: [...facts.evidence, ...findings],
   };
 }
@@ -116,15 +119,6 @@ function describeEvacuation({ first: { code }, members: [member, other] }: Reaso
   return total === 0 ? [] : [`The evacuation moved ${instanceCount(moved)} and stopped ${stopped}.`];
 }
 
-function maintenanceStep(
-  { first }: ReasonGroup,
-  { snapshot: { maintenanceRun: run } }: Situation,
-): NextStep | null {
-  if (first.code !== 'evacuated' || run?.member !== first.subject.member || run.step !== 'ready') return null;
-  const isReady = runWarning(run) === null && run.pause === null && run.host === undefined;
-  return isReady ? { text: `Do the maintenance on ${run.member} now.`, action: null } : null;
-}
-
 /** Problems of one kind that no outage explains. A notice is a whole sentence, unless it is the headline. */
 function ownItem(
   group: ReasonGroup,
@@ -139,7 +133,8 @@ function ownItem(
     ...facts,
     key: first.key,
     instances: [...inState(account, 'dependent'), ...dependentsOf(account, situation)],
-    nextStep: maintenanceStep(group, situation) ?? (first.awaitsEvidence ? null : account.nextStep),
+    nextStep: maintenanceStep(first, situation) ?? (first.awaitsEvidence ? null : account.nextStep),
+    ...(!first.awaitsEvidence && adviceByMember(group.problems, account, situation)),
     evidence: describeEvacuation(group),
   };
   const figure = KINDS[first.code].title?.(group);

@@ -11,6 +11,7 @@ import {
   notProbed,
   offline,
   online,
+  silent,
   snapshotOf,
   wrong,
 } from '~domain/testing/snapshots.ts';
@@ -66,4 +67,23 @@ it.each<[string, SnapshotOverrides]>([
   ['no member responds', cutOff],
 ])('is unknown if %s', (_when, scene) => {
   expect(briefingFor(scene.members?.[2] ?? three, scene).pageLevel).toBe('unknown');
+});
+
+it.each([
+  ['node-4', /daemon on node-4/],
+  ['node-5', /power.* node-5/],
+] as const)('advises work on %s itself while two members are down in different ways', (name, advice) => {
+  const down = [
+    offline('node-4', 60 * SECOND, { probe: silent({}, 'refused') }),
+    offline('node-5', 60 * SECOND, { probe: silent({}, 'timeout') }),
+  ];
+  const member = down.find(({ server_name }) => server_name === name) ?? three;
+  expect(briefingFor(member, { members: [one, two, three, ...down] }).nextStep?.text).toMatch(advice);
+});
+
+it('keeps the advice for a lost quorum on the page of each voter', () => {
+  const down = [two, three].map((each) => ({ ...each, probe: silent({ forMs: 60 * SECOND }, 'timeout') }));
+  const scene = { members: [one, ...down], parts: { members: failed('blocked', 60 * SECOND) } };
+  for (const member of down)
+    expect(briefingFor(member, scene).nextStep?.text).toBe('Start node-2 or node-3.');
 });

@@ -20,7 +20,9 @@ export function memberBriefing(
   }: Pick<ClusterDashboard, 'briefing' | 'nowMs'> & { view: Pick<ClusterDashboard['view'], 'snapshot'> },
 ): MemberBriefing {
   const name = member.server_name;
-  const own = briefing.filter(({ members }) => members.includes(name));
+  const own = briefing
+    .filter(({ members }) => members.includes(name))
+    .map((item) => ({ ...item, ...item.byMember?.[name] }));
   const worst = own.find(isFaultItem);
   if (isWaiting(member, snapshot, nowMs) && (worst === undefined || worst.problems.includes(UPGRADE_KEY))) {
     const title = `${name} is waiting for the upgrade and serves no requests`;
@@ -43,7 +45,8 @@ export function memberBriefing(
     return { level: 'unknown', items: [statementOf('unknown', title, headline?.title), ...own] };
   }
   // Maintenance is the headline of its member, as it is of the cluster.
-  if (own.length > 0 && (shape === 'evacuated' || own[0] === headline)) return { level: 'ok', items: own };
+  if (own.length > 0 && (shape === 'evacuated' || own[0]?.key === headline?.key))
+    return { level: 'ok', items: own };
   const isUnprobed =
     probeStatusOf(member.probe, snapshot, nowMs).state === 'pending' &&
     !hasNoRoute(member.probe) &&
