@@ -54,3 +54,14 @@ it('calls only a standalone server a server', () => {
   expect(renderAtNight(STANDALONE)).toMatch(/>Server prod: OK<.*aria-label="Servers"/s);
   expect(renderAtNight({ members: [online('node-1')] })).toMatch(/>Cluster prod: .*aria-label="Members"/s);
 });
+
+it('does not say that no other voter may fail once too few are left', () => {
+  const withSilent = (...names: string[]) => ({
+    members: ['node-1', 'node-2', 'node-3'].map((name) => ({
+      ...online(name),
+      ...(names.includes(name) && { probe: silent({ forMs: 1000 }) }),
+    })),
+  });
+  expect(renderAtNight(withSilent('node-3'))).toContain('2 of 3 voters: no other may fail');
+  expect(renderAtNight(withSilent('node-1', 'node-2', 'node-3'))).toContain('0 of 3 voters known to be up');
+});

@@ -31,9 +31,11 @@ export function WallFooter({ board }: { board: ClusterDashboard }) {
 /** `texts` are alternatives, from longest to shortest. */
 type QuorumNoteProps = { shape: 'unknown' | 'attention'; texts: string[] };
 
-function describeQuorum({ state, present, voters, headroom }: Quorum): QuorumNoteProps {
+function describeQuorum({ state, present, voters, needed, headroom }: Quorum): QuorumNoteProps {
   const shape = state === 'unknown' ? 'unknown' : 'attention';
   const count = `${present} of ${voters} ${voters === 1 ? 'voter' : 'voters'}`;
+  // The last member list counts for a few more seconds after the voters have failed.
+  if (state === 'holds' && present < needed) return { shape, texts: [`${count} known to be up`, count] };
   const outlook = headroom === 0 ? 'no other may fail' : `${headroom} more may fail`;
   return { shape, texts: state === 'holds' ? [`${count}: ${outlook}`, count] : [`Quorum: ${state}`] };
 }
