@@ -33,3 +33,26 @@ test('a cluster without power looks like a fault once its incident is open', asy
   await page.goto(`/clusters/prod?at=${new Date(atMs).toISOString()}`);
   await expect(board.verdict).toContainText('Unreachable ·');
 });
+
+test.describe('on the home page', () => {
+  test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10 } } });
+
+  test('a dead cluster has a next step, and looks the same at a past time', async ({ board, page, sim }) => {
+    const step = page.getByRole('note', { name: 'Next step' });
+    const unreachable = page.getByRole('row', { name: /^node-\d Unreachable/ });
+    await page.goto('/');
+    await expect(board.verdict).toContainText('fine');
+    for (const { name } of await sim.control.members()) await sim.control.cutPower(name);
+    await expect(board.verdict).toContainText('Unreachable · prod', { timeout: 60_000 });
+    await expect(step).toContainText('Check');
+    await expect(unreachable).toHaveCount(3);
+
+    await page.goto(`/?at=${new Date().toISOString()}`);
+    await expect(board.verdict).toContainText('Unreachable · prod');
+    await expect(unreachable).toHaveCount(3);
+    await expect(step).toBeHidden();
+
+    await page.goto(`/?at=${new Date(Date.now() - 3_600_000).toISOString()}`);
+    await expect(board.title).toHaveText('No data for this time');
+  });
+});

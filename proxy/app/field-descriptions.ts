@@ -128,6 +128,7 @@ export function registerFieldDescriptions(): void {
       '`blind`: the time is in a data gap, and the response has the last state before it. `before`: ' +
       'the history starts later, and the cluster is empty.',
     blind: 'The range and cause of the data gap.',
+    unreachable: 'Set if no server responded at this time, and an incident confirms that outage.',
   });
   describeFields(Account, {
     open: 'The open problems, worst first, without elections and other side effects of a failure.',

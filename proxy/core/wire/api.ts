@@ -64,6 +64,8 @@ export const ClusterSummary = z.object({
   /** When the member list was last read. Null if it never was. */
   observedAtMs: z.nullable(z.number()),
   rollCallIntervalMs: z.number(),
+  /** Set only for a time before the history. It is the time of the first record, or null if there is none. */
+  firstRecordMs: z.exactOptional(z.nullable(z.number())),
   /** Labels from the current configuration, such as `site: vienna`. */
   labels: z.optional(z.record(z.string(), z.string())),
   /**

@@ -54,6 +54,8 @@ export const ProblemSummary = z.extend(
   {
     level: Level,
     standing: Standing,
+    /** The text of the next step. Advice expires, so a past time has none. */
+    advice: z.exactOptional(z.string()),
   },
 );
 export type ProblemSummary = z.infer<typeof ProblemSummary>;

@@ -20,6 +20,8 @@ export const HistoryPoint = z.object({
   atMs: z.number(),
   state: z.enum(['recorded', 'blind', 'before']),
   blind: z.nullable(DataGap),
+  /** Set if no server responded at this time, and an incident confirms that outage. */
+  unreachable: z.exactOptional(z.literal(true)),
   /** The start of the history. Null if the history is empty. */
   firstMs: z.nullable(z.number()),
   /** Set if the size limit has deleted the records of short-lived instances before this time. */

@@ -1,12 +1,12 @@
-import { useQuery, useSuspenseQuery } from '@tanstack/react-query';
+import { useSuspenseQuery } from '@tanstack/react-query';
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
-import { type Look, lookOf, lookOfCluster } from '~domain/verdict/look.ts';
+import { type Look, lookOfCluster } from '~domain/verdict/look.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { Assessment } from '~wire/briefing.ts';
 import { assessmentInZone } from '#web/lib/status/in-zone.ts';
 import { pageAssessment } from '#web/lib/status/page-assessment.ts';
 import { useConnection, useNow } from '../api/live-context.tsx';
-import { clusterQuery, pastIncidentQuery } from '../api/queries.ts';
+import { clusterQuery } from '../api/queries.ts';
 import { type At, useAt } from '../url/at.tsx';
 import { useZone } from '../url/display.tsx';
 
@@ -39,13 +39,6 @@ export function useDashboard(cluster: string, atOverride?: At): ClusterDashboard
     useZone(),
   );
   const stale = verdict.level === 'unknown' && !isMemberListCurrent(view.snapshot, nowMs);
-  const isPastOutage = at !== 'live' && briefing.some(({ standing }) => standing?.outage === 'unreachable');
-  const { data: past } = useQuery({
-    ...pastIncidentQuery(cluster, at === 'live' ? 0 : at),
-    enabled: isPastOutage,
-  });
-  const look = isPastOutage
-    ? lookOf(verdict.level, past?.unreachable === true)
-    : lookOfCluster({ level: verdict.level, problems: briefing });
+  const look = lookOfCluster({ level: verdict.level, problems: briefing });
   return { view, verdict, briefing, stale, look, nowMs, proxyLost };
 }

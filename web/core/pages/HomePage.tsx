@@ -10,6 +10,7 @@ import { usePageTitle } from '#web/ui/usePageTitle.ts';
 import { useInstallation } from '../api/installation.ts';
 import { CommandLine } from '../components/CommandLine.tsx';
 import { useLevelIcon } from '../components/frame/useLevelIcon.ts';
+import { NoHistory } from '../components/moment/NoHistory.tsx';
 import { useAt } from '../url/at.tsx';
 import { useGrouping } from '../url/fleet.ts';
 import { usePaths } from '../url/paths.ts';
@@ -32,6 +33,10 @@ export function HomePage() {
   useLevelIcon(worst ?? 'ok');
 
   if (worst === undefined) return <NoClusters />;
+  if (clusters.every(({ firstRecordMs }) => firstRecordMs !== undefined)) {
+    const startsMs = clusters.flatMap(({ firstRecordMs }) => firstRecordMs ?? []);
+    return <NoHistory firstMs={startsMs.length === 0 ? null : Math.min(...startsMs)} cluster="this site" />;
+  }
   return (
     <main className="flex flex-col gap-3 px-3 py-3 md:px-6 md:py-4">
       <SiteBand clusters={clusters} look={worst} proxyLost={proxyLost} nowMs={nowMs} />

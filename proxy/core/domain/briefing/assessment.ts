@@ -1,6 +1,6 @@
 /** Assesses a cluster once for all of its viewers. */
 
-import type { Assessment } from '#core/wire/briefing.ts';
+import type { Assessment, BriefingItem } from '#core/wire/briefing.ts';
 import type { HistoryPoint } from '#core/wire/history-point.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { situationOf } from '../problems/situation.ts';
@@ -21,13 +21,19 @@ export function assessmentOf(snapshot: ClusterSnapshot): Assessment {
   return assessment;
 }
 
+/** A past snapshot has no incident, so by itself it confirms no outage. */
+function asConfirmed(item: BriefingItem): BriefingItem {
+  if (item.standing?.outage !== 'unreachable') return item;
+  const { unconfirmed: _unconfirmed, ...standing } = item.standing;
+  return { ...item, standing };
+}
+
 export function assessmentAtTime(snapshot: ClusterSnapshot, moment: HistoryPoint): Assessment {
   const verdict = assessAtTime(snapshot, moment);
+  if (moment.state === 'before') return { verdict, briefing: [statementOf('unknown', verdict.sentence)] };
   const hasNoData = verdict.level === 'unknown' && isInDataGap(moment);
-  return {
-    verdict,
-    briefing: hasNoData
-      ? [statementOf('unknown', noDataFor(dataGapMs(snapshot, moment.atMs)))]
-      : briefingOf(situationOf(snapshot, moment.atMs)),
-  };
+  const briefing = hasNoData
+    ? [statementOf('unknown', noDataFor(dataGapMs(snapshot, moment.atMs)))]
+    : briefingOf(situationOf(snapshot, moment.atMs));
+  return { verdict, briefing: moment.unreachable ? briefing.map(asConfirmed) : briefing };
 }

@@ -56,12 +56,20 @@ function respondsWhileOffline(member: Member, { problems }: ClusterSnapshot): bo
   return outage === undefined ? hasRespondedSinceStatus(member) : outage.code === 'offline-yet-answering';
 }
 
-export function conclusionOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): MemberConclusion {
+/** If the cluster `isUnreachable`, its incident confirms what the probe shows. */
+export function conclusionOf(
+  member: Member,
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+  isUnreachable = false,
+): MemberConclusion {
   const { probe, statusSince, disruption } = member;
   const shape = memberState(member, snapshot, nowMs, false);
   const reported = reportedStatusOf(member, snapshot, nowMs);
   const { state, slow, word: result } = probeStatusOf(probe, snapshot, nowMs);
   const otherSource = reported.stale ? null : `${productName(snapshot.cluster)} reports ${reported.word}`;
+  if (shape === 'unknown' && isUnreachable && probe.state === 'silent')
+    return { word: 'Unreachable', shape: 'offline', since: probe.since, note: null };
   if (shape === 'unknown')
     return { word: 'Unknown', shape, since: null, note: state === 'answering' ? 'but reachable' : null };
   if (isWaiting(member, snapshot, nowMs))

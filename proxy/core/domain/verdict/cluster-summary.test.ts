@@ -15,6 +15,7 @@ import {
   vitals,
 } from '../testing/snapshots.ts';
 import { summaryOf } from './cluster-summary.ts';
+import { lookOfCluster } from './look.ts';
 
 describe('a cluster summary', () => {
   it('has the verdict and member counts by status', () => {
@@ -170,6 +171,47 @@ describe('the summary for a map of the site', () => {
     const atMs = blind === null ? NOW_MS : NOW_MS + 10 * MINUTE;
     const past = assessmentAtTime(snapshot, { atMs, state, blind, firstMs: 0, unreadable: 0 });
     expect(summaryOf(snapshot, atMs, past).problems ?? []).toMatchObject(expected);
+  });
+
+  it('shows a past outage as a fault only if an incident confirmed it', () => {
+    const members = threeHealthy().map((each) => ({ ...each, probe: silent({ forMs: MINUTE }) }));
+    const parts = { members: failed('timeout', MINUTE), server: failed('timeout', MINUTE) };
+    const snapshot = snapshotOf({ members, parts });
+    const moment = { atMs: NOW_MS, state: 'recorded', blind: null, firstMs: 0, unreadable: 0 } as const;
+    const looks = [moment, { ...moment, unreachable: true as const }].map((each) =>
+      lookOfCluster(summaryOf(snapshot, NOW_MS, assessmentAtTime(snapshot, each))),
+    );
+    expect(looks).toEqual(['unknown', 'unreachable']);
+  });
+
+  it('blames nothing for a time before the history', () => {
+    const snapshot = snapshotOf({ members: [] });
+    const past = assessmentAtTime(snapshot, {
+      atMs: NOW_MS,
+      state: 'before',
+      blind: null,
+      firstMs: null,
+      unreadable: 0,
+    });
+    const summary = summaryOf(snapshot, NOW_MS, past);
+    expect(summary).toMatchObject({
+      level: 'unknown',
+      sentence: expect.stringContaining('history starts later'),
+    });
+    expect(summary).not.toHaveProperty('problems');
+  });
+
+  it('has advice only for the present', () => {
+    const snapshot = snapshotOf({ members: [...threeHealthy(), offline('node-4')] });
+    const past = assessmentAtTime(snapshot, {
+      atMs: NOW_MS,
+      state: 'recorded',
+      blind: null,
+      firstMs: 0,
+      unreadable: 0,
+    });
+    expect(summaryOf(snapshot, NOW_MS).problems?.[0]?.advice).toContain('node-4');
+    expect(summaryOf(snapshot, NOW_MS, past).problems?.map(({ advice }) => advice)).toEqual([undefined]);
   });
 
   it('has no usage once the readings are old', () => {

@@ -22,16 +22,17 @@ const currentBriefingOf = (snapshot: ClusterSnapshot, nowMs: number): BriefingIt
     ? assessmentOf(snapshot).briefing
     : briefingOf(situationOf(snapshot, nowMs));
 
-/** A past snapshot has no incident that could confirm a fault, so it lists the unconfirmed ones too. */
+/** History confirms only the outage of a whole cluster, so a past time lists the unconfirmed faults too. */
 function problemsOf(snapshot: ClusterSnapshot, nowMs: number, past?: Assessment): ProblemSummary[] {
   const faults = past ? rankedFaults(past.briefing) : confirmedFaults(currentBriefingOf(snapshot, nowMs));
-  return faults.map(({ key, level, title, sinceMs, witnessed, standing }) => ({
+  return faults.map(({ key, level, title, sinceMs, witnessed, standing, nextStep }) => ({
     key,
     level,
     title,
     sinceMs,
     ...(witnessed !== undefined && { witnessed }),
     standing,
+    ...(!past && nextStep !== null && { advice: nextStep.text }),
   }));
 }
 

@@ -2,7 +2,9 @@ import { MAX_CHANGES, MAX_EVENTS } from '#core/domain/activity/limits.ts';
 import { namesHiddenBy } from '#core/domain/database/cut-off.ts';
 import { underLastNames } from '#core/domain/members/renames.ts';
 import { flappingOf } from '#core/domain/problems/flapping.ts';
-import { asUnobserved } from '#core/domain/problems/record.ts';
+import { currentRecords } from '#core/domain/problems/reasons.ts';
+import { asUnobserved, isOpenProblem } from '#core/domain/problems/record.ts';
+import { situationOf } from '#core/domain/problems/situation.ts';
 import { confirmedPeriods, totalOutagesIn } from '#core/domain/summary/unreachable.ts';
 import { assess } from '#core/domain/verdict/assess.ts';
 import { isUnrecordedGap } from '#core/domain/verdict/recording-gap.ts';
@@ -14,6 +16,7 @@ import type { DataGap, HistoryPoint } from '#core/wire/history-point.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import type { Operation } from '#core/wire/operation.ts';
 import { withoutPlacement } from '#core/wire/placement.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { StatusHistory } from '#core/wire/series.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { VIEW_KINDS, instanceKind } from '../facts.ts';
@@ -189,6 +192,15 @@ export function createHistoryReader({
     return instancesAt(decoded, when);
   };
 
+  const readConfirmed = async (
+    outages: readonly ProblemRecord[],
+    range: { fromMs: number; toMs: number },
+    dataGaps: DataGap[],
+  ): Promise<ReturnType<typeof confirmedPeriods>> =>
+    outages.length === 0
+      ? []
+      : confirmedPeriods(outages, await unwrap(incidentsDuring(store, cluster, range)), dataGaps);
+
   const view: HistoryReader['view'] = (atMs) =>
     read(async (unreadable) => {
       const [{ moment, when, facts }, readings, lists, operations] = await Promise.all([
@@ -209,9 +221,16 @@ export function createHistoryReader({
         decoded.frame === undefined
           ? { ...empty(atMs), recording }
           : snapshotAt(decoded.frame, decoded, readings, operations, recording, when);
+      const outages = totalOutagesIn(currentRecords(situationOf(snapshot, atMs)).filter(isOpenProblem));
+      const confirmed = await readConfirmed(outages, { fromMs: atMs, toMs: atMs + 1 }, []);
       return {
         view: { seq: 0, snapshot, ...lists, flapping: flappingOf(snapshot, lists.changes, atMs) },
-        moment: { ...moment, blind: await withGapEnd(moment.blind), unreadable: unreadable.length },
+        moment: {
+          ...moment,
+          blind: await withGapEnd(moment.blind),
+          ...(confirmed.length > 0 && { unreachable: true }),
+          unreadable: unreadable.length,
+        },
       };
     });
   /**
@@ -382,10 +401,7 @@ export function createHistoryReader({
         const problems = (await readProblems({ ...lanes, recordedByMs: nowMs, signal }, unreadable)).map(
           (each) => (stop === undefined ? each : asUnobserved(each, stop.fromMs)),
         );
-        const outages = totalOutagesIn(problems);
-        const incidents =
-          outages.length === 0 ? [] : await unwrap(incidentsDuring(store, cluster, { fromMs, toMs }));
-        const unreachable = confirmedPeriods(outages, incidents, lanes.blind);
+        const unreachable = await readConfirmed(totalOutagesIn(problems), { fromMs, toMs }, lanes.blind);
         const statusHistory = { ...lanes, ...(unreachable.length > 0 && { unreachable }) };
         if (member === undefined)
           return { ...statusHistory, levels: await withSentence(statusHistory.levels), problems };

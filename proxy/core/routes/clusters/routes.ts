@@ -80,7 +80,8 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
         if (!result.ok) return reply.code(503).send(historyUnavailable(result.error));
         const { view, moment } = result.value;
         const past = assessmentAtTime(view.snapshot, moment);
-        response.clusters.push({ ...summaryOf(view.snapshot, atMs, past), labels });
+        const beforeHistory = moment.state === 'before' && { firstRecordMs: moment.firstMs };
+        response.clusters.push({ ...summaryOf(view.snapshot, atMs, past), ...beforeHistory, labels });
         if (moment.blind !== null) gaps.push(moment.blind);
       }
       return sendWithEtag(request, reply, jsonBody(response, cacheControlFor(atMs, nowMs, gaps)));

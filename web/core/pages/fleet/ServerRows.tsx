@@ -80,14 +80,14 @@ function Total({ label, percent }: { label: string; percent: number | null }): R
 const BY_SEVERITY = { column: null, descending: false } as const;
 
 function MemberRows({ cluster, columns, isInHeadline, isHeld }: ServerRowsProps): ReactNode {
-  const { view, nowMs } = useDashboard(cluster.key);
+  const { view, look, nowMs } = useDashboard(cluster.key);
   const { snapshot, changes } = view;
   const sorted = sortMembers(snapshot.members, BY_SEVERITY, snapshot, nowMs);
   const members = useHeldOrder(
     sorted.map(({ server_name }) => server_name),
     isHeld,
   ).flatMap((name) => sorted.find(({ server_name }) => server_name === name) ?? []);
-  const rows = useMemberRows({ snapshot, members, changes, columns: SERVER_COLUMNS, nowMs });
+  const rows = useMemberRows({ snapshot, members, changes, columns: SERVER_COLUMNS, look, nowMs });
   const standalone = isStandalone(snapshot);
   const cells: Partial<Record<string, RowColumn<MemberRow>['cell']>> = {
     // Whether a status includes the version depends on the other members of its cluster.

@@ -13,6 +13,7 @@ import { useAt } from '#web/core/url/at.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
 import { clustersSentence } from '#web/lib/status/clusters-sentence.ts';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
+import { Message } from '#web/ui/Message.tsx';
 import { Suspense } from '#web/ui/Suspense.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -38,6 +39,7 @@ export function SiteBand({ clusters, look: siteLook, proxyLost, nowMs }: SiteBan
   useLayoutEffect(() => (heldFor !== null && band.current ? holdHeight(band.current) : undefined), [heldFor]);
   const look = first ? lookOfProblem(first.problem) : siteLook;
   const { label, shape } = LEVEL_STYLES[look];
+  const advice = first?.problem.advice;
   const others = clusters.filter((each) => each !== first?.cluster && each.level !== 'ok');
   return (
     <section
@@ -45,7 +47,8 @@ export function SiteBand({ clusters, look: siteLook, proxyLost, nowMs }: SiteBan
       aria-label="Verdict"
       className={`${TONES[shape]} ${look === 'unknown' ? 'hatched' : ''} ${toneOf(look) === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} flex gap-x-6 gap-y-2 rounded-md border border-line border-l-4 border-l-(--glow) py-3.5 pr-5 pl-4 not-print:min-h-[min(var(--held),50svh)] max-md:flex-col md:items-start`}
     >
-      <div className="min-w-0 md:flex-1">
+      {/* The padding keeps the line of the next step free, so that a fault does not move the rows below. */}
+      <div className={`min-w-0 md:flex-1 ${advice === undefined ? 'md:py-3.5' : ''}`}>
         <h1 className="line-clamp-4 text-verdict font-medium tracking-[-0.012em] text-pretty">
           {first ? (
             <Sentence
@@ -63,6 +66,11 @@ export function SiteBand({ clusters, look: siteLook, proxyLost, nowMs }: SiteBan
           {first && <Details {...first} nowMs={nowMs} />}
           {first && others.length > 0 && ` · Also ${clustersSentence(others, proxyLost)}`}
         </p>
+        {advice !== undefined && (
+          <p role="note" aria-label="Next step" className="mt-1 leading-6 font-medium">
+            <Message text={advice} />
+          </p>
+        )}
       </div>
       <div className="min-w-0 empty:hidden md:max-w-1/2 md:pt-0.5">
         {first && at !== 'live' && <PastIncident cluster={first.cluster.key} atMs={at} />}

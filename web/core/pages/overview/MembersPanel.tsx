@@ -1,6 +1,7 @@
 import { lazy, useRef } from 'react';
 import { useSearchParams } from 'react-router';
 import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
+import type { Look } from '~domain/verdict/look.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
@@ -47,11 +48,12 @@ const MemberGroups = lazy(async () => ({ default: (await import('./MemberGroups.
 type MembersPanelProps = {
   snapshot: ClusterSnapshot;
   verdict: Verdict;
+  look: Look;
   changes: readonly RecordedChange[];
   nowMs: number;
 };
 
-export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanelProps) {
+export function MembersPanel({ snapshot, verdict, look, changes, nowMs }: MembersPanelProps) {
   const [filter, setFilter] = useParam(FILTER);
   const [arrangement, setArrangement] = useParam(ARRANGEMENT);
   const [sort, setSort] = useSort(SORT, 'memberSort');
@@ -149,6 +151,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           columns={columns}
           sort={sort}
           onSort={setSort}
+          look={look}
           nowMs={nowMs}
         />
       ) : (

@@ -88,7 +88,13 @@ function ClusterOverview({ board }: { board: ClusterDashboard }) {
         </Suspense>
       ) : (
         <>
-          <MembersPanel snapshot={snapshot} verdict={verdict} changes={changes} nowMs={nowMs} />
+          <MembersPanel
+            snapshot={snapshot}
+            verdict={verdict}
+            look={board.look}
+            changes={changes}
+            nowMs={nowMs}
+          />
           <Trends board={board} />
           <OverviewLists board={board} />
         </>

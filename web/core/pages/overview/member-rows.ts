@@ -14,6 +14,7 @@ import {
 } from '~domain/members/readings.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
+import type { Look } from '~domain/verdict/look.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
@@ -50,10 +51,11 @@ export const toRow = (
   member: Member,
   snapshot: ClusterSnapshot,
   nowMs: number,
+  look?: Look,
 ): Omit<MemberRow, 'changed' | 'namesInstances' | 'history' | 'age'> => ({
   member,
   snapshot,
-  conclusion: conclusionOf(member, snapshot, nowMs),
+  conclusion: conclusionOf(member, snapshot, nowMs, look === 'unreachable'),
   lxd: reportedStatusOf(member, snapshot, nowMs),
   probeStatus: probeStatusOf(member.probe, snapshot, nowMs),
   readings: readingsOf(member, snapshot, nowMs),

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import type { Look } from '~domain/verdict/look.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { statusStripsQuery } from '#web/core/api/status-strips.ts';
@@ -11,6 +12,7 @@ export type MemberRowSources = {
   members: readonly Member[];
   changes: readonly RecordedChange[];
   columns: readonly Column[];
+  look: Look;
   nowMs: number;
 };
 
@@ -18,7 +20,14 @@ export type MemberRowSources = {
 const HIGHLIGHT_MS = 5000;
 
 /** Builds a row for each of `members`, and loads their history if a column shows it. */
-export function useMemberRows({ snapshot, members, changes, columns, nowMs }: MemberRowSources): MemberRow[] {
+export function useMemberRows({
+  snapshot,
+  members,
+  changes,
+  columns,
+  look,
+  nowMs,
+}: MemberRowSources): MemberRow[] {
   const changed = new Set(
     changes.filter(({ atMs }) => nowMs - atMs < HIGHLIGHT_MS).map(({ member }) => member),
   );
@@ -29,7 +38,7 @@ export function useMemberRows({ snapshot, members, changes, columns, nowMs }: Me
   const history = strips.data ?? (strips.isError ? null : undefined);
   const hasNames = namesInstances(snapshot);
   return members.map((member) => {
-    const row = toRow(member, snapshot, nowMs);
+    const row = toRow(member, snapshot, nowMs, look);
     return {
       ...row,
       changed: changed.has(member.server_name),
