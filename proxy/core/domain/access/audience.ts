@@ -52,7 +52,7 @@ export const DISPLAY: Audience = {
     const shown = briefing.filter((item, index) => index === 0 || isFaultItem(item));
     return {
       verdict: { ...verdict, reasons: verdict.reasons.slice(0, 1) },
-      briefing: shown.map((item) => ({ ...item, evidence: [] })),
+      briefing: shown.map(({ byMember: _byMember, ...item }) => ({ ...item, evidence: [] })),
     };
   },
 };
