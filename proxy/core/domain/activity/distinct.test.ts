@@ -67,6 +67,14 @@ it('keeps a cluster status that is critical or has no other entry', () => {
   expect(distinctChanges([{ ...degraded, after: 'critical' }, silent])).toHaveLength(2);
 });
 
+it('ends with OK if it lists the status that preceded it', () => {
+  const back = change(9000, { kind: 'answering', before: 'silent', after: 'answering', note: null });
+  const recovering = { ...degraded, atMs: 9000, before: 'unknown' };
+  const ok = { ...degraded, atMs: 9100, before: 'degraded', after: 'ok' };
+  expect(distinctChanges([ok, recovering, back])).toEqual([ok, recovering, back]);
+  expect(distinctChanges([ok, back, degraded, silent])).toEqual([back, silent]);
+});
+
 it('attributes only the latest failed probe of a waiting member to the upgrade', () => {
   const back = change(3000, { kind: 'answering', before: 'silent', after: 'answering' });
   const changes = [{ ...silent, atMs: 9000 }, back, silent];

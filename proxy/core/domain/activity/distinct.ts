@@ -29,7 +29,15 @@ export function distinctChanges<T extends Change>(changes: readonly T[]): T[] {
   const causes = changes.filter(({ kind }) => HEALTH_CHANGES.has(kind));
   const isRepetition = (change: T): boolean =>
     isMinorVerdict(change) && causes.some(({ atMs }) => Math.abs(change.atMs - atMs) <= SAME_MOMENT_MS);
-  return changes.filter((change) => change.kind !== 'part' && !isRepetition(change));
+  const verdicts = changes.filter(({ kind }) => kind === 'verdict').toSorted((a, b) => a.atMs - b.atMs);
+  const repeated = new Set<T>();
+  for (const [index, change] of verdicts.entries()) {
+    const previous = verdicts[index - 1];
+    // Otherwise, the last status in the list would be one that is over.
+    const endsListed = change.after === 'ok' && previous !== undefined && !repeated.has(previous);
+    if (isRepetition(change) && !endsListed) repeated.add(change);
+  }
+  return changes.filter((change) => change.kind !== 'part' && !repeated.has(change));
 }
 
 const isNear = (a: Change, b: Change): boolean => Math.abs(a.atMs - b.atMs) <= CONFIRMATION_MS;

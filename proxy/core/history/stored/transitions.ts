@@ -34,6 +34,7 @@ export const StoredDisruption = z.object({
       silentAgainAtMs: z.exactOptional(time),
       unacceptedAtMs: z.exactOptional(time),
       bootingAtMs: z.exactOptional(time),
+      refusingAtMs: z.exactOptional(time),
       acceptingAtMs: z.exactOptional(time),
       backAtMs: z.nullable(time),
       restarted: z.boolean(),

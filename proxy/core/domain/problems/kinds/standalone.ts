@@ -1,8 +1,10 @@
 /** The outage of a standalone server, which the kinds `silent` and `unreachable` share. */
 
+import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import { failureLabel } from '#core/domain/members/member-status.ts';
 import { isStandalone } from '#core/domain/members/standalone.ts';
 import { formatDuration } from '#core/domain/text/duration.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemGroup, subjectOf } from '../kind.ts';
 import type { Situation } from '../situation.ts';
@@ -10,15 +12,22 @@ import type { Situation } from '../situation.ts';
 /** Rollcall switches to another endpoint of the server within this time. */
 const FAILOVER_MS = 10_000;
 
+/** A host that was silent refuses connections while it boots. That is its outage ending, until the daemon is overdue. */
+function isDaemonDue({ probe, disruption }: Member, nowMs: number): boolean {
+  if (probe.failure?.kind !== 'refused') return false;
+  const refusingAtMs = disruption?.outage?.refusingAtMs;
+  return refusingAtMs === undefined || nowMs - refusingAtMs >= GRACE_MS.unread;
+}
+
 /**
  * No other member can confirm the outage. A refused connection shows that the daemon is down, while a missing
  * response can also be a fault in Rollcall's own network.
  */
 export function standaloneOutage({ snapshot, seen: [only], nowMs }: Situation): Finding | null {
   if (!isStandalone(snapshot) || only?.probe.state !== 'silent') return null;
-  const { since, failure } = only.member.probe;
+  const { since } = only.member.probe;
   const finding = { subject: subjectOf(only.member), since };
-  if (only.lxd.stale) return { ...finding, level: failure?.kind === 'refused' ? 'critical' : 'unknown' };
+  if (only.lxd.stale) return { ...finding, level: isDaemonDue(only.member, nowMs) ? 'critical' : 'unknown' };
   return nowMs - since.atMs < FAILOVER_MS ? null : { ...finding, level: 'degraded' };
 }
 
@@ -31,10 +40,11 @@ export function standaloneSentence(
   const { since, failure } = member.probe;
   const name = member.server_name;
   const duration = `${since.witnessed ? '' : 'at least '}${formatDuration(nowMs - since.atMs)}`;
+  const refusingAtMs = member.disruption?.outage?.refusingAtMs;
+  const refused = refusingAtMs === undefined ? duration : formatDuration(nowMs - refusingAtMs);
   if (first.level === 'critical')
-    return `The ${product} daemon is down: ${name} has refused connections for ${duration}.`;
+    return `The ${product} daemon is down: ${name} has refused connections for ${refused}.`;
   const state = `${name} has been unreachable for ${duration} (${failureLabel(failure?.kind ?? 'timeout')})`;
-  return first.level === 'degraded'
-    ? `${state}, but another endpoint responds.`
-    : `${state}. The host or the network may be down.`;
+  if (first.level === 'degraded') return `${state}, but another endpoint responds.`;
+  return `${state}. The host ${failure?.kind === 'refused' ? 'is probably booting' : 'or the network may be down'}.`;
 }
