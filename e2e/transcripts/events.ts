@@ -184,6 +184,11 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     [{ kind: 'partition', atS: 10, member: 'node-1', forS: 150 }],
     { runsOn: undefined },
   ),
+  'switch-fails': event(
+    'A switch fails for a minute, and cuts all hosts off from each other',
+    Object.keys(HOSTS).map((member) => ({ kind: 'partition', atS: 10, member, forS: 60 })),
+    { version: 'lxd-6' },
+  ),
   'quorum-lost': event(
     'Two hosts lose power and one stays away, with Rollcall outside the cluster',
     [powerCut(['node-2'], 75), powerCut(['node-3'], 240)],

@@ -314,3 +314,12 @@ test('a loss that has been told does not take the title of a later recovery', as
     'resolved, shop/redis is running again',
   ]);
 });
+
+test('does not say that an instance kept running if it died while Rollcall was cut off', async () => {
+  const { chat, violations } = await play([
+    { kind: 'partition', atS: 10, member: 'node-1', forS: 60 },
+    { kind: 'instance-dies', atS: 30, instance: 'gitlab', forS: 100 },
+  ]);
+  expect(chat).toContain('6 instances kept running');
+  expect(violations).toEqual([]);
+});

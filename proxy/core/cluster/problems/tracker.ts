@@ -1,6 +1,7 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { survivorParams } from '#core/domain/database/cut-off.ts';
 import { areInstancesLive, isFresh } from '#core/domain/freshness.ts';
 import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
 import { detectPastProblems, detectProblems } from '#core/domain/problems/detect.ts';
@@ -153,15 +154,18 @@ function amend(problem: ProblemRecord, situation: Situation): ProblemRecord {
   return isDeepStrictEqual(params, problem.params) ? problem : { ...problem, params };
 }
 
-function withRemoval(problem: ProblemRecord, { snapshot: { removals } }: Situation): ProblemRecord {
+/** Adds what is learned of an outage after its end, to whichever phase describes it. */
+function withAftermath(problem: ProblemRecord, { snapshot }: Situation): ProblemRecord {
   const { end, subject, params, worst } = problem;
-  const removal =
-    end?.outcome === 'removed' && isMemberOutage(problem) && removals?.get(subject.member ?? '');
-  if (!removal) return problem;
+  const isRemoved = end?.outcome === 'removed' && isMemberOutage(problem);
+  const learned = isRemoved
+    ? snapshot.removals?.get(subject.member ?? '')
+    : survivorParams(problem, snapshot);
+  if (!learned) return problem;
   return {
     ...problem,
-    params: { ...removal, ...params },
-    ...(worst && { worst: { ...worst, params: { ...removal, ...worst.params } } }),
+    params: { ...learned, ...params },
+    ...(worst && { worst: { ...worst, params: { ...learned, ...worst.params } } }),
   };
 }
 
@@ -261,7 +265,7 @@ export function trackProblems(
   for (const problem of detectPastProblems(situation)) next.set(problem.key, problem);
   // The store returns records in the order of their keys, and a past verdict must equal the live one.
   const problems = [...next.values()]
-    .map((problem) => withCause(withRemoval(problem, situation), next, nowMs))
+    .map((problem) => withCause(withAftermath(problem, situation), next, nowMs))
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
   return {
     ...snapshot,

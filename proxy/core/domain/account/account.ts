@@ -16,6 +16,7 @@ import {
   groupOfUnseen,
   groupOfUsers,
   groupsOfHistory,
+  groupsOfSurvivors,
   groupsOfWorkload,
   isInstanceOutage,
   withoutFalseSurvivors,
@@ -117,6 +118,7 @@ export function accountOf(
   const recorded = [
     ...own.filter(isInstanceOutage).flatMap(groupOfProblem),
     ...own.flatMap((each) => groupOfUsers(each, projects)),
+    ...own.flatMap((each) => groupsOfSurvivors(each, all, projects)),
     ...[
       ...all.filter(({ code }) => code === 'workload-down'),
       ...own.filter(({ code }) => code === 'rebooted'),

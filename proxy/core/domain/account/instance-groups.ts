@@ -2,6 +2,7 @@
 
 import type { AccountProblem, InstanceGroup, ProjectCount } from '#core/wire/account.ts';
 import type { AffectedInstance } from '#core/wire/review.ts';
+import { namesHiddenBy, survivorsOn } from '../database/cut-off.ts';
 import { downtimeIn } from '../instances/downtime.ts';
 import { instancesIn, countOf, namesIn, oneEach, sumByProject } from '../instances/instance-lists.ts';
 import { parseQualifiedName, qualifiedName } from '../instances/instance-name.ts';
@@ -72,6 +73,23 @@ export function groupOfUnseen(
   if (unseen.count === 0) return [];
   const listed = new Set(tally(known.filter(({ endedAtMs }) => endedAtMs === null)).names);
   return withoutInstances({ state: 'unknown', member: null, ...unseen, ...spanOf(problem) }, listed);
+}
+
+/** Returns the instances that kept running behind a cut-off, unless `all` has the workload of their member. */
+export function groupsOfSurvivors(
+  problem: AccountProblem,
+  all: readonly AccountProblem[],
+  projects: readonly string[] | null,
+): InstanceGroup[] {
+  return namesHiddenBy(problem).flatMap((member): InstanceGroup[] => {
+    const kept = instancesIn(problem, survivorsOn(member), projects);
+    const hasWorkload = all.some(
+      ({ code, subject }) => code === 'workload-down' && subject.member === member,
+    );
+    return kept.count === 0 || hasWorkload
+      ? []
+      : [{ state: 'kept-running', member, ...kept, ...spanOf(problem) }];
+  });
 }
 
 /** What is known beside a workload's own record. `affected` is from the history, and empty for the present. */

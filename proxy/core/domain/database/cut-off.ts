@@ -6,6 +6,8 @@
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { shutDownAtOf } from '../disruptions/outage.ts';
+import type { ObservedSnapshot } from '../instances/instance-evidence.ts';
+import { recordedListParams } from '../instances/instance-lists.ts';
 import { DATABASE_KEY, atWorst } from '../problems/record.ts';
 import { isDatabaseFailing } from './reachability.ts';
 import { isVoter, quorumOf } from './roles.ts';
@@ -81,3 +83,22 @@ export const beganWithDatabase = (
   sinceMs: number,
   { key, since }: { key: string; since: { atMs: number } },
 ): boolean => key === DATABASE_KEY && Math.abs(since.atMs - sinceMs) < SAME_CHANGE_MS;
+
+/** The list of the instances that kept running on a hidden member. */
+export const survivorsOn = (member: string): string => `${member}/keptRunning`;
+
+/** A hidden member has no problem that could say what became of its instances, so the ended cut-off does. */
+export function survivorParams(
+  record: ProblemRecord,
+  { instanceEvidence }: Pick<ObservedSnapshot, 'instanceEvidence'>,
+): ProblemRecord['params'] | undefined {
+  if (record.end === undefined) return undefined;
+  const entries = namesHiddenBy(record).flatMap((member) => {
+    const workload = instanceEvidence?.workloads?.get(member);
+    if (workload?.end === undefined || !beganWithDatabase(workload.since.atMs, record)) return [];
+    return Object.entries(recordedListParams(workload, 'keptRunning')).map(
+      ([key, value]) => [`${member}/${key}`, value] as const,
+    );
+  });
+  return entries.length === 0 ? undefined : Object.fromEntries(entries);
+}

@@ -2,7 +2,13 @@
 
 import { isInstanceOutage } from '#core/domain/account/instance-groups.ts';
 import { isFault } from '#core/domain/problems/interval.ts';
-import { LEVEL_RANK, isFlapping, isMemberOutage, isOpenProblem } from '#core/domain/problems/record.ts';
+import {
+  LEVEL_RANK,
+  atWorst,
+  isFlapping,
+  isMemberOutage,
+  isOpenProblem,
+} from '#core/domain/problems/record.ts';
 import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import { createProblem, descriptionOf, hasKind, revise, severityOf } from './tracked-problem.ts';
@@ -33,6 +39,8 @@ function withRecord(problem: TrackedProblem, record: ProblemRecord, nowMs: numbe
     // A list can omit an instance for a moment, so its absence gets the delay of any other end.
     if (problem.outcome === null) next.clearSeenMs = nowMs;
   }
+  // The record learns only after its end which instances kept running.
+  if (next.code === 'cut-off' && atWorst(record).code === 'cut-off') next.params = atWorst(record).params;
   if (problem.isOpen && isMemberOutage(problem))
     next.params = { ...next.params, notifiedAs: problem.params.notifiedAs ?? problem.code };
   return next;
