@@ -110,7 +110,8 @@ function describeShutdown(
     return `${hosts} ${problems[0].code === 'shutting-down' ? 'began to ' : ''}shut down at ${start}${rest}.`;
   const [leadKey] = context.title?.keys ?? [];
   const isFirst = problems.some(({ key }) => key === leadKey);
-  const hasPronoun = isFirst && failedDomainOf(problems) === undefined;
+  const areAllTitled = problems.every(({ key }) => context.title?.keys.has(key));
+  const hasPronoun = isFirst && areAllTitled && failedDomainOf(problems) === undefined;
   const subject = hasPronoun ? (members.length === 1 ? 'It' : 'They') : hosts;
   return `${subject} stopped ${instanceList(stopped)} at ${start}${rest}.`;
 }
@@ -358,9 +359,10 @@ export function describeEnded(account: Account, { time, title }: MessageContext)
   );
 }
 
-export function describeAccount(account: Account, context: MessageContext): string {
+/** `advised` is the part of the account that supplies the next step. */
+export function describeAccount(account: Account, context: MessageContext, advised = account): string {
   const { situation, news } = context;
-  const due = stepsOf(account, situation).filter(({ isDue }) => isDue);
+  const due = stepsOf(advised, situation).filter(({ isDue }) => isDue);
   const next = due.find(({ key }) => news?.has(key)) ?? due[0];
   const isOver = account.open.length === 0 && !account.instances.some(isOpenSpan);
   return paragraph(

@@ -2,6 +2,7 @@
 
 import { lossesOf } from '#core/domain/account/losses.ts';
 import { type MessageContext, describeAccount, describeEnded } from '#core/domain/account/message.ts';
+import { isClusterOutage } from '#core/domain/account/seriousness.ts';
 import { MAX_TITLE_LENGTH, type Title, titleOf } from '#core/domain/account/title.ts';
 import { clauseOfAlike, groupAlike } from '#core/domain/account/topics.ts';
 import { predicateOf } from '#core/domain/problems/describe.ts';
@@ -51,6 +52,24 @@ const CLOSED = 'Closed because the cluster is no longer monitored. Its state is 
 const accountFor = ({ open, ended, situation, projects }: Report): Account =>
   accountOfTracked([...ended, ...open.map(asObserved)], situation, projects);
 
+/**
+ * Returns the account that supplies the title and the next step, or null if that is the whole one. It omits silenced
+ * problems, except those of members that explain an outage of the cluster, or whose awaited recovery is the news.
+ */
+function unsilencedAccount(report: Report, news?: News): Account | null {
+  const isClusterDown = report.open.some((each) => isClusterOutage(each) && !each.isSilenced);
+  const recovered = new Set(
+    report.ended
+      .filter(({ key, isSilenced, notified }) => isSilenced && notified.length > 0 && news?.has(key))
+      .map(({ subject }) => subject.member),
+  );
+  const isKept = ({ isSilenced, subject }: TrackedProblem): boolean =>
+    !isSilenced || recovered.has(subject.member) || (isClusterDown && subject.kind === 'member');
+  const [open, ended] = [report.open.filter(isKept), report.ended.filter(isKept)];
+  const isWhole = open.length === report.open.length && ended.length === report.ended.length;
+  return isWhole ? null : accountFor({ ...report, open, ended });
+}
+
 const contextOf = (
   { situation, timeZone, nowMs }: Report,
   title: Title | null = null,
@@ -65,7 +84,7 @@ const contextOf = (
 function describeState(account: Account, report: Report, title: Title | null, news: News): string {
   const context = contextOf(report, title, news);
   const recentEdit = describeRecentEdit(account.open, report.editEvidence, context);
-  return describeAccount(account, { ...context, recentEdit });
+  return describeAccount(account, { ...context, recentEdit }, unsilencedAccount(report) ?? account);
 }
 
 const shortName = (name: string): string =>
@@ -87,9 +106,18 @@ function titleFor(
 
 function word(report: Report, label: string | null, news: News, lead = ''): Wording {
   const account = accountFor(report);
-  const [text, title] = titleFor(account, report, label, news);
-  const body = paragraph(lead, describeState(account, report, title, news));
-  return { title: text, text: body || describeSpan(report.incident), account, news };
+  const unsilenced = unsilencedAccount(report, news);
+  const [text, title] = titleFor(unsilenced ?? account, report, label, news);
+  // A text that has more subjects than the title cannot refer to it with a pronoun.
+  const above = title && unsilenced ? { ...title, startsWithName: false } : title;
+  const body = paragraph(lead, describeState(account, report, above, news));
+  const { nextStep } = unsilencedAccount(report) ?? account;
+  return {
+    title: text,
+    text: body || describeSpan(report.incident),
+    account: { ...account, nextStep },
+    news,
+  };
 }
 
 const describeSpan = (incident: Incident): string =>
@@ -120,11 +148,13 @@ export function wordEnd(report: Report, keys: ReadonlySet<string>): Wording {
   const wording = wordState(report, keys);
   if (report.incident.endedAtMs !== null) return wording;
   const own = accountFor({ ...report, open: [], ended: report.ended.filter(({ key }) => keys.has(key)) });
-  const rest = accountFor({ ...report, ended: [] });
+  const remaining = { ...report, ended: [] };
+  const rest = accountFor(remaining);
   const context = contextOf(report);
+  const open = describeAccount(rest, context, unsilencedAccount(remaining) ?? rest);
   return {
     ...wording,
-    text: paragraph(describeEnded(own, context), describeAccount(rest, context)) || wording.text,
+    text: paragraph(describeEnded(own, context), open) || wording.text,
   };
 }
 
