@@ -17,6 +17,7 @@ import {
 } from '#core/domain/problems/interval.ts';
 import { areAllDaemonsDown } from '#core/domain/problems/kinds/access.ts';
 import { failureWordOf } from '#core/domain/problems/kinds/member-phase.ts';
+import { isAbandoned } from '#core/domain/problems/outcomes.ts';
 import { UPGRADE_KEY, endOf, knownUntil, isMemberOutage } from '#core/domain/problems/record.ts';
 import { KINDS } from '#core/domain/problems/registry.ts';
 import { isFromSensor } from '#core/domain/problems/sensor-reading.ts';
@@ -168,6 +169,7 @@ function wordOf({ key, code, params, end }: ProblemRecord): string {
 function lengthOf(problem: ProblemRecord, { gaps, nowMs }: LaneSources): string | null {
   const { since, end } = problem;
   if (end === undefined) return null;
+  if (isAbandoned(end.outcome)) return formatBounds({ minMs: knownDuration(problem, nowMs), maxMs: null });
   const isExact = since.witnessed && end.afterMs === undefined;
   const hasGap = gaps.some(({ fromMs, toMs }) => overlaps(problem, fromMs, toMs));
   return `${isExact && hasGap ? 'up to ' : ''}${formatLength(problem, nowMs)}`;

@@ -4,6 +4,7 @@ import type { Account, AccountProblem, InstanceGroup } from '#core/wire/account.
 import { actorClause } from '../activity/operator.ts';
 import { predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, instanceNameOf, textParam, was } from '../problems/kind.ts';
+import { isAbandoned } from '../problems/outcomes.ts';
 import { nameList } from '../problems/phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { POOL_USERS } from '../resources/pool-users.ts';
@@ -16,6 +17,7 @@ import { lossesOf } from './losses.ts';
 import { needsRestore } from './next-step.ts';
 import {
   clauseOfAlike,
+  endsOf,
   formatLongest,
   groupAlike,
   inState,
@@ -119,8 +121,19 @@ export function describeUnawaited({ unawaited = 0 }: Account): string {
 /** Describes what became of the instances that are not down now. */
 export function instanceResults(account: Account): Clause[] {
   const lost = new Set(lossesOf(account).groups);
+  const outcomes = new Map(endsOf(account).map(({ key, state }) => [key, state]));
+  const own = Object.groupBy(
+    repairedOf(account).filter((each) => !lost.has(each)),
+    ({ problem = '' }) => {
+      const outcome = outcomes.get(problem);
+      return isAbandoned(outcome) ? outcome : 'over';
+    },
+  );
+  const { unmonitored = [], dismissed = [], over = [] } = own;
   return [
-    ...downFor(repairedOf(account).filter((each) => !lost.has(each))),
+    ...clausesOf(unmonitored, was('still down when last watched')),
+    ...clausesOf(dismissed, was('still down when dismissed')),
+    ...downFor(over),
     ...returnClauses(account),
     ...otherResults(account),
     ...keptClauses(account),

@@ -6,7 +6,7 @@ import { countSubjects, innerClauseOf, predicateOf } from '../problems/describe.
 import { type Predicate, is, was } from '../problems/kind.ts';
 import { failureWordOf } from '../problems/kinds/member-phase.ts';
 import { workloadKey } from '../problems/kinds/workload.ts';
-import { describeOutcome } from '../problems/outcomes.ts';
+import { describeOutcome, isAbandoned } from '../problems/outcomes.ts';
 import { instanceCount, leftStoppedClause, nameList } from '../problems/phrases.ts';
 import { isCalledFlapping, isMemberOutage } from '../problems/record.ts';
 import { type Length, formatBounds, lengthOf } from '../summary/incident-span.ts';
@@ -190,9 +190,14 @@ export function instanceClause(
     : named(`${instanceList(groups)} ${verb}`);
 }
 
+const outlastsItsSpan = (span: AccountProblem | InstanceGroup): boolean =>
+  'subject' in span ? isAbandoned(span.state) : span.state === 'stopped' && span.problem !== undefined;
+
 /** Without `shortestMs`, a member's instances were lost at some time after its outage began. */
 function boundsOf(span: AccountProblem | InstanceGroup): Length {
   const length = lengthOf(span);
+  if (outlastsItsSpan(span))
+    return { minMs: 'subject' in span && span.recurred ? 0 : length.minMs, maxMs: null };
   // The span of a problem that has recurred includes its recoveries.
   if ('subject' in span)
     return span.recurred && !span.flapping && length.maxMs !== null ? { ...length, minMs: 0 } : length;

@@ -436,3 +436,12 @@ describe('alerts of an older version', () => {
     expect(kinds(adopt('outage/member/node-4', 'recording').run(20))).toEqual(['ended', 'ended']);
   });
 });
+
+it('does not call a stopped instance recovering once it is unwatched', () => {
+  const cluster = new Scenario();
+  cluster.overrides = { instanceProblems: [stopped('db-1')] };
+  cluster.run(20);
+  cluster.overrides = { instanceProblems: [stopped('db-1', false)] };
+  expect(cluster.run(5)).toEqual([]);
+  expect(cluster.state.incident?.title).toBe('Instance db-1 is no longer watched');
+});

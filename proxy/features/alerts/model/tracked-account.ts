@@ -30,7 +30,9 @@ export function toAccountProblem(problem: Tracked): AccountProblem[] {
   if (!hasKind(problem)) return [];
   const { key, code, subject, params, severity, causedBy, status, outcome, isFlapping } = problem;
   const { endedAtMs = null, recurrences, presentSinceMs } = problem;
-  const openState = status === 'clear' ? 'recovering' : status;
+  // An end that is not confirmed yet need not be a recovery.
+  const endingState = outcome === null || outcome === 'superseded' ? 'recovering' : outcome;
+  const openState = status === 'clear' ? endingState : status;
   return [
     {
       key,
