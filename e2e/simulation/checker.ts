@@ -15,7 +15,7 @@ export const CHAT_CHANNEL = 'chat';
 /** Sends a request to Rollcall as an operator. */
 export type Api = (
   path: string,
-  init?: { method: 'POST' | 'DELETE'; body?: unknown },
+  init?: { method: 'POST' | 'PUT' | 'DELETE'; body?: unknown },
 ) => Promise<{ status: number; text: string }>;
 
 /** One second of a run. `api` is null while Rollcall is not running. */

@@ -9,7 +9,7 @@ import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts
 
 export type Kind = Exclude<
   Step['kind'],
-  'quiet' | 'restore' | 'command' | 'upgrade' | 'incomplete-lists' | `clock-${string}`
+  'quiet' | 'unwatch' | 'restore' | 'command' | 'upgrade' | 'incomplete-lists' | `clock-${string}`
 >;
 
 /** A seed of the profile `clock` is that of `main` with one step of Rollcall's clock. */

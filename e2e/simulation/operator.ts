@@ -34,6 +34,11 @@ export async function acknowledge(api: Api): Promise<boolean> {
   return open !== undefined && post(api, `/api/incidents/${encodeURIComponent(open.id)}/acknowledge`, {});
 }
 
+export async function unwatch(api: Api, { project, name }: StepOf<'unwatch'>): Promise<boolean> {
+  const body = { instances: [{ project, name }], watched: false };
+  return (await api(`/api/clusters/${CLUSTER}/instance-watch`, { method: 'PUT', body })).status < 300;
+}
+
 /** Returns null if Rollcall rejects the request. */
 export async function planMaintenance(
   api: Api,

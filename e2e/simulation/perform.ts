@@ -4,7 +4,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { QUIET_TIMES } from './check/tolerances.ts';
 import type { RunLog } from './checker.ts';
 import { CLOCK_STEP_MS, trueNow, wallClock } from './clock.ts';
-import { acknowledge, attendMaintenance, planMaintenance, silence, startMaintenance } from './operator.ts';
+import {
+  acknowledge,
+  attendMaintenance,
+  planMaintenance,
+  silence,
+  startMaintenance,
+  unwatch,
+} from './operator.ts';
 import type { PreparedFault } from './quiet/fault.ts';
 import { react } from './reactions.ts';
 import type { Rollcall } from './rollcall.ts';
@@ -57,6 +64,7 @@ async function begin(step: Step, context: RunContext): Promise<Finish | null> {
   }
   if (step.kind === 'silence') return (await silence(api, step)) ? NOTHING : null;
   if (step.kind === 'acknowledge') return (await acknowledge(api)) ? NOTHING : null;
+  if (step.kind === 'unwatch') return (await unwatch(api, step)) ? NOTHING : null;
   if (step.kind === 'maintenance') {
     const plan = cluster.truth().ownHost && (await planMaintenance(api, step));
     if (plan?.refusal === null) context.log.plans.push(plan);

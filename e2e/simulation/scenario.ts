@@ -38,6 +38,8 @@ export type Setup = {
   version: ServerVersion;
   access: Access;
   members: number;
+  /** Set for one server that is no cluster. Steps call it `none`, as its database does. The checker cannot judge it. */
+  standalone?: true;
   instances: InstanceSetup[];
   healing: boolean;
   /** The `MEMBER` or `PROJECT/INSTANCE` that hosts Rollcall. Omitted if it runs outside the cluster. */
@@ -89,10 +91,11 @@ export type OperatorStep =
   | { kind: 'restore'; member: string }
   | { kind: 'evacuate'; member: string; forS: number; fails: 'evacuation' | 'restore' | null };
 
-/** Steps that are requests to Rollcall's API. */
+/** Steps that are requests to Rollcall's API. No seed has `unwatch`, of which the checker knows nothing. */
 export type DashboardStep =
   | { kind: 'maintenance'; members: string[]; rebootS: number }
   | { kind: 'silence'; member: string | null; forS: number }
+  | { kind: 'unwatch'; project: string; name: string }
   | { kind: 'acknowledge' };
 
 /** An operator looks at the dashboard repeatedly, and acts on the problems that it shows. */

@@ -12,6 +12,7 @@ export const simOptionsOf = ({ seed, setup }: Scenario): SimOptions => ({
   seed,
   version: setup.version,
   members: setup.members,
+  standalone: setup.standalone === true,
   instances: 0,
   timings: {
     ...(setup.workS !== undefined && { evacuationMs: setup.workS * 1000 }),
