@@ -6,10 +6,15 @@ import type { Fact, HistoryStore, RecordedRange, StoreFailure } from '../store.t
 
 /**
  * The stored state from which recording resumes, or null if the cluster has no history.
- * `latestMs` is the latest timestamp ever written, which is after `last.atMs` if the clock was ahead.
+ * `laterTimes` has the starts of the `watch` records after `last.atMs`, which exist if the clock was ahead.
  * `ended` has the IDs of recently finished operations and actions that may still be listed.
  */
-export type ResumeState = { last: RecordedRange; latestMs: number; facts: Fact[]; ended: string[] } | null;
+export type ResumeState = {
+  last: RecordedRange;
+  laterTimes: number[];
+  facts: Fact[];
+  ended: string[];
+} | null;
 
 const KINDS = [
   ...VIEW_KINDS,
@@ -44,7 +49,7 @@ export async function readResumeState(
   if (!instances.ok) return instances;
   const ahead = await store.over(cluster, ['watch'], atMs, Number.MAX_SAFE_INTEGER);
   if (!ahead.ok) return ahead;
-  const latestMs = Math.max(atMs, ...ahead.value.map(({ fromMs }) => fromMs));
+  const laterTimes = ahead.value.map(({ fromMs }) => fromMs).filter((fromMs) => fromMs > atMs);
   const recent = { fromMs: atMs - OPERATION_LISTED_MS, toMs: Number.MAX_SAFE_INTEGER };
   const ends = await store.occurrences({ cluster, ...recent, kinds: ['operation'], limit: MAX_OPERATIONS });
   if (!ends.ok) return ends;
@@ -53,5 +58,5 @@ export async function readResumeState(
   const ended = [...ends.value.items, ...actions.value.items].flatMap((each) =>
     each.kind === 'operation' ? each.operation.id : each.kind === 'action' ? each.action.id : [],
   );
-  return ok({ last: last.value, latestMs, facts: [...facts.value, ...instances.value], ended });
+  return ok({ last: last.value, laterTimes, facts: [...facts.value, ...instances.value], ended });
 }

@@ -13,15 +13,15 @@ import type { Journal, JournalEntries } from './journal.ts';
 const HOLD_MS = HOUR_MS;
 /** Limits the records and, separately, the samples that are held. Further samples are dropped. */
 const MAX_HELD = 50_000;
-/** Smaller steps back are within the precision of polling. */
-const MIN_STEP_BACK_MS = 1000;
+/** A smaller step back is over before the next poll, so it is not reported. */
+const MIN_REPORTED_STEP_MS = 1000;
 
 export type ClockHold = Pick<Journal, 'add'> & {
   /** Sets the end of the history that already exists. */
   resumeAfter(atMs: number): void;
   /** Returns true if the clock is back at the end of the history at this time. */
   returnsAt(atMs: number): boolean;
-  /** Returns since when entries have been held, or null if they are written. */
+  /** Returns since when entries have been held, or null if they are written or soon will be. */
   heldSinceMs(): number | null;
   /** Writes the held entries at the end of the history. */
   release(): void;
@@ -55,7 +55,7 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
 
   const observe = (fromMs: number, toMs: number): void => {
     if (toMs - fromMs > skipped.toMs - skipped.fromMs) skipped = { fromMs, toMs };
-    if (fromMs - toMs < MIN_STEP_BACK_MS) return;
+    if (toMs >= fromMs) return;
     if (skipped.fromMs <= toMs && toMs < skipped.toMs) {
       skipped = { fromMs: 0, toMs: 0 };
       return;
@@ -118,7 +118,11 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
       lastMs = atMs;
     },
     returnsAt: (atMs) => held !== null && atMs > held.endMs,
-    heldSinceMs: () => held?.additions[0]?.atMs ?? null,
+    heldSinceMs() {
+      const sinceMs = held?.additions[0]?.atMs;
+      if (held === null || sinceMs === undefined) return null;
+      return held.endMs - sinceMs < MIN_REPORTED_STEP_MS ? null : sinceMs;
+    },
     release: () => releaseAt((held?.endMs ?? 0) + 1),
   };
 }

@@ -92,7 +92,10 @@ it('resumes at the corrected time after the clock was ahead', () => {
   const aheadMs = NOW_MS + 3 * 24 * 60 * MINUTE;
   factsFor(watch, aheadMs, aheadMs);
   const rightMs = NOW_MS + 5000;
-  expect(factsFor(watch, rightMs, rightMs)).toEqual([[rightMs, WATCHING]]);
+  expect(factsFor(watch, rightMs, rightMs)).toEqual([
+    [aheadMs + 1, dataGaps('asleep')],
+    [rightMs, WATCHING],
+  ]);
 });
 
 it('starts a data gap at the corrected time after the clock was ahead', () => {
@@ -100,5 +103,8 @@ it('starts a data gap at the corrected time after the clock was ahead', () => {
   const aheadMs = NOW_MS + 3 * 24 * 60 * MINUTE;
   factsFor(watch, aheadMs, null, aheadMs);
   const rightMs = NOW_MS + 5000;
-  expect(factsFor(watch, rightMs, null)).toEqual([[rightMs, dataGaps('unanswered')]]);
+  expect(factsFor(watch, rightMs, null)).toEqual([
+    [aheadMs + 1, dataGaps('asleep')],
+    [rightMs, dataGaps('unanswered')],
+  ]);
 });

@@ -1,4 +1,7 @@
-/** Detects data gaps: periods in which the recorder could not have observed a change. */
+/**
+ * Detects data gaps: periods in which the recorder could not have observed a change. It is the recorder's only
+ * source of `watch` records.
+ */
 
 import { MAX_MISSED_POLLS, isFresh, staleAfterMs } from '#core/domain/freshness.ts';
 import type { DataGapCause } from '#core/wire/history-point.ts';
@@ -17,10 +20,17 @@ export type GapTracker = {
 
 const watchFact = (fromMs: number, value: WatchFact): Fact => ({ kind: 'watch', name: '', fromMs, value });
 
-export function createGapTracker(): GapTracker {
+/** Only the latest records are remembered. The last one matters most, because no other record ends it. */
+const MAX_RECORD_TIMES = 1000;
+
+/** `storedTimes` are the starts of the `watch` records that lie after the end of the history, in order. */
+export function createGapTracker(storedTimes: readonly number[] = []): GapTracker {
+  let recordTimes = storedTimes;
   let state: WatchFact | null = null;
   let stateSinceMs = Number.NEGATIVE_INFINITY;
   let seenMs: number | null = null;
+  /** The last observation, which an earlier process may have made. */
+  let endMs = Number.NEGATIVE_INFINITY;
   let wokeMs = Number.NEGATIVE_INFINITY;
   /** When the first poll since startup completed, successfully or not. */
   let firstPollMs: number | null = null;
@@ -33,11 +43,32 @@ export function createGapTracker(): GapTracker {
     if (state !== null && JSON.stringify(state) === JSON.stringify(next)) return [];
     state = next;
     stateSinceMs = Math.max(fromMs, stateSinceMs + 1);
+    recordTimes = [...new Set(recordTimes).add(stateSinceMs)]
+      .toSorted((a, b) => a - b)
+      .slice(-MAX_RECORD_TIMES);
     return [watchFact(stateSinceMs, next)];
   };
   /** The gap starts 1 ms later, so that the last observation stays outside it. */
   const gapAfter = (lastObservedMs: number, cause: DataGapCause): Fact[] =>
     transition(lastObservedMs + 1, { state: 'blind', cause });
+  const detectSetBack = (nowMs: number): Fact[] => {
+    if (nowMs >= endMs) return [];
+    // Without an end, the later history would also cover a time at which Rollcall is stopped.
+    const facts = seenMs === null ? [] : gapAfter(seenMs, 'asleep');
+    [state, firstPollMs] = [null, null];
+    [stateSinceMs, wokeMs] = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
+    return facts;
+  };
+  /**
+   * A record from a clock that was ahead would replace the current state once its time has come, so it is
+   * overwritten then. The records that the clock skips stay, because nothing else is known about their time.
+   */
+  const overwritePassed = (nowMs: number): Fact[] => {
+    const afterMs = Math.max(seenMs ?? nowMs, wokeMs, stateSinceMs);
+    const passed = recordTimes.filter((atMs) => atMs > afterMs && atMs <= nowMs);
+    stateSinceMs = passed.at(-1) ?? stateSinceMs;
+    return passed.flatMap((atMs) => (state === null ? [] : watchFact(atMs, state)));
+  };
   const detectSleep = ({ observedAtMs, rollCallIntervalMs }: ClusterSnapshot): Fact[] => {
     const longestMs = 2 * MAX_MISSED_POLLS * rollCallIntervalMs;
     if (seenMs === null || observedAtMs - seenMs <= longestMs) return [];
@@ -65,15 +96,19 @@ export function createGapTracker(): GapTracker {
 
   return {
     observe(snapshot) {
-      // The clock was set back. Reset the state, because its timestamps are now in the future.
-      if (seenMs !== null && snapshot.observedAtMs < seenMs) {
-        [state, firstPollMs] = [null, null];
-        [stateSinceMs, wokeMs] = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
-      }
-      const facts = [...detectSleep(snapshot), ...checkFreshness(snapshot)];
-      seenMs = snapshot.observedAtMs;
+      const { observedAtMs: nowMs } = snapshot;
+      const facts = [
+        ...detectSetBack(nowMs),
+        ...detectSleep(snapshot),
+        ...overwritePassed(nowMs),
+        ...checkFreshness(snapshot),
+      ];
+      [seenMs, endMs] = [nowMs, nowMs];
       return facts;
     },
-    startGap: gapAfter,
+    startGap(lastObservedMs, cause) {
+      endMs = lastObservedMs;
+      return gapAfter(lastObservedMs, cause);
+    },
   };
 }

@@ -19,6 +19,7 @@ export type InstanceLedgers = {
   update(snapshot: ClusterSnapshot, listInstances: () => ListedInstances | null): void;
   dropMember(member: string, fromMs: number): void;
   restore(facts: readonly Fact[]): void;
+  forgetValues(): void;
 };
 
 /**
@@ -62,6 +63,10 @@ export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedge
       const ledger = ledgers.get(member);
       for (const name of ledger?.names() ?? []) ledger?.drop(name, fromMs);
       ledgers.delete(member);
+    },
+    forgetValues() {
+      for (const ledger of ledgers.values()) ledger.forgetValues();
+      written = null;
     },
     restore(facts) {
       ledgers.clear();

@@ -14,6 +14,8 @@ export type Ledger<T extends Json> = {
   /** Emits a history record with a null value, which marks the entity as deleted from `fromMs`. */
   drop(name: string, fromMs: number): void;
   restore(fact: Fact): void;
+  /** Makes the next `put` of each name emit a record. The names stay, so that a deletion is still recorded. */
+  forgetValues(): void;
   clear(): void;
 };
 
@@ -24,7 +26,7 @@ export function createLedger<T extends Json>(
   emit: (fact: Fact) => void,
   toStored: (value: T) => T = (value) => value,
 ): Ledger<T> {
-  /** An undefined value means that the stored record failed to parse. */
+  /** An undefined value means that the stored record failed to parse, or is unknown. */
   const values = new Map<string, T | undefined>();
   return {
     kind,
@@ -46,6 +48,9 @@ export function createLedger<T extends Json>(
     restore(fact) {
       // Parse errors were already reported when the state was loaded.
       values.set(fact.name, readRow(schema, fact, []));
+    },
+    forgetValues() {
+      for (const name of values.keys()) values.set(name, undefined);
     },
     clear: () => values.clear(),
   };

@@ -83,6 +83,8 @@ export type RecordWriter = {
    * in full. `ended` lists the operations and actions whose end is already stored.
    */
   restore(facts: readonly Fact[], ended?: readonly string[]): void;
+  /** Makes the next view be written in full. */
+  rewrite(): void;
   recordView(view: ClusterView, delta: Delta): NewRecords;
   recordDetails(names: readonly string[], snapshot: ClusterSnapshot): Fact[];
 };
@@ -255,6 +257,11 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       instances.restore(storedFacts);
       hasWarningList = (slowPolls.get('')?.warnings.observed ?? null) !== null;
       lastSeen.clear();
+      isFirst = true;
+    },
+    rewrite() {
+      for (const ledger of [...all, instances]) ledger.forgetValues();
+      hasWarningList = false;
       isFirst = true;
     },
     recordView({ snapshot }, delta) {

@@ -85,7 +85,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   } = deps;
   let sampler = createSampler();
   const writer = createRecordWriter(memberData);
-  const gaps = createGapTracker();
+  let gaps = createGapTracker();
   const sampleUsage = createUsageSampler(deps.usage);
   let firstMs: number | null = null;
   let cutoff = shortLivedCutoffOf(null);
@@ -124,7 +124,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     if (isBack && Number.isFinite(seenMs)) hold.add(seenMs, { samples: sampler.drainAll() });
     [lastMs, seenMs] = [nowMs, nowMs];
     latestMs = Math.max(latestMs, nowMs);
-    if (isBack || hasCaughtUp) writer.restore([]);
+    if (isBack || hasCaughtUp) writer.rewrite();
     if (!isBack && !hold.returnsAt(nowMs)) return;
     // The old sampler would ignore samples until the clock had caught up, or add them to earlier history.
     sampler = createSampler();
@@ -200,6 +200,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   const resume = (resumeState: ResumeState): void => {
     [isSynced, hasSynced] = [true, true];
     writer.restore(resumeState?.facts ?? [], resumeState?.ended);
+    gaps = createGapTracker(resumeState?.laterTimes);
     firstMs = resumeState?.last.firstMs ?? null;
     cutoff = shortLivedCutoffOf(resumeState?.last ?? null);
     journal.resumeAfter(resumeState?.last.atMs);
@@ -207,12 +208,12 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     const { last } = resumeState;
     // If the store has timestamps in the future, the clock was set back and the history records must be
     // rewritten.
-    if (resumeState.latestMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, resumeState.latestMs];
-    const before = last.atMs < startedAtMs;
+    const storedUntilMs = resumeState.laterTimes.at(-1) ?? last.atMs;
+    if (storedUntilMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, storedUntilMs];
+    const before = last.atMs <= startedAtMs;
     const cause = causeOfPause(last.atMs, deps.reloadedAtMs);
     if (last.atMs > now()) {
-      // The gap tracker follows this process's clock, which is behind.
-      journal.add(last.atMs, { facts: createGapTracker().startGap(last.atMs, cause) });
+      journal.add(last.atMs, { facts: gaps.startGap(last.atMs, cause) });
       hold.resumeAfter(last.atMs + 1);
       return;
     }
