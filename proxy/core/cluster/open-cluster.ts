@@ -12,6 +12,7 @@ import { withHost } from '../domain/maintenance/maintenance-run.ts';
 import { DAY_MS } from '../domain/time.ts';
 import { wasKilled } from '../history/resume/resume-state.ts';
 import { savedInstances } from '../history/resume/saved-instances.ts';
+import { savedMembers } from '../history/resume/saved-members.ts';
 import {
   type SavedClusterState,
   withReadTimeout,
@@ -102,6 +103,7 @@ export async function openCluster(
   });
   const members = createMemberDetails();
   members.instances.restore(savedInstances(holding));
+  members.restore(savedMembers(recalled));
   const dismissed = new Map<string, string | null>();
   const events = createEventFrames();
   const view = (): ClusterView => views.view(key);
@@ -285,6 +287,7 @@ export async function openCluster(
     if (latest !== undefined) {
       from = restoreSnapshot(firstSnapshot(watched, now()), latest.resumeState, latest.samples);
       members.instances.restore(savedInstances(latest.resumeState));
+      members.restore(savedMembers(latest));
       views.resume(from, { ...latest, judged: lastVerdict(latest.resumeState) });
     }
     recording.start(next, latest);

@@ -65,6 +65,13 @@ export const MemberMetrics = z.object({
   /** The member's other pools. Omitted if there are none. Use `poolSpacesOf` to get all of them. */
   otherPools: z.exactOptional(z.array(PoolSpace)),
   instances: z.nullable(InstanceCounts),
+  /**
+   * Set if the figures come from history, because the member has been down since Rollcall started. It says when they
+   * were read. The times above are then null.
+   */
+  restored: z.exactOptional(
+    z.object({ resourcesAtMs: z.nullable(z.number()), poolsAtMs: z.nullable(z.number()) }),
+  ),
 });
 export type MemberMetrics = z.infer<typeof MemberMetrics>;
 

@@ -69,7 +69,7 @@ export type Instances = {
   /** History stores them, so that a loss is noticed across a restart. */
   expectedAddresses(): readonly AddressesFact[];
   setExpectedAddresses(all: readonly AddressesFact[]): void;
-  /** Loads the state from history. It is never shown, and serves only to interpret the next list. */
+  /** Loads the state from history. It stays out of `list`, and serves to interpret the next one. */
   restore(saved: SavedInstances | null): void;
   /** Call it when polling starts. Returns the last known state, with which the first list is compared. */
   resume(lastReadAtMs: number | null): SavedInstances | null;

@@ -4,10 +4,12 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { compareInstances } from '#core/domain/instances/instance.ts';
+import { NO_INSTANCES, compareInstances } from '#core/domain/instances/instance.ts';
+import { asUnknown, unreachableSinceMs } from '#core/domain/instances/unknown-instances.ts';
 import { isSameList } from '#core/domain/members/predecessors.ts';
 import { jsonEqual } from '#core/domain/members/same-listing.ts';
 import { poolSpacesOf, poolTotals } from '#core/domain/resources/pools.ts';
+import type { SavedMember } from '#core/history/resume/saved-members.ts';
 import type { ListedMember } from '#core/lxd/endpoints.ts';
 import type { PoolUsage } from '#core/lxd/read/pools.ts';
 import { err } from '#core/util/result.ts';
@@ -34,19 +36,28 @@ import {
   type SharedUsage,
   createInstanceUsage,
 } from './instance-usage.ts';
+import { createMemberIndexer } from './instances-by-member.ts';
 import { type Instances, createInstances } from './instances.ts';
 import { type LatencyTracker, createLatencyTracker } from './latency-tracker.ts';
 import {
   type MemberRecord,
   NEW_RECORD,
   hardwareOf,
+  isUnread,
   poolsOf,
   poolsPart,
   usages,
   usedShares,
   vitalsOf,
 } from './member-record.ts';
-import { type PartResult, STATE_EXTENSION, updatePart, missingExtension } from './part.ts';
+import {
+  type CachedPart,
+  type PartResult,
+  STATE_EXTENSION,
+  orSaved,
+  updatePart,
+  missingExtension,
+} from './part.ts';
 import { nextReserves } from './pool-reserves.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
 import { NO_UNREAD_POOLS, type UnreadPool, type UnreadPools, nextUnreadPools } from './unread-pools.ts';
@@ -83,6 +94,8 @@ export type MemberDetails = {
     failures?: ReadonlyMap<string, Omit<UnreadPool, 'last'>>,
   ): void;
   unreadPools(url: string): UnreadPools;
+  /** Loads the members from history, by URL. Only those that turn out to be down are shown. */
+  restore(saved: Map<string, SavedMember>): void;
   /** Adds member metrics, slow-response flags and pool totals to the snapshot. */
   mergeInto(snapshot: ClusterSnapshot): ClusterSnapshot;
   /** Records metric samples from a published snapshot and drops the data of removed members. */
@@ -99,6 +112,8 @@ export type MemberDetails = {
   hardware(member: string): HardwareResponse | undefined;
   instancesOn(member: string): InstancesResponse | undefined;
   allInstances(): InstancesResponse;
+  /** The instances to show, unsorted. If the list has been unreadable since a restart, they come from history. */
+  shownInstances(): CachedPart<readonly Instance[]>;
   series(member: string, range: RecentRange, nowMs: number): Series | undefined;
 };
 
@@ -115,7 +130,11 @@ export function createMemberDetails(): MemberDetails {
   /** The member list as of the last change to a name, a URL or the membership. */
   let listed: readonly ListedMember[] = [];
   let members = new Map<string, ListedMember>();
-  let instancesPart: PartState | null = null;
+  let instancesPart = NEW_RECORD.state.part;
+  let savedMembers = new Map<string, SavedMember>();
+  /** The instances from history, all Unknown. They are never compared with a reading. */
+  let savedList: CachedPart<readonly Instance[]> | null = null;
+  const indexOfSaved = createMemberIndexer();
 
   const views = new Map<string, MemberView>();
   const sampled = new Map<string, Pick<MemberView, 'vitals' | 'pools'>>();
@@ -140,11 +159,35 @@ export function createMemberDetails(): MemberDetails {
     const { slow: _before, ...rest } = probe;
     return slow === undefined ? rest : { ...rest, slow };
   };
+  const shownInstances: MemberDetails['shownInstances'] = () =>
+    savedList ?? { part: instancesPart, value: instances.annotated() };
+  /** History stands in only after a failure, so that a healthy start does not show old values for a moment. */
+  const applySaved = (snapshot: ClusterSnapshot): void => {
+    const failure = [snapshot.rings.instances, snapshot.parts.members].find(
+      ({ status }) => status === 'failed',
+    );
+    const lastKnown = instances.list() === null ? instances.lastKnown() : [];
+    if (lastKnown.length === 0 || snapshot.rings.instances.status === 'refused') savedList = null;
+    else if (failure !== undefined) {
+      const observedAtMs = instances.readAtMs();
+      const value = savedList?.value ?? lastKnown.map((each) => asUnknown(each, observedAtMs));
+      savedList = { part: { ...partOf(failure), observedAtMs }, value };
+    }
+    for (const member of snapshot.members) {
+      const saved = savedMembers.get(member.url);
+      if (saved === undefined) continue;
+      const isDown = snapshot.parts.members.status === 'failed' || unreachableSinceMs(member) !== null;
+      if (isDown) amend(member.url, () => ({ saved }));
+      if (isDown || !isUnread(recordOf(member.url))) savedMembers.delete(member.url);
+    }
+  };
   /** Memoized, because every published snapshot reads this for up to 1,000 members. */
   const viewOf = ({ url, server_name }: ListedMember): MemberView => {
     const record = recordOf(url);
-    const { state, hardware, poolUsage, unavailablePools, server } = record;
-    const counts = instances.counts(server_name);
+    const { state, hardware, poolUsage, unavailablePools, server, saved } = record;
+    const savedCounts =
+      saved && savedList && (indexOfSaved(savedList.value).counts.get(server_name) ?? NO_INSTANCES);
+    const counts = instances.counts(server_name) ?? savedCounts ?? null;
     const reading = usage.counters(
       server_name,
       Math.max(state.part.observedAtMs ?? 0, hardware.part.observedAtMs ?? 0),
@@ -157,6 +200,7 @@ export function createMemberDetails(): MemberDetails {
       known.poolUsage === poolUsage &&
       known.unavailablePools === unavailablePools &&
       known.server === server.value &&
+      known.saved === saved &&
       known.list === pools &&
       known.reading === reading &&
       known.counts === counts
@@ -167,9 +211,10 @@ export function createMemberDetails(): MemberDetails {
     const own = counts && (instances.byMember().get(server_name) ?? []);
     const view = {
       ...from,
+      saved,
       reading,
       vitals: reading ? withInstanceFigures(vitals, reading, own, pools) : vitals,
-      pools: poolsOf(record, pools),
+      pools: orSaved({ part: poolsPart(record), value: poolsOf(record, pools) }, saved?.pools).value,
     };
     views.set(url, view);
     return view;
@@ -181,6 +226,10 @@ export function createMemberDetails(): MemberDetails {
     amend(url, () => ({ reserves }));
     views.delete(url);
   };
+  const presented = ({ part, value }: CachedPart<readonly Instance[]>): InstancesResponse => ({
+    part,
+    value: value?.map(inspections.present).toSorted(compareInstances) ?? null,
+  });
   /** Applies `make` to the named member, if it exists. */
   const forMember = <T>(name: string, make: (member: ListedMember) => T): T | undefined => {
     const member = members.get(name);
@@ -250,7 +299,11 @@ export function createMemberDetails(): MemberDetails {
         };
       }),
     unreadPools: (url) => recordOf(url).unreadPools ?? NO_UNREAD_POOLS,
+    restore(saved) {
+      savedMembers = saved;
+    },
     mergeInto(snapshot) {
+      applySaved(snapshot);
       const known = snapshot.members.map(viewOf);
       const filled = snapshot.members.map((member, index) => {
         const probe = withSlowFlag(member);
@@ -265,7 +318,7 @@ export function createMemberDetails(): MemberDetails {
       };
     },
     record(snapshot) {
-      instancesPart = snapshot.rings.instances;
+      instancesPart = partOf(snapshot.rings.instances);
       // Check the count too, because a late response from a removed member leaves an extra record.
       if (!isSameList(listed, snapshot.members) || records.size > listed.length) setMembers(snapshot.members);
       for (const member of snapshot.members) {
@@ -287,10 +340,11 @@ export function createMemberDetails(): MemberDetails {
       yield inspections.share();
       yield { kind: 'pools', value: pools };
       yield { kind: 'placement', value: placement };
-      yield { kind: 'instances', value: instances.annotated() };
+      yield { kind: 'instances', value: shownInstances().value };
       for (const [url, value] of records) yield { kind: 'member', url, value };
     },
     applyShared(detail) {
+      savedList = null;
       if (detail.kind === 'pools') pools = detail.value;
       else if (detail.kind === 'placement') placement = detail.value;
       else if (detail.kind === 'inspections') inspections.update(new Map(detail.value));
@@ -300,9 +354,15 @@ export function createMemberDetails(): MemberDetails {
       else instances.replace(detail.value);
     },
     onClockJump(byMs) {
-      // A reserve has no timestamp.
-      for (const [url, { reserves }] of records)
-        records.set(url, { ...NEW_RECORD, ...(reserves && { reserves }) });
+      // A reserve has no timestamp, and those from history are not on this clock.
+      for (const [url, record] of records) {
+        const { reserves, saved } = record;
+        records.set(url, {
+          ...NEW_RECORD,
+          ...(reserves && { reserves }),
+          ...(saved && isUnread(record) && { saved }),
+        });
+      }
       for (const kind of [latencyTrackers, probedAtMs, views, sampled]) kind.clear();
       usage.clear();
       for (const each of samples.values()) each.shift(byMs);
@@ -312,28 +372,23 @@ export function createMemberDetails(): MemberDetails {
         const record = recordOf(member.url);
         return {
           server_name: member.server_name,
-          server: record.server,
-          state: record.state,
-          pools: { part: poolsPart(record), value: viewOf(member).pools },
+          server: orSaved(record.server, record.saved?.server),
+          state: orSaved(record.state, record.saved?.state),
+          pools: orSaved({ part: poolsPart(record), value: viewOf(member).pools }, record.saved?.pools),
         };
       }),
-    hardware: (name) => forMember(name, (member) => hardwareOf(recordOf(member.url), viewOf(member).vitals)),
+    hardware: (name) =>
+      forMember(name, (member) => {
+        const record = recordOf(member.url);
+        return orSaved(hardwareOf(record, viewOf(member).vitals), record.saved?.hardware);
+      }),
     instancesOn: (name) =>
       forMember(name, ({ server_name }) => {
-        const part = instancesPart ?? NEW_RECORD.state.part;
-        const known = instances.counts(server_name) !== null;
-        return {
-          part: partOf(part),
-          value: known ? instances.on(server_name).map(inspections.present) : null,
-        };
+        const { part, value } = shownInstances();
+        return presented({ part, value: value?.filter(({ location }) => location === server_name) ?? null });
       }),
-    allInstances() {
-      const known = instances.annotated();
-      return {
-        part: partOf(instancesPart ?? NEW_RECORD.state.part),
-        value: known === null ? null : known.map(inspections.present).toSorted(compareInstances),
-      };
-    },
+    allInstances: () => presented(shownInstances()),
+    shownInstances,
     series: (name, range, nowMs) => forMember(name, ({ url }) => samplesOf(url).series(range, nowMs)),
   };
 }
@@ -341,6 +396,7 @@ export function createMemberDetails(): MemberDetails {
 /** The values derived from a record, with the inputs used for memoization. */
 type MemberView = Pick<MemberRecord, 'state' | 'hardware' | 'poolUsage'> & {
   unavailablePools: MemberRecord['unavailablePools'];
+  saved: SavedMember | undefined;
   reading: MemberCounters | undefined;
   server: ServerFacts | null;
   list: StoragePool[] | null;

@@ -5,6 +5,7 @@ import { memberMemoryOf } from '#core/domain/resources/member-memory.ts';
 import { poolMetricsOf } from '#core/domain/resources/pools.ts';
 import { share } from '#core/domain/resources/usage.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
+import type { SavedMember } from '#core/history/resume/saved-members.ts';
 import type { PoolUsage } from '#core/lxd/read/pools.ts';
 import type { MemberPool, MemberState, ServerFacts, StoragePool } from '#core/wire/detail.ts';
 import type { Hardware } from '#core/wire/hardware.ts';
@@ -25,6 +26,8 @@ export type MemberRecord = {
   unavailablePools?: readonly string[];
   unreadPools?: UnreadPools;
   reserves?: readonly PoolReserve[];
+  /** Set if the member was down after a restart. It stands in for the parts that have not been read since. */
+  saved?: SavedMember;
 };
 
 export const NEW_RECORD: MemberRecord = {
@@ -34,23 +37,29 @@ export const NEW_RECORD: MemberRecord = {
   poolUsage: EMPTY_PART,
 };
 
+export const isUnread = ({ state, hardware, poolUsage }: MemberRecord): boolean =>
+  [state, hardware, poolUsage].every(({ value }) => value === null);
+
+export const threadsOf = ({ hardware, state }: MemberRecord): number | null =>
+  hardware.value?.cpu?.total || state.value?.sysinfo.logical_cpus || null;
+
 /** `counts` is null if the instances are unknown. */
 export function vitalsOf(
   record: MemberRecord,
   counts: InstanceCounts | null,
   instances: () => readonly Instance[],
 ): MemberMetrics {
-  const { state, hardware } = record;
+  const { state, hardware, saved } = record;
+  if (saved !== undefined && isUnread(record)) return { ...saved.vitals, instances: counts };
   const sysinfo = state.value?.sysinfo;
-  const { cpu, memory } = hardware.value ?? {};
   return {
     stateAtMs: state.part.observedAtMs,
     load: sysinfo?.load_averages ?? null,
     uptimeS: sysinfo?.uptime ?? null,
     resourcesAtMs: hardware.part.observedAtMs,
-    cpuThreads: cpu?.total || sysinfo?.logical_cpus || null,
+    cpuThreads: threadsOf(record),
     memory: memberMemoryOf({
-      resources: memory ?? null,
+      resources: hardware.value?.memory ?? null,
       sysinfo: sysinfo && isStateOutdated(record) ? { ...sysinfo, shared_ram: null } : (sysinfo ?? null),
       instances: () =>
         counts &&

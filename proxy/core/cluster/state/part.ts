@@ -57,6 +57,13 @@ export type CachedPart<T> = { part: PartState; value: T | null };
 
 export const EMPTY_PART: CachedPart<never> = { part: PENDING, value: null };
 
+/** Falls back to the value from before a restart, with its time. A failure since then still shows. */
+export function orSaved<T>(live: CachedPart<T>, saved: CachedPart<T> | undefined): CachedPart<T> {
+  if (live.part.observedAtMs !== null || saved === undefined || saved.part.observedAtMs === null) return live;
+  if (live.part.status === 'pending') return saved;
+  return { part: { ...live.part, observedAtMs: saved.part.observedAtMs }, value: saved.value };
+}
+
 /** Applies a response. A failure preserves the last good value. */
 export const updatePart = <T>(was: CachedPart<T>, response: PartResult<T>, nowMs: number): CachedPart<T> =>
   response.ok

@@ -81,10 +81,12 @@ function roleOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): Readi
 }
 
 export function readingsOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): MemberReadings {
-  const { load, uptimeS, memory, fullestPool, stateAtMs, resourcesAtMs, poolsAtMs } = member.vitals;
+  const { load, uptimeS, memory, fullestPool, stateAtMs, resourcesAtMs, poolsAtMs, restored } = member.vitals;
   const isReachable = !wasUnreachable(member, snapshot, nowMs);
   const polled = <T>(value: T | null, atMs: number | null, poll: keyof SlowPolls): Reading<T> | null =>
-    value === null ? null : { value, ...freshnessOf(member, snapshot, nowMs, poll, atMs) };
+    value === null
+      ? null
+      : { value, ...freshnessOf(member, snapshot, nowMs, poll, atMs), ...(restored && { isCurrent: false }) };
   const usage =
     memory === null || memory.usedBytes === null
       ? null
@@ -98,8 +100,8 @@ export function readingsOf(member: Member, snapshot: ClusterSnapshot, nowMs: num
     // A host that may be off has neither a load nor an uptime.
     load: polled(isReachable ? load : null, stateAtMs, 'state'),
     uptimeS: polled(isReachable ? uptimeS : null, stateAtMs, 'state'),
-    memory: polled(usage, resourcesAtMs, 'resources'),
-    pool: polled(fullestPool, poolsAtMs, 'pools'),
+    memory: polled(usage, restored?.resourcesAtMs ?? resourcesAtMs, 'resources'),
+    pool: polled(fullestPool, restored?.poolsAtMs ?? poolsAtMs, 'pools'),
   };
 }
 

@@ -115,7 +115,10 @@ const loadAt = (member: string, readings: Readings): MemberMetrics['load'] => {
 
 type MemberInputs = { name: string; facts: DecodedFacts; readings: Readings; time: PastTime };
 
-function vitalsAt({ name, facts, readings, time }: MemberInputs, pools: MemberPool[] | null): MemberMetrics {
+export function vitalsAt(
+  { name, facts, readings, time }: MemberInputs,
+  pools: MemberPool[] | null,
+): MemberMetrics {
   const host = facts.hosts.get(name);
   const poolPart = facts.pools.get(name)?.part;
   const sysinfo = host?.sysinfo ?? null;

@@ -8,7 +8,7 @@ import type { RecordedEvent } from '#core/wire/event.ts';
 import { NO_METRICS } from '#core/wire/member-metrics.ts';
 import type { ClusterSnapshot, Probe } from '#core/wire/snapshot.ts';
 import { VERDICT_LANE } from '../facts.ts';
-import { decodeFacts } from '../read/decode.ts';
+import { type DecodedFacts, decodeFacts } from '../read/decode.ts';
 import { readJoinedEvents } from '../read/joined-events.ts';
 import { readingsOf } from '../read/readings.ts';
 import { snapshotAt } from '../read/rehydrate.ts';
@@ -31,6 +31,8 @@ export type SavedClusterState = {
 };
 
 const MAX_SAMPLE_AGE_MS = 20 * MINUTE_MS;
+/** Members that failed at about the same time share one read of samples. */
+const FAILURE_STEP_MS = 5 * MINUTE_MS;
 
 /** Resolves to undefined on timeout. */
 export async function withReadTimeout<T>(reading: Promise<T | undefined>): Promise<T | undefined> {
@@ -61,10 +63,9 @@ export async function readSavedState(
     catchStoreErrors(() => readJoinedEvents(store, { ...allTime, kinds: ['lifecycle'], limit: MAX_EVENTS })),
   ]);
   if (!resumeState.ok) return undefined;
-  const lastMs = resumeState.value?.last.atMs ?? 0;
-  const samples = await store.samplesAt(cluster, lastMs, MAX_SAMPLE_AGE_MS);
+  const decoded = decodeFacts(resumeState.value?.facts ?? []);
   return {
-    samples: samples.ok ? samples.value : [],
+    samples: await readLastSamples(store, cluster, decoded, resumeState.value?.last.atMs ?? 0),
     resumeState: resumeState.value,
     changes: changes.ok ? sortByIdDescending(changes.value.items) : fallback.changes,
     events: events.ok
@@ -75,11 +76,30 @@ export async function readSavedState(
         )
       : fallback.events,
     unreadable: [
-      ...decodeFacts(resumeState.value?.facts ?? []).unreadable,
+      ...decoded.unreadable,
       ...(changes.ok ? changes.value.unreadable : []),
       ...(events.ok ? events.value.unreadable : []),
     ],
   };
+}
+
+/** Returns the samples at `lastMs`, after those from when a member that has failed was last read. */
+async function readLastSamples(
+  store: HistoryStore,
+  cluster: string,
+  { hosts, pools }: DecodedFacts,
+  lastMs: number,
+): Promise<Sample[]> {
+  const parts = [
+    ...Array.from(hosts.values(), ({ resources }) => resources),
+    ...Array.from(pools.values(), ({ part }) => part),
+  ];
+  const earlier = parts
+    .flatMap(({ observed }) => (typeof observed === 'number' ? observed : []))
+    .map((atMs) => Math.min(lastMs, Math.ceil(atMs / FAILURE_STEP_MS) * FAILURE_STEP_MS));
+  const times = [...new Set([...earlier, lastMs])].toSorted((a, b) => a - b);
+  const results = await Promise.all(times.map((atMs) => store.samplesAt(cluster, atMs, MAX_SAMPLE_AGE_MS)));
+  return results.flatMap((samples) => (samples.ok ? samples.value : []));
 }
 
 /**

@@ -110,8 +110,7 @@ async function liveHistory(
         hasMoreEvents: false,
         unreadable: 0,
       };
-  const { everyMs: _interval, ...part } = cluster.view().snapshot.rings.instances;
-  const listed = cluster.members.instances.annotated();
+  const { part, value: listed } = cluster.members.shownInstances();
   const instance = listed?.find(({ project, name }) => project === ref.project && name === ref.name);
   const { inspections } = cluster.members;
   const value = instance === undefined ? null : inspections.present(instance);

@@ -6,7 +6,6 @@ import type { Authenticator } from '#core/auth/authenticator.ts';
 import { clientNetworkOf } from '#core/auth/client-address.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
-import { asUnknown } from '#core/domain/instances/unknown-instances.ts';
 import { MAX_USER_TERMS, isUserKey } from '#core/domain/instances/user-filter.ts';
 import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { apiError } from '#core/http/plugins/errors.ts';
@@ -127,13 +126,8 @@ export function registerInstances(
     (request, reply) => {
       const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const { members } = cluster.value;
-      const { part, value } = members.allInstances();
-      // After a restart during an outage, only history knows which instances were running.
-      const saved = value === null ? members.instances.lastKnown() : [];
-      const unknown = saved.map((each) => asUnknown(each, members.instances.readAtMs()));
       // Parsing removes the fields that a display link may not read.
-      const states = InstanceStates.parse({ part, value: unknown.length > 0 ? unknown : value });
+      const states = InstanceStates.parse(cluster.value.members.allInstances());
       return sendWithEtag(request, reply, jsonBody(states));
     },
   );
