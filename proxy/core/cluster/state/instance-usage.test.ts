@@ -7,10 +7,12 @@ const MINUTE = 60_000;
 const START_MS = Date.UTC(2026, 0, 1);
 const DB = { project: 'default', name: 'db-1' };
 
-function setUp() {
+function setUp(threads: number | null = null) {
   const usage = createInstanceUsage(
     () => null,
     () => null,
+    () => ({}),
+    () => threads,
   );
   const at = (minute: number): number => START_MS + minute * MINUTE;
   const read = (minute: number, more: Partial<InstanceCounters> = {}, member = 'node-1') => {
@@ -29,6 +31,23 @@ test('computes CPU cores between two readings, but not across a counter reset or
   expect(read(3, { cpuSeconds: 12 })).toMatchObject([{ cpuCores: 0.1 }]);
   expect(read(30, { cpuSeconds: 900 })).toMatchObject([{ cpuCores: null }]);
 });
+
+test.each([
+  [8, 8 * 60, 8],
+  // The previous counter came from the server's cache.
+  [8, 8 * 68, 9.067],
+  [8, 8 * 90, null],
+  [null, 512 * 60, 512],
+  [null, 1e15, null],
+])(
+  'on a host with %s threads, takes %d s of CPU time in a minute as %s cores',
+  (threads, cpuSeconds, cpuCores) => {
+    const { read } = setUp(threads);
+    read(0);
+    expect(read(1, { cpuSeconds })).toMatchObject([{ cpuCores, memoryBytes: 300 }]);
+    expect(read(2, { cpuSeconds: cpuSeconds + 60 })).toMatchObject([{ cpuCores: 1 }]);
+  },
+);
 
 test('lists a moved instance once, without a rate from the other member', () => {
   const { read } = setUp();

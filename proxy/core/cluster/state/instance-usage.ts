@@ -21,6 +21,8 @@ import { figuresOf, hasIoHiddenByZfs } from './usage-figures.ts';
 const FRESH_INTERVALS = 1.5;
 /** A CPU rate over more poll intervals than this would not describe the present. */
 const MAX_RATE_INTERVALS = 3;
+/** The most CPUs that Linux supports. It stands in for a host whose CPUs are unknown. */
+const MAX_THREADS = 8192;
 export const WITH_PROCESSES: ReadonlySet<string> = new Set(['Running', 'Frozen', 'Ready']);
 
 const NONE: readonly never[] = [];
@@ -83,6 +85,7 @@ export function createInstanceUsage(
   listed: () => readonly MonitoredInstance[] | null,
   pools: () => readonly StoragePool[] | null,
   inspectionOf: (instance: InstanceRef) => Inspection = () => ({}),
+  threadsOf: (member: string) => number | null = () => null,
 ): InstanceUsageState {
   const byMember = new Map<string, MemberUsage>();
   /** Stored per member, because counters start again when an instance moves. */
@@ -166,6 +169,8 @@ export function createInstanceUsage(
     const elapsedMs = nowMs - (baseline?.atMs ?? 0);
     const hasRate = elapsedMs >= DISTINCT_METRICS_MS && elapsedMs <= MAX_RATE_INTERVALS * everyMs;
     const recent = elapsedMs <= MAX_RATE_INTERVALS * everyMs ? baseline : undefined;
+    // The previous counter can come from the server's cache, and so be older than its reading.
+    const maxCpuSeconds = ((threadsOf(member) ?? MAX_THREADS) * (elapsedMs + DISTINCT_METRICS_MS)) / 1000;
     const counters = new Map<string, InstanceCounters>();
     baselines.set(member, { atMs: nowMs, sinceMs: recent?.sinceMs ?? nowMs, counters, hasAllProjects });
     const instances = new Map(listedOn(member).map((each) => [instanceId(each), each]));
@@ -189,7 +194,9 @@ export function createInstanceUsage(
         name,
         member,
         observedAtMs: nowMs,
-        cpuCores: hasRate ? coresBetween(before?.cpuSeconds ?? null, cpuSeconds, elapsedMs) : null,
+        cpuCores: hasRate
+          ? coresBetween(before?.cpuSeconds ?? null, cpuSeconds, elapsedMs, maxCpuSeconds)
+          : null,
         memoryBytes: usedBytes(memoryTotalBytes, memoryAvailableBytes),
         memoryTotalBytes,
         ...figuresOf({ counters: reported, previous, instance, inspection, sizeBytes: size.sizeBytes }),
@@ -274,9 +281,17 @@ export function createInstanceUsage(
   };
 }
 
-/** Returns null if the counter was reset, because the time of the restart is unknown. */
-const coresBetween = (before: number | null, after: number | null, elapsedMs: number): number | null =>
-  before === null || after === null || after < before
+/**
+ * Returns null if the counter was reset, because the time of the restart is unknown. It also does so if the counter grew
+ * by more than the host can supply, because a VM's agent can report anything.
+ */
+const coresBetween = (
+  before: number | null,
+  after: number | null,
+  elapsedMs: number,
+  maxSeconds: number,
+): number | null =>
+  before === null || after === null || after < before || after - before > maxSeconds
     ? null
     : Math.round(((after - before) * 1e6) / elapsedMs) / 1000;
 

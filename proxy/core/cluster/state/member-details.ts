@@ -46,6 +46,7 @@ import {
   isUnread,
   poolsOf,
   poolsPart,
+  threadsOf,
   usages,
   usedShares,
   vitalsOf,
@@ -124,7 +125,12 @@ export function createMemberDetails(): MemberDetails {
   const probedAtMs = new Map<string, number>();
   const instances = createInstances();
   const inspections = createInspections();
-  const usage = createInstanceUsage(instances.list, () => pools, inspections.get);
+  const usage = createInstanceUsage(
+    instances.list,
+    () => pools,
+    inspections.get,
+    (name) => forMember(name, ({ url }) => threadsOf(recordOf(url))) ?? null,
+  );
   let pools: StoragePool[] | null = null;
   let placement: PlacementSettings | null = null;
   /** The member list as of the last change to a name, a URL or the membership. */

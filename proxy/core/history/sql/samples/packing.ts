@@ -8,6 +8,13 @@ import type { Point } from './points.ts';
 
 const CONTINUATION_BIT = 0x80;
 
+/** The difference of two smaller values is still exact after it has been doubled for its sign. */
+const VALUE_LIMIT = 2 ** 51;
+
+/** Whether a stored value can be read again, whichever values are next to it. */
+export const isStorable = (value: number): boolean =>
+  Number.isInteger(value) && Math.abs(value) < VALUE_LIMIT;
+
 /** `points` must be sorted by time and lie within the chunk. Throws if a value is not a safe integer. */
 export function pack(points: readonly Point[], fromMs: number, stepMs: number): Uint8Array {
   const bytes: number[] = [];

@@ -2,7 +2,7 @@ import { reportDamagedRow } from '#core/history/upkeep/damaged-rows.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';
-import { pack, unpack, unpackLast } from './packing.ts';
+import { isStorable, pack, unpack, unpackLast } from './packing.ts';
 import type { Point } from './points.ts';
 import type { Tier } from './tiers.ts';
 
@@ -115,13 +115,15 @@ async function readRows(
   return all;
 }
 
+const isStorablePoint = (point: Point): boolean =>
+  isValidPoint(point) && [point.min * point.count, point.min, point.sum, point.max].every(isStorable);
+
+/** Omits a point that cannot be stored, because it would fail every retry of the write, or damage its chunk. */
 export async function writeChunks(db: Sql, { stepMs }: Tier, chunks: readonly Chunk[]): Promise<void> {
-  const rows = chunks.map(({ series, fromMs, points }) => ({
-    series,
-    step_ms: stepMs,
-    from_ms: fromMs,
-    data: pack(points, fromMs, stepMs),
-  }));
+  const rows = chunks.flatMap(({ series, fromMs, points }) => {
+    const data = pack(points.filter(isStorablePoint), fromMs, stepMs);
+    return data.length === 0 ? [] : { series, step_ms: stepMs, from_ms: fromMs, data };
+  });
   for (const values of slices(rows))
     await db
       .insertInto('samples')

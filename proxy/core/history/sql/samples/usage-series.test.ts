@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { instanceSeriesOf } from '#core/history/read/past-usage.ts';
 import { openSqlite } from '#core/history/sqlite.ts';
 import type { UsageSample } from '#core/history/store.ts';
-import { DAY, DAY_0, HOUR, MINUTE, batch, usageSample } from '#core/history/testing/batches.ts';
+import { DAY, DAY_0, HOUR, MINUTE, batch, sample, usageSample } from '#core/history/testing/batches.ts';
 import { type Scratch, makeScratch } from '#core/history/testing/scratch.ts';
 import { runUpkeep, valueOf } from '#core/history/testing/store-suite.ts';
 import { exportHistory } from '#core/history/transfer/export.ts';
@@ -64,6 +64,35 @@ test('every series passes through both rollups, an export and an import', async 
   expect(valueOf(await copy.usage(QUERY)).items).toEqual(hours);
   await copy.close();
 });
+
+test.each([2 ** 80, -(2 ** 80), Infinity, NaN])(
+  'a value of %d is omitted from every series, and the row stays readable',
+  async (value) => {
+    const impossible = Object.fromEntries(SERIES_NAMES.map((name) => [name, value]));
+    const tiers = await recordAndRollUp([
+      usageSample(DAY_0, valuesOf(1)),
+      usageSample(DAY_0 + MINUTE, { ...impossible, memoryPeak: { bytes: value, atMs: DAY_0 + MINUTE } }),
+    ]);
+    expect(tiers).toMatchObject([[valuesOf(1)], [valuesOf(1)], [valuesOf(1)]]);
+  },
+);
+
+test.each([2 ** 80, 2 ** 52 + 1, 0.5, NaN])(
+  "a member's sample of %d is omitted, and the others are stored",
+  async (value) => {
+    const store = valueOf(await openSqlite(scratch.path('rollcall.db')));
+    const impossible = { min: value, sum: value, max: value };
+    const kept = [sample(DAY_0), sample(DAY_0 + 20_000)];
+    const samples = [
+      ...kept,
+      sample(DAY_0 + 10_000, impossible),
+      sample(DAY_0, { ...impossible, metric: 'processes' }),
+    ];
+    valueOf(await store.write(batch(1, DAY_0 + HOUR, { samples })));
+    expect(valueOf(await store.samples({ ...QUERY, stepMs: 10_000 }))).toEqual(kept);
+    await store.close();
+  },
+);
 
 test('the total of an instance that ran for a few minutes is the same in every tier', async () => {
   const rates = { 3: 6400, 4: 6400, 5: 64_000 };

@@ -3,6 +3,7 @@
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { UsageSample } from '#core/history/store.ts';
 import { FIGURE_SERIES, SERIES_NAMES, USAGE_SERIES } from '#core/wire/usage-series.ts';
+import { isStorable } from './packing.ts';
 import type { Tier } from './tiers.ts';
 import { MEMORY, MINUTES_COLUMN, type UsageColumn, type UsageTrack, columnOf } from './usage-format.ts';
 
@@ -24,14 +25,17 @@ function writableColumn({ columns }: UsageTrack, name: string): UsageColumn {
 }
 
 function raisePeak({ peaks: [highest, minutes] }: UsageTrack, step: number, { units, minute }: Peak): void {
-  if (units > (highest[step] ?? -1)) [highest[step], minutes[step]] = [units, minute];
+  if (isStorable(units) && units > (highest[step] ?? -1)) [highest[step], minutes[step]] = [units, minute];
 }
 
 export function setStep(track: UsageTrack, step: number, sample: UsageSample): void {
   const replaced = columnOf(track, MEMORY.name)[step];
   for (const series of SERIES_NAMES) {
     const [value, { name, resolution }] = [sample[series], USAGE_SERIES[series].stored];
-    if (typeof value === 'number') writableColumn(track, name)[step] = Math.round(value / resolution);
+    if (typeof value !== 'number') continue;
+    const units = Math.round(value / resolution);
+    // One value that the reader rejects would lose the whole row, with its other instances.
+    if (isStorable(units)) writableColumn(track, name)[step] = units;
   }
   const [units, peak] = [columnOf(track, MEMORY.name)[step], sample.memoryPeak];
   if (peak !== undefined) {
