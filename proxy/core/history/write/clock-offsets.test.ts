@@ -132,6 +132,21 @@ it('records the end of a problem that a process with a slow clock no longer find
   expect(await openProblems()).toEqual([]);
 });
 
+it('records the whole state when it accepts a clock that was behind from the start', async () => {
+  await runFor(10_000);
+  shiftClock(-2 * HOUR_MS);
+  const { watch, stop } = await start();
+  await watch(2000);
+  await vi.advanceTimersByTimeAsync(HOUR_MS);
+  await watch(4000);
+  await stop();
+  expect(
+    valueOf(await store.at('prod', ['member', 'lane'], Date.now())).map(
+      ({ kind, name }) => `${kind} ${name}`,
+    ),
+  ).toEqual(expect.arrayContaining(['member node-1', 'lane member:node-1', 'lane leader', 'lane verdict']));
+});
+
 /** Writes a history that ends at `NOW_MS`, followed by records from a clock that was ahead. */
 async function storeWithLaterGaps() {
   const facts = [

@@ -213,6 +213,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     const before = last.atMs <= startedAtMs;
     const cause = causeOfPause(last.atMs, deps.reloadedAtMs);
     if (last.atMs > now()) {
+      // If this clock is accepted, the stored records do not apply yet.
+      writer.rewrite();
       journal.add(last.atMs, { facts: gaps.startGap(last.atMs, cause) });
       hold.resumeAfter(last.atMs + 1);
       return;
