@@ -237,7 +237,7 @@ export class World {
 
   enableClustering(name: string): void {
     this.isClustered = true;
-    for (const member of this.members()) member.name = name;
+    for (const member of this.members()) Object.assign(member, { name, nameAtStart: name });
     this.#events.lifecycle('cluster-enabled', '/1.0/cluster', name);
   }
 

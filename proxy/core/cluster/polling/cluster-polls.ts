@@ -376,7 +376,7 @@ const awaitsStarts = ({ members, instanceEvidence }: ObservedSnapshot): boolean 
  * With this extension, operations and events are filtered by project, so a certificate without projects gets
  * empty results instead of an error. LXD 5.0 does not filter.
  */
-const LISTS_BY_PROJECT = 'operations_get_query_all_projects';
+export const LISTS_BY_PROJECT = 'operations_get_query_all_projects';
 
 /**
  * Marks operations and events as denied if the server returns none only because the certificate cannot access

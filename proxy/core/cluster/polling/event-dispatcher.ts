@@ -13,13 +13,13 @@ import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
 import type { Operations } from '../state/operations.ts';
 import { failedAt, succeededAt } from '../state/part.ts';
 import { withSlowPollState } from '../state/snapshot.ts';
-import type { ClusterPolls } from './cluster-polls.ts';
+import { type ClusterPolls, LISTS_BY_PROJECT } from './cluster-polls.ts';
 import { type EventStream, listenToEvents } from './event-socket.ts';
 import type { MemberListPoll } from './member-list-poll.ts';
 import type { PollEach } from './poll-each.ts';
 import type { PollFailures } from './poll-failures.ts';
 import type { PollScheduler } from './poll-scheduler.ts';
-import { startProjectPoll } from './project-poll.ts';
+import { type ProjectPoll, startProjectPoll } from './project-poll.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
 import type { TrustWatch } from './trust-watch.ts';
 
@@ -48,7 +48,9 @@ export type EventDispatcherDeps = {
   signal: AbortSignal;
 };
 
-export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
+export function startEventDispatcher(
+  deps: EventDispatcherDeps,
+): EventStream & Pick<ProjectPoll, 'onInstances'> {
   const { client, snapshot, operations, publisher, scheduler, clock, random, signal } = deps;
   const { listPoll, clusterPolls, memberPolls, trustWatch } = deps;
   const now = clock.nowMs;
@@ -80,13 +82,17 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
     snapshot().parts.server.status === 'ok' ? (listPoll.candidates()[0] ?? null) : null;
   const isFiltered = (): boolean => {
     const { grant } = snapshot().trust;
-    return grant?.kind !== 'unrestricted' && grant?.scriptlet !== true;
+    const canFilter = listPoll.extensions()?.has(LISTS_BY_PROJECT) !== false;
+    return canFilter && grant?.kind !== 'unrestricted' && grant?.scriptlet !== true;
   };
   const projectPoll = startProjectPoll({
     ...deps,
     pickOrigin,
     isNeeded: isFiltered,
-    onList: (names) => events.cover(names),
+    onList(names) {
+      // A restricted certificate gains a project through its grant.
+      if (!events.cover(names)) trustWatch.refreshGrant();
+    },
   });
 
   const events = listenToEvents({
@@ -110,7 +116,6 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
         clusterPolls.reload();
         // A project that was deleted since the last list is not covered, even if its name is used again.
         projectPoll.refreshNow();
-        trustWatch.refreshGrant();
       }
       publisher.update((before) => {
         const part = isOpen
@@ -123,5 +128,5 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
     random,
     signal,
   });
-  return events;
+  return { ...events, onInstances: projectPoll.onInstances };
 }

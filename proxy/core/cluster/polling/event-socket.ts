@@ -62,8 +62,8 @@ export type EventStream = {
   disconnectFrom(origin: string): void;
   /** Ends the backoff, if there is one. */
   retryNow(): void;
-  /** Takes a complete list of the projects, and renews the socket if it may lack the events of one of them. */
-  cover(projects: readonly string[]): void;
+  /** Takes a complete list of the projects. If the socket may lack the events of one, renews it and returns false. */
+  cover(projects: readonly string[]): boolean;
   /** Calls `onPong` once the events that the server has already sent have arrived, unless the socket closes. */
   ping(onPong: () => void): void;
 };
@@ -201,9 +201,11 @@ export function listenToEvents({
     cover(names) {
       projects = new Set(names);
       const stream = streams.get('all-projects');
-      if (stream === undefined) return;
+      if (stream === undefined) return true;
       stream.covered = new Set(names.filter((name) => stream.covered.has(name)));
-      if (stream.covered.size < projects.size) stream.renew();
+      const isCovered = stream.covered.size === projects.size;
+      if (!isCovered) stream.renew();
+      return isCovered;
     },
     ping(onPong) {
       if (listening !== null) streams.get(listening)?.ping(onPong);

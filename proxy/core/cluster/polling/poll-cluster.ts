@@ -252,6 +252,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       availabilityPoll.onPublish(published, received);
       clusterPolls.onPublish(published);
       checkAccess(published);
+      events.onInstances(details.instances.list());
       checkIgnores(details.instances.list());
     },
   });

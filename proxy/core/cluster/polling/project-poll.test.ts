@@ -1,17 +1,18 @@
 import { expect, it } from 'vitest';
 import { startCluster } from '#testing/watch.ts';
 
-async function begin(cluster: Parameters<typeof startCluster>[0] = {}) {
-  const { sim, watch, pass } = await startCluster({ version: 'lxd-6', instances: 0, ...cluster });
+async function begin(cluster: Parameters<typeof startCluster>[0] = {}, latencyMs = 0) {
+  const { sim, watch, pass, until } = await startCluster({ version: 'lxd-6', instances: 0, ...cluster });
   const { control } = sim;
   await control.setProjectConfig('staging', {});
-  const watching = watch();
+  const watching = watch({ slowMs: () => latencyMs });
   await watching.settled();
   await pass(15_000);
   return {
     control,
     watching,
     pass,
+    until,
     sockets: async () =>
       (await control.requests()).filter(({ path }) => path.startsWith('/1.0/events')).length,
     async hears(project: string): Promise<boolean> {
@@ -43,6 +44,25 @@ it('receives the events of a project that was deleted before the socket opened, 
   expect(await hears('staging')).toBe(true);
 });
 
+it('receives the events of a new project as soon on a distant server', async () => {
+  const { control, pass, hears } = await begin({}, 300);
+  await control.setProjectConfig('shop', {});
+  await pass(12_000);
+  expect(await hears('shop')).toBe(true);
+});
+
+it('receives the events of a new project at once if the instance list shows it first', async () => {
+  const { control, watching, pass, until, hears } = await begin();
+  const polls = () => watching.asked.filter(({ path }) => path === '/1.0/projects').length;
+  const before = polls();
+  await until(() => expect(polls()).toBeGreaterThan(before), 11_000);
+  await pass(500);
+  await control.createInstance({ name: 'first', project: 'shop', member: 'node-2' });
+  await control.sendLifecycle({ member: 'node-1', action: 'profile-renamed', source: '/1.0/profiles/web' });
+  await pass(3000);
+  expect(await hears('shop')).toBe(true);
+});
+
 it('keeps its socket when a project is deleted, or one that is denied is created', async () => {
   const { control, pass, sockets } = await begin({ who: 'restrictedWithProjects' });
   const before = await sockets();
@@ -52,9 +72,12 @@ it('keeps its socket when a project is deleted, or one that is denied is created
   expect(await sockets()).toBe(before);
 });
 
-it('does not list the projects for a certificate whose events are not filtered', async () => {
-  const { watching, pass } = await begin({ who: 'admin' });
-  const from = watching.asked.length;
-  await pass(15_000);
-  expect(watching.asked.slice(from).filter(({ path }) => path === '/1.0/projects')).toEqual([]);
-});
+it.each([{ who: 'admin' }, { who: 'restrictedWithProjects', version: 'lxd-5.0' }] as const)(
+  'does not list the projects for %j, whose events are not filtered',
+  async (cluster) => {
+    const { watching, pass } = await begin(cluster);
+    const from = watching.asked.length;
+    await pass(15_000);
+    expect(watching.asked.slice(from).filter(({ path }) => path === '/1.0/projects')).toEqual([]);
+  },
+);

@@ -7,13 +7,14 @@ import type { LxdClient } from '#core/lxd/client.ts';
 import { mayBeCutShort } from '#core/lxd/read/omissions.ts';
 import { NO_PROJECTS, fetchProjects } from '#core/lxd/read/projects.ts';
 import type { Clock } from '#core/util/clock.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { PollFailures } from './poll-failures.ts';
 import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
 
 const EVERY_MS = 10_000;
 const MAX_INTERVAL_MS = 60_000;
-/** LXD 6.9 needs 7 ms for the list. The rest allows for the latency of the network. */
-const COST_SHARE = 0.005;
+/** LXD 6.9 needs 7 ms for the list. The interval holds up to 500 ms, which allows for a distant server. */
+const COST_SHARE = 0.05;
 const DEADLINE_MS = 5000;
 
 export type ProjectPollDeps = {
@@ -24,13 +25,17 @@ export type ProjectPollDeps = {
   onList(names: readonly string[]): void;
   failures: PollFailures;
   clock: Clock;
-  random(): number;
   signal: AbortSignal;
 };
 
-export function startProjectPoll(deps: ProjectPollDeps): SlowPoll {
-  const { client, failures, clock, random, signal } = deps;
-  return startSlowPoll({
+export type ProjectPoll = Pick<SlowPoll, 'refreshNow'> & {
+  /** Polls at once for an instance of a new project, because a stop of a known instance needs its event. */
+  onInstances(list: readonly InstanceRef[] | null): void;
+};
+
+export function startProjectPoll(deps: ProjectPollDeps): ProjectPoll {
+  const { client, failures, clock, signal } = deps;
+  const { refreshNow } = startSlowPoll({
     everyMs: () => EVERY_MS,
     maxMs: () => MAX_INTERVAL_MS,
     costShare: COST_SHARE,
@@ -50,7 +55,20 @@ export function startProjectPoll(deps: ProjectPollDeps): SlowPoll {
     },
     onInterval: () => {},
     clock,
-    random,
+    // The request is too cheap to need jitter.
+    random: () => 0.5,
     signal,
   });
+  let previous: readonly InstanceRef[] = [];
+  let inUse = new Set<string>();
+  return {
+    refreshNow,
+    onInstances(list) {
+      if (list === null || list === previous) return;
+      const before = inUse;
+      previous = list;
+      inUse = new Set(list.map(({ project }) => project));
+      if ([...inUse].some((name) => !before.has(name))) refreshNow();
+    },
+  };
 }
