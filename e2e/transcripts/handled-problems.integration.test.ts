@@ -44,7 +44,7 @@ describe('a dead standalone server that is acknowledged', () => {
     expect(titles).toEqual(
       ['is unreachable', 'acknowledged', 'resolved'].map((text) => expect.stringContaining(text)),
     );
-    expect(transcript).toContain('The host is probably booting');
+    expect(transcript).toContain('its daemon may be starting');
     expect(transcript).toContain('Acknowledged after');
     expect(transcript).not.toContain('critical');
   });
@@ -55,6 +55,18 @@ describe('a dead standalone server that is acknowledged', () => {
     expect(texts[2]).toContain('Start the daemon');
     expect(transcript).toContain('critical');
   });
+});
+
+test('a dead daemon of a standalone server is critical again right after a network failure', async () => {
+  const { transcript } = await play(
+    [
+      { kind: 'crash', atS: 10, member: 'none', forS: 120 },
+      { kind: 'lose-network', atS: 60, forS: 15 },
+    ],
+    { standalone: true, members: 1, runsOn: undefined, instances: [] },
+  );
+  expect(transcript).toContain('critical');
+  expect(transcript).not.toContain('its daemon may be starting');
 });
 
 describe('a silenced member that is powered off', () => {
@@ -98,6 +110,15 @@ describe('a silenced member that is powered off', () => {
       { runsOn: undefined },
     );
     expect(titles[0]).toMatch(/^quorum is lost, node-2 and node-3/);
+    expect(titles.slice(1)).toEqual([
+      expect.stringMatching(/^quorum is restored/),
+      expect.stringMatching(/^resolved, node-2, node-3 and their 7 instances/),
+    ]);
+  });
+
+  test('is named when its own incident is acknowledged', async () => {
+    const { titles } = await play([powerOff, silence(50), { kind: 'acknowledge', atS: 70 }]);
+    expect(titles[1]).toMatch(/^acknowledged, node-3/);
   });
 });
 

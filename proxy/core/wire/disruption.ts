@@ -24,7 +24,7 @@ export const Outage = z.object({
   unacceptedAtMs: z.exactOptional(z.number()),
   /** Set while `contact` is `booting`, unless only a daemon that hung has ended: when that was first seen. */
   bootingAtMs: z.exactOptional(z.number()),
-  /** When the host's last silence turned into refused connections, even if only a daemon that hung has ended. */
+  /** When the host first refused a connection. */
   refusingAtMs: z.exactOptional(z.number()),
   /** Since when a new daemon has accepted connections without responding. */
   acceptingAtMs: z.exactOptional(z.number()),

@@ -102,7 +102,7 @@ function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
   } else if (failure?.kind === 'refused') {
     const hasBooted = (observed.localBootAtMs ?? 0) > next.lastSeenAtMs;
     const wasDark = outage.contact === 'silent' && !wasAccepted(previous?.probe.failure);
-    if (outage.contact === 'silent') next.refusingAtMs = nowMs;
+    next.refusingAtMs ??= nowMs;
     if (wasDark && !followsGap) next.bootingAtMs = nowMs;
     if (next.silentSince !== null || hasBooted) next.contact = 'booting';
     else if (since.witnessed && nowMs - since.atMs < DETECTION_MS) next.contact = 'refusing';

@@ -57,7 +57,13 @@ const accountFor = ({ open, ended, situation, projects }: Report): Account =>
  * problems, except those of members that explain an outage of the cluster, or whose awaited recovery is the news.
  */
 function unsilencedAccount(report: Report, news?: News): Account | null {
-  const isClusterDown = report.open.some((each) => isClusterOutage(each) && !each.isSilenced);
+  const problems = [...report.open, ...report.ended];
+  if (problems.every(({ isSilenced }) => isSilenced)) return null;
+  const isOutage = (each: TrackedProblem): boolean => isClusterOutage(each) && !each.isSilenced;
+  // The message about the end of a cluster's outage, and the resolution, still describe that outage.
+  const isReported = ({ key }: TrackedProblem): boolean =>
+    report.incident.endedAtMs !== null || news?.has(key) === true;
+  const isClusterDown = [...report.open, ...report.ended.filter(isReported)].some(isOutage);
   const recovered = new Set(
     report.ended
       .filter(({ key, isSilenced, notified }) => isSilenced && notified.length > 0 && news?.has(key))

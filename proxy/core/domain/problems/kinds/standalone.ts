@@ -4,6 +4,7 @@ import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import { failureLabel } from '#core/domain/members/member-status.ts';
 import { isStandalone } from '#core/domain/members/standalone.ts';
 import { formatDuration } from '#core/domain/text/duration.ts';
+import type { Outage } from '#core/wire/disruption.ts';
 import type { Member } from '#core/wire/snapshot.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemGroup, subjectOf } from '../kind.ts';
@@ -12,10 +13,18 @@ import type { Situation } from '../situation.ts';
 /** Rollcall switches to another endpoint of the server within this time. */
 const FAILOVER_MS = 10_000;
 
+/** Undefined if the outage began with a refusal, whatever followed it. */
+function refusingAfterSilenceAtMs(outage: Outage | undefined): number | undefined {
+  const { silentSince = null, refusingAtMs } = outage ?? {};
+  const wasSilentFirst =
+    silentSince !== null && refusingAtMs !== undefined && silentSince.atMs < refusingAtMs;
+  return wasSilentFirst ? refusingAtMs : undefined;
+}
+
 /** A host that was silent refuses connections while it boots. That is its outage ending, until the daemon is overdue. */
 function isDaemonDue({ probe, disruption }: Member, nowMs: number): boolean {
   if (probe.failure?.kind !== 'refused') return false;
-  const refusingAtMs = disruption?.outage?.refusingAtMs;
+  const refusingAtMs = refusingAfterSilenceAtMs(disruption?.outage);
   return refusingAtMs === undefined || nowMs - refusingAtMs >= GRACE_MS.unread;
 }
 
@@ -40,11 +49,13 @@ export function standaloneSentence(
   const { since, failure } = member.probe;
   const name = member.server_name;
   const duration = `${since.witnessed ? '' : 'at least '}${formatDuration(nowMs - since.atMs)}`;
-  const refusingAtMs = member.disruption?.outage?.refusingAtMs;
+  const refusingAtMs = refusingAfterSilenceAtMs(member.disruption?.outage);
   const refused = refusingAtMs === undefined ? duration : formatDuration(nowMs - refusingAtMs);
   if (first.level === 'critical')
     return `The ${product} daemon is down: ${name} has refused connections for ${refused}.`;
   const state = `${name} has been unreachable for ${duration} (${failureLabel(failure?.kind ?? 'timeout')})`;
   if (first.level === 'degraded') return `${state}, but another endpoint responds.`;
-  return `${state}. The host ${failure?.kind === 'refused' ? 'is probably booting' : 'or the network may be down'}.`;
+  return failure?.kind === 'refused'
+    ? `${state}. The host is up, and its daemon may be starting.`
+    : `${state}. The host or the network may be down.`;
 }
