@@ -96,6 +96,11 @@ it("an account's API token ends for good once the account is missing from the co
   expect([await statusWith('ana'), await statusWith('ben'), await statusWith('ana')]).toEqual([
     200, 401, 401,
   ]);
+  const later = await start();
+  const audit = await fetch(`${later}/api/audit`, { headers: { cookie: await logIn(later) } });
+  expect(await audit.json()).toMatchObject({
+    entries: expect.arrayContaining([expect.objectContaining({ kind: 'token-revoked', detail: 'deploy' })]),
+  });
 });
 
 it('requires a new login if logout records are unreadable', async () => {

@@ -62,6 +62,14 @@ export async function startAuth({
     if (account === null || token.revokedAtMs !== null || accounts.some(({ name }) => name === account))
       continue;
     const { ok: saved } = await tokens.revoke(token);
+    await store.addAudit({
+      atMs: now(),
+      kind: 'token-revoked',
+      name: null,
+      by: 'open',
+      address: 'configuration',
+      detail: token.name,
+    });
     log.warn({ name: token.name, account, saved }, 'revoked an API token, because its account was removed');
   }
   const longestMs = Math.max(limits.longestMs, DISPLAY_LIMITS.idleMs);
