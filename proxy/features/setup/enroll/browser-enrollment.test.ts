@@ -101,6 +101,7 @@ describe('errors in the browser', () => {
   it.each([
     ['an invalid name', '???', {}],
     ['a name that is taken', 'lab', { [CONFIG]: 'clusters: [{ name: lab }]' }],
+    ['the name of a renamed cluster', 'Lab EU', { [CONFIG]: 'clusters: [{ id: lab, name: Lab EU }]' }],
     ['a file in the way', 'lab', { [join(dirname(CONFIG), 'lab.key')]: 'mine' }],
     [
       'several files in the way',

@@ -136,11 +136,13 @@ export function readConfig({
         `correct it; run ${INVOCATION.command} check for details`,
       ),
     );
-  const same = name === null ? undefined : known.value.find(({ id }) => id === idFromName(name));
+  const same = known.value.find(
+    (each) => name !== null && [each.id, idFromName(each.name)].includes(idFromName(name)),
+  );
   if (same !== undefined) {
     const remedy = `use another --name, or remove that cluster and its files with ${INVOCATION.command} unenroll ${same.id}`;
     return err(
-      configFailure(`${configPath} already has a cluster "${same.name}"`, remedy, {
+      configFailure(`${configPath} already has a cluster "${same.name}" with the ID ${same.id}`, remedy, {
         remedy: 'enter another name',
       }),
     );
