@@ -56,16 +56,16 @@ export async function readHasHealed({ history }: Pick<Cluster, 'history'>, atMs:
 
 /** The history is read rarely, so the latest changes are searched for a healing too. */
 export function observeLive(
-  cluster: Cluster,
+  cluster: Pick<Cluster, 'view' | 'members' | 'monitoring'>,
   { growth, hasHealed }: Pick<Observation, 'growth' | 'hasHealed'>,
   nowMs: number,
 ): Observation {
   const { snapshot, changes } = cluster.view();
-  const { instances, usage, placementSettings, detail } = cluster.members;
+  const { instances, shownInstances, usage, placementSettings, detail } = cluster.members;
   return {
     atMs: nowMs,
     snapshot,
-    instances: readable(instances.list(), snapshot),
+    instances: readable(instances.list() ?? shownInstances().value, snapshot),
     usage: () => usage.readings(usage.freshMembers(nowMs), nowMs),
     pools: distinctPools(
       snapshot.members.flatMap(({ server_name }) => detail(server_name)?.pools.value ?? []),
