@@ -24,7 +24,7 @@ import { membersWithProblems, wallMembers } from './wall-members.ts';
 function tilesOf(scene: SnapshotOverrides, { nowMs = NOW_MS, flapping = [] as Flapping[] } = {}) {
   const view = { ...responseOf(snapshotOf(scene)), flapping };
   const { verdict, briefing } = pageAssessment(view, nowMs, false);
-  return wallMembers({ view, briefing, stale: verdict.level === 'unknown', nowMs });
+  return wallMembers({ view, briefing, look: verdict.level, stale: verdict.level === 'unknown', nowMs });
 }
 
 const withFourth = (member: Member) => ({ members: [...threeHealthy(), member] });
@@ -114,7 +114,7 @@ describe('stale data', () => {
   it('puts a dead standalone server in the past only once its probe is old', () => {
     const view = responseOf(snapshotOf(DEAD_STANDALONE));
     const statusAt = (nowMs: number) =>
-      wallMembers({ view, briefing: [], stale: true, nowMs })[0]?.status.at(-1);
+      wallMembers({ view, briefing: [], look: 'unknown', stale: true, nowMs })[0]?.status.at(-1);
     expect(statusAt(NOW_MS)).toBe('Unreachable');
     expect(statusAt(NOW_MS + 10 * MINUTE)).toBe('was Unreachable');
   });
@@ -123,6 +123,14 @@ describe('stale data', () => {
     const members = memberRow(2, (name) => online(name, [], { probe: silent() }));
     const parts = { members: failed('timeout', MINUTE), server: failed('timeout', MINUTE) };
     expect(tilesOf({ members, parts }).map(({ status }) => status)).toEqual([['was Online'], ['was Online']]);
+  });
+
+  it('calls them unreachable once an incident confirms the outage', () => {
+    const members = memberRow(2, (name) => online(name, [], { probe: silent() }));
+    const parts = { members: failed('timeout', MINUTE), server: failed('timeout', MINUTE) };
+    const view = responseOf(snapshotOf({ members, parts }));
+    const tiles = wallMembers({ view, briefing: [], look: 'unreachable', stale: true, nowMs: NOW_MS });
+    expect(tiles.map(({ status }) => status.at(-1))).toEqual(['Unreachable', 'Unreachable']);
   });
 });
 

@@ -41,7 +41,7 @@ export type WallMember = TileStatus & {
   trend?: LoadTrend | undefined;
 };
 
-export type Board = Pick<ClusterDashboard, 'view' | 'briefing' | 'stale' | 'nowMs'>;
+export type Board = Pick<ClusterDashboard, 'view' | 'briefing' | 'look' | 'stale' | 'nowMs'>;
 
 /** A last known Online status is drawn as unknown. */
 const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
@@ -53,16 +53,17 @@ const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
 export function wallMembers(board: Board): WallMember[] {
   const { view, briefing, stale, nowMs } = board;
   const { snapshot } = view;
+  const isUnreachable = board.look === 'unreachable';
   const { title = '', members = [] } = briefing[0] ?? {};
   const stated = new Set(splitAtNames(title, members).flatMap(({ name, text }) => (name ? text : [])));
   return snapshot.members
     .toSorted((a, b) => compareNatural(a.server_name, b.server_name))
     .flatMap((member) => {
       const { server_name: name } = member;
-      // A standalone server has no member list that could be stale, so a fresh probe decides.
+      // A fresh probe decides if there is no member list that could be stale, or an incident confirms the outage.
       const isProbed =
-        isStandalone(snapshot) &&
-        conclusionOf(member, snapshot, nowMs).shape === 'offline' &&
+        (isStandalone(snapshot) || isUnreachable) &&
+        conclusionOf(member, snapshot, nowMs, isUnreachable).shape === 'offline' &&
         isProbeFresh(member.probe, snapshot, nowMs);
       const status = stale && !isProbed ? lastKnownStatus(member, snapshot) : currentStatus(member, board);
       const { shape, past } = status.icon;
@@ -82,8 +83,8 @@ export function wallMembers(board: Board): WallMember[] {
     });
 }
 
-function currentStatus(member: Member, { view: { snapshot, flapping }, nowMs }: Board): TileStatus {
-  const conclusion = conclusionOf(member, snapshot, nowMs);
+function currentStatus(member: Member, { view: { snapshot, flapping }, look, nowMs }: Board): TileStatus {
+  const conclusion = conclusionOf(member, snapshot, nowMs, look === 'unreachable');
   const { word, shape, note } = conclusion;
   const flaps = flapping.find((each) => each.member === member.server_name);
   if (flaps === undefined) {

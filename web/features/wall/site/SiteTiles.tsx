@@ -1,6 +1,7 @@
 import { useQueries } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
+import { lookOfCluster } from '~domain/verdict/look.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import { useNow } from '#web/core/api/live-context.tsx';
 import { clusterQuery } from '#web/core/api/queries.ts';
@@ -27,10 +28,11 @@ type SiteTilesProps = {
 };
 
 function boardOf(view: ClusterResponse, nowMs: number): Board {
-  const { verdict } = pageAssessment(view, nowMs, false);
+  const { verdict, briefing } = pageAssessment(view, nowMs, false);
+  const look = lookOfCluster({ level: verdict.level, problems: briefing });
   const stale = verdict.level === 'unknown' && !isMemberListCurrent(view.snapshot, nowMs);
   // Without a briefing, a member keeps its tile even if the panel names it.
-  return { view, briefing: [], stale, nowMs };
+  return { view, briefing: [], look, stale, nowMs };
 }
 
 /** Shows each server of a small site as a tile. */

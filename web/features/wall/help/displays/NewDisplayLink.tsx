@@ -30,7 +30,8 @@ export function NewDisplayLink({ created: { display, token }, choice, onDone }: 
         </h3>
         <p role="alert" className="max-w-[44rem]">
           <strong className="font-semibold text-attention">Shown only once.</strong> Anyone with this link can
-          view the wall, so use it only on the wall screen. Opening it in this browser would log you out.
+          view the wall, so use it only on the wall screen. Opening it in this browser would log you out,
+          until you open /login.
         </p>
         <output className="font-mono break-all">
           <bdi>{link}</bdi>
