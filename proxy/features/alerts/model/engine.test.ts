@@ -276,7 +276,7 @@ describe('notifications', () => {
     expect(cluster.silence(100).start('node-3').run(30)).toMatchObject([
       {
         kind: 'ended',
-        title: 'prod: quorum is restored',
+        title: 'prod: quorum is restored, node-2 is still unreachable',
         incident: { endedAtMs: null },
       },
     ]);
