@@ -4,6 +4,7 @@
  */
 
 import { bytesOnDisk } from './location/location.ts';
+import { convertOldRows } from './migration/convert.ts';
 import { type Connection, type ConnectOptions, MEMORY, connect } from './sql/connect.ts';
 import { usedFileBytes } from './sql/size.ts';
 import { attempt } from './sql/store-error.ts';
@@ -12,9 +13,11 @@ import type { StoreResult } from './store.ts';
 
 /** Creates the file and its directory if necessary. `:memory:` opens an in-memory database. */
 export const openSqlite = (path: string, options?: ConnectOptions): StoreResult<SqlStore> =>
-  attempt(() => {
+  attempt(async () => {
     const connection = connect(path, options);
-    return createSqlStore(connection.sql, createBackend(connection, path));
+    const store = createSqlStore(connection.sql, createBackend(connection, path));
+    await convertOldRows(connection.sql, store);
+    return store;
   });
 
 const SHRINK_PAGES = 500;

@@ -107,6 +107,8 @@ export const MIGRATIONS: readonly string[] = [
   // Format 10 changes no table. Older versions would misstate an upgrade, and why a restore is overdue.
   // They would also skip a failed backup.
   '',
+  // Format 11 rewrites old rows (`../migration/`). Until that is done, this table has the format that they were in.
+  'CREATE TABLE unconverted (format INTEGER NOT NULL) STRICT;',
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;
@@ -153,6 +155,7 @@ export function requireReadable(database: Database): void {
 
 /** Applies each pending migration in its own transaction. */
 export function migrate(database: Database): void {
+  const found = olderVersionOf(database);
   for (let version = versionOf(database); version < SCHEMA_VERSION; version += 1) {
     const step = MIGRATIONS[version] ?? '';
     database
@@ -160,6 +163,8 @@ export function migrate(database: Database): void {
         // Another process may have applied it already.
         if (versionOf(database) !== version) return;
         database.exec(step);
+        if (found !== null && version + 1 === SCHEMA_VERSION)
+          database.prepare('INSERT INTO unconverted VALUES (?)').run(found);
         database.pragma(`user_version = ${version + 1}`);
       })
       .immediate();
