@@ -19,12 +19,13 @@ export const LATER_RELEASES = [
   '97c83fe0',
 ] as const;
 export type LaterRelease = (typeof LATER_RELEASES)[number];
-export const RELEASES = ['2bff5bf', ...LATER_RELEASES] as const;
+export const RELEASES = ['2bff5bf', ...LATER_RELEASES, '8cd2c220'] as const;
 export type Release = (typeof RELEASES)[number];
 
 type CommonFile = 'rollcall.db' | 'history.jsonl' | 'expected.json' | 'openapi.json';
 type ReleasedFiles = {
   '2bff5bf': CommonFile | 'answers.json' | 'commands.json' | 'settings.yaml';
+  '8cd2c220': CommonFile;
 } & Record<LaterRelease, CommonFile | 'cli-help.txt' | 'metrics-names.txt' | 'webhook-example.json'>;
 
 /** Reads from the oldest release by default. */

@@ -36,6 +36,7 @@ const RANGES: Record<Release, string> = {
   f6ef6b6d: 'from=2027-01-01T21:00:05.515Z&to=2027-01-01T21:25:22.605Z',
   '7e40f418': 'from=2027-01-03T02:08:23.619Z&to=2027-01-03T02:20:34.913Z',
   '97c83fe0': 'from=2027-01-03T13:27:39.457Z&to=2027-01-04T15:40:26.987Z',
+  '8cd2c220': 'from=2027-01-04T09:35:23.769Z&to=2027-01-05T11:49:20.927Z',
 };
 
 const text = z.string();
@@ -288,11 +289,11 @@ describe('d0e21adf', () => {
     await expectResponses(await open('d0e21adf'), responses);
   });
 
-  it('migrates the store to format 10 and keeps a copy of format 4', async () => {
+  it('migrates the store to format 11 and keeps a copy of format 4', async () => {
     const path = await copyStore('d0e21adf');
     await valueOf(await openSqlite(path)).close();
     const [header, ...lines] = await exportLines(path);
-    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":10}');
+    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":11}');
     const released = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
     expect(lines).toEqual(released.slice(1));
     expect(await exportLines(`${path}.format-4`)).toEqual(released);
@@ -647,6 +648,117 @@ describe('97c83fe0', () => {
     const { audit, alerts, silences, tokens, displays } = expected;
     await expectResponses(await copyStore('97c83fe0'), {
       [`/api/audit?${RANGES['97c83fe0']}`]: { entries: audit },
+      '/api/alerts': { alerts, silences },
+      '/api/tokens': { tokens },
+      '/api/displays': { displays },
+    });
+  });
+});
+
+/** Like `including`, but nested objects may have further fields too. */
+function containing(items: readonly object[]): unknown {
+  const subset = (item: object): unknown =>
+    Object.getPrototypeOf(item) === Object.prototype
+      ? expect.objectContaining(
+          Object.fromEntries(
+            Object.entries(item).map(([key, value]) => [
+              key,
+              value instanceof Object ? subset(value) : value,
+            ]),
+          ),
+        )
+      : item;
+  return expect.arrayContaining(items.map(subset));
+}
+
+describe('8cd2c220', () => {
+  const byTime = z.record(text, z.record(text, row));
+  const points = z.array(z.tuple([z.number(), z.number()]));
+  const expected = z
+    .object({
+      incidents: z.array(z.looseObject({ id: text })),
+      limits: byTime,
+      usage: byTime,
+      problemDetails: byTime,
+      series: z.record(text, z.object({ stepMs: z.number(), columns: z.record(text, points) })),
+      edits: z.array(z.object({ subject: text, author: textOrNull, differences: rows })),
+      failedOperations: z.array(z.looseObject({ errorNames: text })),
+      audit: rows,
+      alerts: rows,
+      silences: rows,
+      tokens: rows,
+      displays: rows,
+    })
+    .parse(readReleasedJson('expected.json', '8cd2c220'));
+  const eventsUrl = `${API}/events?${RANGES['8cd2c220']}&limit=1000`;
+
+  it.each(SOURCES)('reads the incidents from the %s', async (_source, open) => {
+    // The release's severity of the open outage of `edge` came from the live cluster, which this test lacks.
+    const responses = expected.incidents.map(({ severity, ...each }) => [
+      `/api/incidents/${each.id}`,
+      each.id === '0b9e587badd39dc4' ? each : { ...each, severity },
+    ]);
+    await expectResponses(await open('8cd2c220'), Object.fromEntries(responses));
+  });
+
+  it.each(SOURCES)(
+    'reads limits, usage and the parameters of problems from the %s',
+    async (_source, open) => {
+      const responses: Responses = {};
+      for (const [at, byId] of Object.entries(expected.limits)) {
+        const listed = Object.entries(byId).map(([id, limits]) => {
+          const [project, name] = id.split('/');
+          return { project, name, ...limits };
+        });
+        responses[`${API}/instances?at=${at}`] = { value: containing(listed) };
+      }
+      for (const [at, byId] of Object.entries(expected.usage)) {
+        const running = Object.entries(byId).filter(([, usage]) => 'memoryBytes' in usage);
+        responses[`${API}/instance-usage?at=${at}`] = {
+          value: containing(running.map(([, usage]) => usage)),
+        };
+      }
+      for (const [at, byKey] of Object.entries(expected.problemDetails)) {
+        const problems = Object.entries(byKey).map(([key, details]) => ({ key, ...details }));
+        responses[`${API}?at=${at}`] = { snapshot: { problems: containing(problems) } };
+      }
+      await expectResponses(await open('8cd2c220'), responses);
+    },
+  );
+
+  it.each(SOURCES)('reads the series of instances from the %s', async (_source, open) => {
+    const urls = Object.keys(expected.series).map((path) => `${API}${path}`);
+    const responses = await responsesFrom(await open('8cd2c220'), urls);
+    for (const [path, { stepMs, columns }] of Object.entries(expected.series)) {
+      const series = z.looseObject({ fromMs: z.number() }).parse(responses[`${API}${path}`]);
+      for (const [column, known] of Object.entries(columns)) {
+        const values = z.array(z.number().nullable()).parse(series[column]);
+        const read = values.map((value, index) => [series.fromMs + index * stepMs, value]);
+        expect(read.filter(([, value]) => value !== null)).toEqual(known);
+      }
+    }
+  });
+
+  it.each(SOURCES)('reads the edits and the failed operations from the %s', async (_source, open) => {
+    // carol used the Unix socket, which has no certificate with a name.
+    const by = (author: string | null) =>
+      author === 'carol' ? { requestor: { username: author } } : { ...(author && { requestorName: author }) };
+    const edits = expected.edits.flatMap(({ subject, author, differences }) => [
+      { event: { subject, ...by(author) } },
+      { event: { edit: { differences: containing(differences) } } },
+    ]);
+    const operations = expected.failedOperations.map(({ errorNames, ...operation }) => ({
+      operation: { ...operation, err: expect.stringContaining(errorNames) },
+    }));
+    const response = (await responsesFrom(await open('8cd2c220'), [eventsUrl]))[eventsUrl];
+    for (const entry of [...edits, ...operations])
+      expect(response, JSON.stringify(entry)).toMatchObject({ events: containing([entry]) });
+  });
+
+  it('reads the alerts and what operators did', async () => {
+    const { audit, alerts, silences, tokens, displays } = expected;
+    await expectResponses(await copyStore('8cd2c220'), {
+      [`/api/audit?${RANGES['8cd2c220']}`]: { entries: audit },
       '/api/alerts': { alerts, silences },
       '/api/tokens': { tokens },
       '/api/displays': { displays },
