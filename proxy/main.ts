@@ -21,6 +21,7 @@ import { systemFiles } from './core/config/files.ts';
 import { type ConfigResult, DEFAULT_FILE, parseConfig } from './core/config/parse-config.ts';
 import { warnIfEmptyFile } from './core/history/location/empty-file.ts';
 import { type Lock, acquireLock } from './core/history/location/lock.ts';
+import { clustersForConversion } from './core/history/migration/convert.ts';
 import { logDamagedRows } from './core/history/upkeep/damaged-rows.ts';
 import { openInThread } from './core/history/worker.ts';
 import { waitForAddress } from './core/http/listen-address.ts';
@@ -135,7 +136,13 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
       }),
       async openStore(place) {
         if (place !== null) warnIfEmptyFile(place, log);
-        return openInThread(place ?? IN_MEMORY);
+        const store = openInThread(place ?? IN_MEMORY, {
+          clusters: clustersForConversion(served.clusters),
+          log: (level, message) => log[level](message),
+        });
+        // Monitoring continues from the stored state, so it starts only when that can be read.
+        await store.converted(stopping.signal);
+        return store;
       },
       networkIdentity: readNetworkIdentity,
       now: Date.now,

@@ -153,11 +153,7 @@ test('an evacuation that would crash the daemon is blocked, with the table and t
 test.describe('on LXD 6', () => {
   test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, version: 'lxd-6' } } });
 
-  test('an edit conflict keeps the user’s changes and merges them after a reload', async ({
-    page,
-    sim,
-    rollcall,
-  }) => {
+  test('an edit conflict keeps the user’s changes and merges them after a reload', async ({ page, sim }) => {
     const starts = recordStarts(page);
     await page.goto(MEMBER_PAGE);
     const { dialog, preview, submit } = await openMemberAction(page, 'node-2', 'Edit');
@@ -176,15 +172,14 @@ test.describe('on LXD 6', () => {
     await expectAccessible(page, 'an edit conflict');
 
     await dialog.getByRole('button', { name: 'Reload current values' }).click();
-    await expect(config).toHaveValue('user.mine=2\nuser.theirs=1');
+    await expect(config).toHaveValue('user.mine=2\nuser.theirs=[hidden]');
     await expect(description).toHaveValue('Rack 7');
     await submit.click();
     await expect(dialog).toBeHidden();
     expect(new Set(starts.map(({ etag }) => etag)).size).toBe(2);
-    await expect
-      .poll(async () =>
-        (await rollcall.cluster('prod')).snapshot.members.find(({ server_name }) => server_name === 'node-2'),
-      )
-      .toMatchObject({ description: 'Rack 7', config: { 'user.mine': '2', 'user.theirs': '1' } });
+    const forwarded = await page.request.get('/lxd/prod/1.0/cluster/members/node-2');
+    expect(await forwarded.json()).toMatchObject({
+      metadata: { description: 'Rack 7', config: { 'user.mine': '2', 'user.theirs': '1' } },
+    });
   });
 });

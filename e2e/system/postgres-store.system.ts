@@ -21,6 +21,7 @@ import { systemFiles } from '#core/config/files.ts';
 import { readPostgresUrl } from '#core/config/options/store.ts';
 import { ConfigDiagnostics } from '#core/config/problems.ts';
 import type { StoreLocation, PostgresLocation } from '#core/history/location/location.ts';
+import { WITHOUT_CONFIGURATION } from '#core/history/migration/convert.ts';
 import { openPostgres } from '#core/history/postgres.ts';
 import { connectClient } from '#core/history/sql/postgres/connect.ts';
 import { prepare } from '#core/history/sql/postgres/format.ts';
@@ -56,7 +57,7 @@ const HBA = `
 `;
 
 /** A migration changes only the header of an export. */
-const migrated = (exported: string): string => exported.replace('"format":1', '"format":1,"storeFormat":10');
+const migrated = (exported: string): string => exported.replace('"format":1', '"format":1,"storeFormat":11');
 
 const whyNot = whyNoPostgres();
 
@@ -254,7 +255,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       for (const store of opened) await store.close();
       await scratch.dispose();
     });
-    const open = (of = place): HistoryStore => {
+    const open = (of = place) => {
       const store = openPostgres(of);
       opened.push(store);
       return store;
@@ -390,9 +391,37 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       const exported = await textOf(place);
       await server.query(place, 'update rollcall.format set version = 4');
       valueOf(await open().lastChangeId());
-      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 10 }]);
+      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 11 }]);
       expect(await textOf(place)).toBe(exported);
     });
+
+    test.each(['a move', 'an upgrade'])(
+      'one of two processes removes the secrets after %s',
+      async (origin) => {
+        const file = scratch.path(`${origin}.db`);
+        await writeFile(file, readReleased('rollcall.db', '8cd2c220'));
+        valueOf(await moveHistory(file, place, Date.now));
+        if (origin === 'an upgrade')
+          await server.query(
+            place,
+            'drop table rollcall.unconverted; update rollcall.format set version = 10',
+          );
+        expect(await textOf(place)).toMatch(/^[^\n]*"storeFormat":10/);
+        const logged: string[] = [];
+        const log = (_level: string, message: string) => void logged.push(message);
+        const convert = async () => valueOf(await open().convert({ clusters: [], log }));
+        await Promise.all([convert(), convert()]);
+        expect(logged.filter((message) => message === 'the history is converted')).toHaveLength(1);
+        expect(await textOf(place)).toMatch(/^[^\n]*"storeFormat":11/);
+        expect(await textOf(place)).not.toMatch(/planted-/i);
+        expect(valueOf(await checkHistory(place))).toEqual([]);
+        await server.query(place, 'checkpoint');
+        const leaking = `select name from (select 'base/' || oid || '/' as directory from pg_database
+        where datname = current_database()) as own, pg_ls_dir(directory) as name
+        where position('planted-' in pg_read_binary_file(directory || name)) > 0`;
+        expect(await server.query(place, leaking)).toEqual([]);
+      },
+    );
 
     test('no periodic query reads more than a few pages of a large history', async () => {
       const db = connectPostgres(place, {
@@ -516,8 +545,10 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
           yield* text.trimEnd().split('\n');
         }
         valueOf(await importHistory(place, lines()));
-        expect(await textOf(place)).toBe(migrated(text));
+        expect(await textOf(place)).toBe(text);
         expect(await importHistory(place, lines())).toMatchObject({ error: { kind: 'conflict' } });
+        valueOf(await open().convert(WITHOUT_CONFIGURATION));
+        expect(await textOf(place)).toBe(migrated(text));
       });
     });
   });

@@ -45,7 +45,8 @@ export const endTokensOf = (account: RemovedAccount, deps: TokenCommandDeps): Pr
 const isMissing = (place: StoreLocation): place is string => typeof place === 'string' && !existsSync(place);
 
 async function runOn(place: StoreLocation, run: Runner, deps: TokenCommandDeps): Promise<Output> {
-  const opened = await openStore(place);
+  // Only the holder of the data directory's lock converts old rows.
+  const opened = await openStore(place, null);
   if (!opened.ok) return failureOutput(`${formatLocation(place)} could not be opened`, opened.error);
   const store = opened.value;
   let loadError: Output | null = null;

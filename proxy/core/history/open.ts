@@ -3,17 +3,34 @@
 import { sql as query } from 'kysely';
 import { ok } from '../util/result.ts';
 import type { StoreLocation, PostgresLocation } from './location/location.ts';
+import { WITHOUT_CONFIGURATION } from './migration/convert.ts';
 import { openPostgres } from './postgres.ts';
 import { connect, connectToRead } from './sql/connect.ts';
-import { versionOf } from './sql/migrations.ts';
+import { SCHEMA_VERSION, versionOf } from './sql/migrations.ts';
 import { type ConnectionPurpose, prepare } from './sql/postgres/format.ts';
 import { connectPostgres } from './sql/postgres/postgres.ts';
 import type { Sql } from './sql/tables.ts';
-import { openSqlite } from './sqlite.ts';
+import { unconvertedFormat } from './sql/unconverted.ts';
+import { type OpenOptions, openSqlite } from './sqlite.ts';
 import type { HistoryStore, StoreResult } from './store.ts';
 
-export const openStore = async (location: StoreLocation): StoreResult<HistoryStore> =>
-  typeof location === 'string' ? openSqlite(location) : ok(openPostgres(location));
+export async function openStore(
+  location: StoreLocation,
+  conversion: OpenOptions['conversion'] = WITHOUT_CONFIGURATION,
+): StoreResult<HistoryStore> {
+  if (typeof location === 'string') return openSqlite(location, { conversion });
+  const store = openPostgres(location);
+  const converted = conversion === null ? ok(null) : await store.convert(conversion);
+  if (converted.ok) return ok(store);
+  await store.close();
+  return converted;
+}
+
+/** Partly converted rows still count as their old format. Format 4 is the first with all current columns. */
+async function formatOfRows(db: Sql, version: number): Promise<number> {
+  const unconverted = version === SCHEMA_VERSION ? await unconvertedFormat(db) : null;
+  return unconverted === null ? version : Math.max(unconverted, 4);
+}
 
 /**
  * Runs `work` on a consistent snapshot. An older store is not migrated, so `work` receives its format. Throws
@@ -30,13 +47,13 @@ export async function readHistory<T>(
         .setAccessMode('read only')
         .execute(async (trx) => {
           const { rows } = await query<{ version: number }>`select version from format`.execute(trx);
-          return work(trx, rows[0]?.version ?? 0);
+          return work(trx, await formatOfRows(trx, rows[0]?.version ?? 0));
         }),
     );
   const { database, sql } = connectToRead(location);
   try {
     database.exec('BEGIN');
-    return await work(sql, versionOf(database));
+    return await work(sql, await formatOfRows(sql, versionOf(database)));
   } finally {
     database.close();
   }

@@ -5,17 +5,25 @@
  */
 
 import type { PostgresLocation } from './location/location.ts';
+import { convertPostgres } from './migration/convert-postgres.ts';
+import type { ConversionOptions } from './migration/convert.ts';
 import { prepare } from './sql/postgres/format.ts';
 import { requireLease } from './sql/postgres/peers.ts';
 import { connectPostgres } from './sql/postgres/postgres.ts';
 import { bytesOf, exceeds, usedBytesOf } from './sql/postgres/size.ts';
+import { attempt } from './sql/store-error.ts';
 import { type SqlStore, createSqlStore } from './sql/store.ts';
+import { unconvertedFormat } from './sql/unconverted.ts';
+import type { StoreResult } from './store.ts';
 
 /** Pool size for reads and small writes such as notes. */
 const POOL_SIZE = 6;
 const QUERY_TIMEOUT_MS = 15_000;
 
-export function openPostgres(location: PostgresLocation): SqlStore {
+/** Until `convert` has succeeded, the caller may use only tokens and the audit log. */
+export type PostgresStore = SqlStore & { convert(options: ConversionOptions): StoreResult<void> };
+
+export function openPostgres(location: PostgresLocation): PostgresStore {
   const connect = (maxConnections: number) =>
     connectPostgres(location, {
       writes: true,
@@ -29,7 +37,7 @@ export function openPostgres(location: PostgresLocation): SqlStore {
   const recorder = connect(1);
   /** Batches are queued here, because waiting for a pool connection would time out. */
   let last = Promise.resolve();
-  return createSqlStore(db, {
+  const store = createSqlStore(db, {
     bytes: () => bytesOf(db),
     usedBytes: () => usedBytesOf(db),
     exceeds: (maxBytes) => exceeds(db, maxBytes),
@@ -43,4 +51,11 @@ export function openPostgres(location: PostgresLocation): SqlStore {
     },
     close: () => recorder.destroy(),
   });
+  return {
+    ...store,
+    convert: (options) =>
+      attempt(async () => {
+        if ((await unconvertedFormat(db)) !== null) await convertPostgres(location, store, options);
+      }),
+  };
 }

@@ -184,6 +184,12 @@ describe.each(RELEASES)('%s', (release) => {
       exported
         .split('\n')
         .slice(isMigrated ? 1 : 0)
+        // The migration rewrites the rows that have a secret, so only their IDs count.
+        .map((line) =>
+          isMigrated && /planted-|\[hidden|server_name.*"user\./.test(line)
+            ? line.split(',', 2).join()
+            : line,
+        )
         .filter((line) => !/^\{"(?:rows"|table":"(?:access_endings|displays|records)")/.test(line));
     expect(comparable(chunks.join(''))).toEqual(
       comparable(readReleased('history.jsonl', release).toString()),

@@ -3,22 +3,58 @@
  * thread.
  */
 
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { bytesOnDisk } from './location/location.ts';
-import { convertOldRows } from './migration/convert.ts';
+import { type ConversionOptions, WITHOUT_CONFIGURATION, convertOldRows } from './migration/convert.ts';
 import { type Connection, type ConnectOptions, MEMORY, connect } from './sql/connect.ts';
 import { usedFileBytes } from './sql/size.ts';
-import { attempt } from './sql/store-error.ts';
+import { StoreError, attempt } from './sql/store-error.ts';
 import { createSqlStore, type SqlStore, type StoreBackend } from './sql/store.ts';
 import type { StoreResult } from './store.ts';
 
+/** With a null `conversion`, old rows stay as they are, and the caller may use only tokens and the audit log. */
+export type OpenOptions = ConnectOptions & { conversion?: ConversionOptions | null };
+
 /** Creates the file and its directory if necessary. `:memory:` opens an in-memory database. */
-export const openSqlite = (path: string, options?: ConnectOptions): StoreResult<SqlStore> =>
+export const openSqlite = (
+  path: string,
+  { conversion = WITHOUT_CONFIGURATION, ...options }: OpenOptions = {},
+): StoreResult<SqlStore> =>
   attempt(async () => {
-    const connection = connect(path, options);
+    const connection = connect(path, { ...options, onMigrating: (text) => conversion?.log('info', text) });
     const store = createSqlStore(connection.sql, createBackend(connection, path));
-    await convertOldRows(connection.sql, store);
+    const target = {
+      db: connection.sql,
+      store,
+      compact: () => compact(connection, path),
+      copies(format: number) {
+        const copy = `${path}.format-${format}`;
+        return `${existsSync(copy) ? `${copy} and ` : ''}older backups and exports`;
+      },
+    };
+    try {
+      if (conversion !== null) await convertOldRows(target, conversion);
+    } catch (error) {
+      await store.close();
+      throw error;
+    }
     return store;
   });
+
+function compact({ database }: Connection, path: string): void {
+  // VACUUM makes a temporary copy, which may not fit into memory or /tmp.
+  database.pragma('temp_store = FILE');
+  database.pragma(`temp_store_directory = '${dirname(path).replaceAll("'", "''")}'`);
+  try {
+    database.exec('VACUUM');
+  } finally {
+    database.pragma("temp_store_directory = ''");
+    database.pragma('temp_store = MEMORY');
+  }
+  if (database.pragma('wal_checkpoint(TRUNCATE)', { simple: true }) !== 0)
+    throw new StoreError('busy', 'another program is reading the history, which delays its conversion');
+}
 
 const SHRINK_PAGES = 500;
 /** Free pages are soon reused, so a file within the limit is shrunk only if more than this fraction is free. */

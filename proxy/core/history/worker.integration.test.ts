@@ -107,8 +107,8 @@ describe('worker thread recovery', () => {
 
   test('restarts a crashed thread', async () => {
     const threads: Worker[] = [];
-    store = openInThread(scratch.path('rollcall.db'), (path) => {
-      const thread = new Worker(new URL('worker/thread.ts', import.meta.url), { workerData: path });
+    store = openInThread(scratch.path('rollcall.db'), undefined, (workerData) => {
+      const thread = new Worker(new URL('worker/thread.ts', import.meta.url), { workerData });
       threads.push(thread);
       return thread;
     });

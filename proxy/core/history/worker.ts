@@ -3,28 +3,44 @@
  * call tries to open it and returns an error. The next call restarts a crashed thread.
  */
 
-import { EventEmitter } from 'node:events';
+import { EventEmitter, addAbortListener, once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { StoreLocation } from './location/location.ts';
+import { type ConversionOptions, WITHOUT_CONFIGURATION } from './migration/convert.ts';
+import { withReadTimeout } from './resume/saved-state.ts';
 import type { HistoryStore, StoreFailure, StoreResult } from './store.ts';
 import { parsing } from './unparsed-facts.ts';
 import { reportDamagedRow } from './upkeep/damaged-rows.ts';
-import type { Args, Method } from './worker/calls.ts';
+import type { Args, Method, ThreadData } from './worker/calls.ts';
 
 /** A hung disk must not prevent the process from exiting. */
 const CLOSE_TIMEOUT_MS = 3000;
 
-const startThread = (location: StoreLocation): Worker =>
-  new Worker(new URL('./worker/thread.ts', import.meta.url), { workerData: location, name: 'history' });
+const startThread = (workerData: ThreadData): Worker =>
+  new Worker(new URL('./worker/thread.ts', import.meta.url), { workerData, name: 'history' });
+
+export type ThreadStore = HistoryStore & {
+  /**
+   * Waits for the conversion of old rows, however long it takes, but only briefly for a hung disk or database.
+   * `signal` interrupts a conversion, closes the store and rejects.
+   */
+  converted(signal: AbortSignal): Promise<void>;
+};
 
 /** `:memory:` opens an in-memory database. Tests pass `start` to get access to the worker. */
-export function openInThread(location: StoreLocation, start = startThread): HistoryStore {
+export function openInThread(
+  location: StoreLocation,
+  { clusters, log }: ConversionOptions = WITHOUT_CONFIGURATION,
+  start = startThread,
+): ThreadStore {
   /** Replies need no validation, because both threads run the same build. */
   const replies = new EventEmitter();
   const pending = new Set<number>();
   let worker: Worker | undefined;
   let lastId = 0;
   let closed = false;
+  /** A conversion that fails is repeated with each call, and so is its progress. */
+  const logged = new Set<string>();
 
   const failAll = (failure: StoreFailure): void => {
     for (const id of [...pending]) settle(id, { ok: false, error: failure });
@@ -35,16 +51,20 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
   };
   const thread = (): Worker => {
     if (worker !== undefined) return worker;
-    const started = start(location);
+    const started = start({ location, clusters });
     worker = started;
     const onExit = (reason: string): void => {
       if (worker !== started) return;
       worker = undefined;
       failAll({ kind: 'failed', message: `the history worker thread exited: ${reason}` });
     };
-    started.on('message', ({ id, result, damaged }) => {
-      if (damaged === undefined) settle(id, result);
-      else reportDamagedRow(damaged);
+    started.on('message', ({ id, result, damaged, progress, isLoaded }) => {
+      if (id !== undefined) settle(id, result);
+      if (damaged !== undefined) reportDamagedRow(damaged);
+      if (isLoaded) replies.emit('loaded');
+      if (progress === undefined || logged.has(progress.message)) return;
+      logged.add(progress.message);
+      log(progress.level, progress.message);
     });
     started.on('error', (error) => {
       onExit(error instanceof Error ? error.message : String(error));
@@ -67,7 +87,19 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
       ? Promise.resolve({ ok: false, error: { kind: 'closed', message: 'the history is closed' } })
       : post(method, args);
 
-  return {
+  const store: ThreadStore = {
+    async converted(signal) {
+      const opened = call('lastChangeId');
+      await Promise.race([opened, once(replies, 'loaded')]);
+      await withReadTimeout(opened);
+      if (logged.size === 0) return;
+      const interrupt = addAbortListener(signal, () => void store.close());
+      const result = await opened;
+      interrupt[Symbol.dispose]();
+      signal.throwIfAborted();
+      if (!result.ok)
+        log('warn', `the history is unavailable until it can be converted: ${result.error.message}`);
+    },
     write: (batch) => call('write', batch),
     last: (cluster) => call('last', cluster),
     lastChangeId: () => call('lastChangeId'),
@@ -110,4 +142,5 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
       await Promise.race([closing.terminate(), timedOut]);
     },
   };
+  return store;
 }

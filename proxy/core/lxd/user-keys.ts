@@ -1,7 +1,8 @@
-/** Reduces the `user.*` keys of an instance, which can hold secrets, to what the filter and the pages need. */
+/** Reduces the `user.*` keys of instances and members, which can hold secrets, to what the filter and the pages need. */
 
 import { createHmac, createSecretKey } from 'node:crypto';
 import { isUserKey } from '../domain/instances/user-filter.ts';
+import { hiddenValue, isHiddenValue } from '../domain/members/hidden-value.ts';
 import type { MonitoredInstance } from '../wire/placement.ts';
 
 const MAX_DIGESTS = 64;
@@ -14,6 +15,8 @@ type ReducedKeys = Pick<MonitoredInstance, 'userDigests' | 'userConfig'>;
 export type UserKeys = {
   /** `config` is the expanded configuration of an instance. */
   reduce(config: object): ReducedKeys;
+  /** Replaces the values of a member's keys that are not visible. In an edit, null removes a key. */
+  hide<Value extends string | null>(config: Readonly<Record<string, Value>>): Record<string, Value | string>;
   /** Returns a test for having all of these `KEY=VALUE` terms. Its result is null if that is not known. */
   matcher(terms: readonly string[]): (instance: ReducedKeys) => boolean | null;
 };
@@ -44,6 +47,14 @@ export function createUserKeys(clientKeyPem: string, visibleKeys: readonly strin
         ...(visible.length > 0 && { userConfig: Object.fromEntries(visible) }),
       };
     },
+    hide: (config) =>
+      Object.fromEntries(
+        Object.entries(config).map(([key, value]) => {
+          const isKept =
+            !key.startsWith('user.') || visibleKeys.includes(key) || value === null || isHiddenValue(value);
+          return [key, isKept ? value : hiddenValue(completeMark, digestOf(`${key}=${value}`))];
+        }),
+      ),
     matcher(terms) {
       const wanted = terms.map(digestOf);
       return ({ userDigests = '' }) => {

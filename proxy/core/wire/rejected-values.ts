@@ -22,7 +22,7 @@ const VALIDATION_START = anyOf([
 /** The parts of a validation error that are not values. */
 const SAFE_PART = anyOf(
   [
-    // A stored error passes through again when it is read.
+    // An error can pass through more than once.
     /\s+|\[hidden\]/,
     // Keys, and the names of other objects.
     /(?:key:?|option|config|[Cc]annot set|validation of|for|Failed loading|(?:source|same) path) (?:"[^\s"]+"|'[^\s']+')/,
@@ -76,9 +76,12 @@ function matchAt(pattern: RegExp, text: string, index: number): string {
   return pattern.exec(text)?.[0] ?? '';
 }
 
+/** Returns where a validation error starts in a text, or -1. */
+export const rejectionStart = (text: string): number => text.search(VALIDATION_START);
+
 /** Returns other errors unchanged. */
 export function withoutRejectedValues(error: string): string {
-  const start = error.search(VALIDATION_START);
+  const start = rejectionStart(error);
   return start < 0 ? error : withoutValuesFrom(error, start);
 }
 

@@ -500,7 +500,7 @@ it('edits, renames and removes members, and assigns them to groups', async () =>
     expect((await snapshot()).members[2]).toMatchObject({
       description: 'spare',
       groups: ['default', 'gpu'],
-      config: { 'user.rack': '7' },
+      config: { 'user.rack': expect.stringMatching(/^\[hidden:/) },
     }),
   );
   await done({ kind: 'edit-group', group: 'gpu', members: [] });
@@ -508,6 +508,26 @@ it('edits, renames and removes members, and assigns them to groups', async () =>
   await done({ kind: 'rename-member', member: 'node-3', to: 'node three' });
   await done({ kind: 'remove-member', member: 'node three', force: false });
   await waitFor(async () => expect((await snapshot()).members).toHaveLength(2));
+});
+
+it("keeps a member's hidden values through an edit, and reveals none", async () => {
+  await start({ instances: 0 });
+  const edit = { kind: 'edit-member', member: 'node-3' } as const;
+  const hiddenConfig = async () => (await previewOf(edit)).current?.config ?? {};
+  const run = await carryOut({ ...edit, config: { 'user.a': 'secret-1', 'user.b': 'secret-2' } });
+  const before = await hiddenConfig();
+  expect(Object.keys(before)).toEqual(['user.a', 'user.b']);
+  expect(JSON.stringify([run, before])).not.toContain('secret-');
+
+  await carryOut({ ...edit, description: 'spare', config: { ...before, 'user.b': '[hidden]' } });
+  expect(await hiddenConfig()).toEqual(before);
+  await carryOut({ ...edit, config: { 'user.b': 'secret-3' } });
+  expect(await hiddenConfig()).toEqual({
+    ...before,
+    'user.b': expect.not.stringContaining(before['user.b'] ?? ''),
+  });
+  const renamed = await previewOf({ ...edit, config: { 'user.a': null, 'user.c': '[hidden]' } });
+  expect(renamed.refusal).toMatch(/^user\.c: /);
 });
 
 it('requires force to remove a dead member', async () => {

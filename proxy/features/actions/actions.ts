@@ -164,7 +164,8 @@ export function createActions(deps: ActionsDeps): Actions {
       return ok(stored.value?.run ?? null);
     },
     async start(cluster, request, requester, parent) {
-      const { id, action } = request;
+      const { id } = request;
+      const action = withoutSecrets(request.action, cluster);
       const pending = starting.get(id);
       const existing = runs.get(id) ?? pending?.stored;
       if (existing !== undefined) {
@@ -175,7 +176,7 @@ export function createActions(deps: ActionsDeps): Actions {
       }
       const conflict = (parent === undefined ? conflictWith : actionConflict)(cluster.key, action);
       if (conflict !== null) return err({ status: 409, error: conflict });
-      const stored = newRun(cluster.key, request, requester, now());
+      const stored = newRun(cluster.key, { ...request, action }, requester, now());
       if (parent !== undefined) stored.run.maintenanceRun = parent.id;
       const result = startRun(cluster, request, stored, parent).finally(() => starting.delete(id));
       starting.set(id, { stored, result });
@@ -199,6 +200,12 @@ export function createActions(deps: ActionsDeps): Actions {
     },
   };
 }
+
+/** A run is stored, and every viewer can read it. */
+const withoutSecrets = (action: Action, cluster: Cluster): Action =>
+  action.kind === 'edit-member' && action.config !== undefined
+    ? { ...action, config: cluster.userKeys().hide(action.config) }
+    : action;
 
 function newRun(
   cluster: string,

@@ -2,6 +2,7 @@
 
 import type { WriteRequest } from '#core/cluster/calls.ts';
 import { isStandby, isVoter } from '#core/domain/database/roles.ts';
+import { isHiddenValue } from '#core/domain/members/hidden-value.ts';
 import { startedAfterReturn } from '#core/domain/placement/started-after-return.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
 import type { Action, CurrentSettings } from '#core/wire/action.ts';
@@ -131,7 +132,8 @@ const isDatabaseRole = (role: string): boolean => isVoter([role]) || isStandby([
  */
 function editMember(action: Extract<Action, { kind: 'edit-member' }>, current: CurrentSettings): Step {
   const { roles: currentRoles = [], etag } = current;
-  const config = Object.entries({ ...current.config, ...action.config });
+  const edited = Object.entries(action.config ?? {}).filter(([, value]) => !isHiddenValue(value));
+  const config = Object.entries({ ...current.config, ...Object.fromEntries(edited) });
   const body = {
     roles:
       action.roles === undefined

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import type { Writable } from 'node:stream';
 import type { Config } from '#core/config/config.ts';
 import { type StoreLocation, historyFile } from '#core/history/location/location.ts';
+import { clustersForConversion } from '#core/history/migration/convert.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { type CommandName, COMMANDS } from '../commands.ts';
 import { commandHelp } from '../help.ts';
@@ -43,7 +44,10 @@ async function runOn(
 ): Promise<Output> {
   const { values, switches, operand: named } = commandArgs;
   if (command === 'history import')
-    return importFrom(named ?? '', place, config.dataDir, pid, { keepDamaged: switches.has('keep-damaged') });
+    return importFrom(named ?? '', place, config.dataDir, pid, {
+      keepDamaged: switches.has('keep-damaged'),
+      clusters: clustersForConversion(config.clusters),
+    });
   if (typeof place === 'string' && !existsSync(place)) return noHistory(place);
   switch (command) {
     case 'history':

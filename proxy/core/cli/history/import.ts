@@ -1,5 +1,7 @@
 import { type StoreLocation, formatLocation } from '#core/history/location/location.ts';
 import { acquireLock } from '#core/history/location/lock.ts';
+import type { ConversionOptions } from '#core/history/migration/convert.ts';
+import { openStore } from '#core/history/open.ts';
 import { type ImportOptions, type ImportResult, importHistory } from '#core/history/transfer/import.ts';
 import { INVOCATION } from '#core/util/invocation.ts';
 import { type Output, dataInUse, successOutput, failureOutput } from '../output.ts';
@@ -25,7 +27,7 @@ export async function importFrom(
   place: StoreLocation,
   dataDir: string,
   pid: number,
-  options: ImportOptions,
+  options: ImportOptions & Pick<ConversionOptions, 'clusters'>,
 ): Promise<Output> {
   const lock = acquireLock(dataDir, pid);
   if (!lock.ok) {
@@ -36,9 +38,21 @@ export async function importFrom(
   try {
     const file = formatLocation(place);
     const rows = await importHistory(place, readLines(from), options);
-    return rows.ok
-      ? successOutput(`${file}: ${formatCount(rows.value.rows)} rows\n${formatNotes(rows.value)}`)
-      : failureOutput(`${from} could not be imported into ${file}`, rows.error);
+    if (!rows.ok) return failureOutput(`${from} could not be imported into ${file}`, rows.error);
+    let warnings = '';
+    const opened = await openStore(place, {
+      clusters: options.clusters,
+      log(level, message) {
+        if (level === 'warn') warnings += `rollcall: ${message}\n`;
+      },
+    });
+    if (!opened.ok)
+      return failureOutput(`${from} was imported, but is not converted until Rollcall starts`, opened.error);
+    await opened.value.close();
+    return successOutput(
+      `${file}: ${formatCount(rows.value.rows)} rows\n${formatNotes(rows.value)}`,
+      warnings,
+    );
   } finally {
     lock.value.release();
   }

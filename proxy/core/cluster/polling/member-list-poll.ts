@@ -8,6 +8,7 @@ import { type HedgeOptions, hedge } from '#core/lxd/hedge.ts';
 import { type ServerInfo, fetchCluster, fetchGroups, fetchMembers } from '#core/lxd/read/cluster.ts';
 import { fetchServerWithLiveness } from '#core/lxd/read/liveness.ts';
 import type { Fetched, ReadResult } from '#core/lxd/read/read.ts';
+import type { UserKeys } from '#core/lxd/user-keys.ts';
 import type { Clock } from '#core/util/clock.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import type { ClusterSnapshot, Failure, LxdMember } from '#core/wire/snapshot.ts';
@@ -63,6 +64,7 @@ export type MemberListPollDeps = {
    * if another server responds.
    */
   onMismatch(origin: string, message: string): void;
+  userKeys?: (() => UserKeys) | undefined;
   clock: Clock;
   failures: PollFailures;
   signal: AbortSignal;
@@ -252,7 +254,10 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
     update((before) =>
       withMembers(
         { ...before, cluster: { ...before.cluster, clustered: true } },
-        members,
+        members.map((member) => ({
+          ...member,
+          config: deps.userKeys?.().hide(member.config) ?? member.config,
+        })),
         nameAt(origin, members),
         now(),
       ),

@@ -271,6 +271,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const listPoll = createMemberListPoll({
     ...shared,
     update: publisher.update,
+    userKeys: deps.userKeys,
     probeResponseAt: (origin) => monitor.probeResponseAt(origin),
     onResponse: scheduler.onResponse,
     onWaiting: () => monitor.probeAll(),

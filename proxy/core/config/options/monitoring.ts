@@ -30,7 +30,7 @@ export const MonitoringOptions = z.strictObject({
   watch: WatchOptions.optional().describe('Changes which instances are watched.'),
   visibleUserKeys: listOf(parseUserKey, 'list a key, such as user.team, or remove the line')
     .optional()
-    .describe('The user.* keys of instances whose values every viewer can read.'),
+    .describe('The user.* keys of instances and members whose values every viewer can read.'),
   thresholds: ThresholdOptions.optional().describe('Limits for pools, memory and evacuations.'),
   healing: scalarOf(parseOnOff, { enum: ['on', 'off', true, false] }, anyCase('on', 'off', 'true', 'false'))
     .optional()

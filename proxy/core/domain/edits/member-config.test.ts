@@ -12,7 +12,16 @@ it('stores only the keys that changed, and only harmless values', () => {
   );
 });
 
-it('shows only the keys that changed in a record of an older release', () => {
+it.each([
+  ['[hidden:a.1]', '[hidden:a.2]', 'user.bmc changed'],
+  ['[hidden:a.1]', '[hidden:b.2]', ''],
+  ['[hidden:a.1]', 'now visible', ''],
+])('describes the change from %s to %s as %j', (earlier, later, expected) => {
+  const [before, after] = listsOfEdit({ 'user.bmc': earlier }, { 'user.bmc': later });
+  expect(before === after ? '' : describeMemberEdit({ before, after })).toBe(expected);
+});
+
+it('shows only the keys that changed in a record that lists others too', () => {
   const before = 'scheduler.instance=all, user.bmc=a, password=b, user.rack=1';
   const after = 'scheduler.instance=manual, user.bmc=a, password=c, user.rack=1';
   expect(describeMemberEdit({ before, after })).toBe('scheduler.instance all → manual, user.bmc changed');

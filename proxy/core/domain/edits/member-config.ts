@@ -1,17 +1,22 @@
-/** A member's edit is stored as two lists of `KEY=VALUE`. Releases before 1.7 stored every key with its value. */
+/** A member's edit is stored as two lists of `KEY=VALUE`. */
 
 import type { Change } from '#core/wire/change.ts';
+import { isChangedValue } from '../members/hidden-value.ts';
 import { type Settings, describeEdit, differencesOf } from './differences.ts';
 import { isHarmlessKey } from './harmless-keys.ts';
 
 type Config = Readonly<Record<string, string>>;
 
-const settingsOf = (entries: readonly (readonly [string, string])[]): Settings =>
-  Object.fromEntries(entries.map(([key, value]) => [key, { value, isShown: isHarmlessKey(key) }]));
+const settingsOf = (config: Config): Settings =>
+  Object.fromEntries(
+    Object.entries(config).map(([key, value]) => [key, { value, isShown: isHarmlessKey(key) }]),
+  );
 
 /** Returns the two lists, with only the keys that differ and only harmless values. */
 export function listsOfEdit(earlier: Config, later: Config): [before: string, after: string] {
-  const differences = differencesOf(settingsOf(Object.entries(earlier)), settingsOf(Object.entries(later)));
+  const differences = differencesOf(settingsOf(earlier), settingsOf(later)).filter(
+    ({ key, kind }) => kind !== 'changed' || isChangedValue(earlier[key] ?? '', later[key] ?? ''),
+  );
   return [
     differences
       .flatMap(({ key, kind, before = '(old value)' }) => (kind === 'added' ? [] : `${key}=${before}`))
@@ -25,8 +30,8 @@ export function listsOfEdit(earlier: Config, later: Config): [before: string, af
 /** A value can contain commas, and servers accept no other prefixes for a member's keys. */
 const NEXT_KEY = /, (?=(?:user|scheduler)\.[^\s=]+=)/;
 
-const parseList = (list: string | null): Settings =>
-  settingsOf(
+export const parseList = (list: string | null): Config =>
+  Object.fromEntries(
     (list ? list.split(NEXT_KEY) : []).map((entry) => {
       const [key = '', ...value] = entry.split('=');
       return [key, value.join('=')];
@@ -34,4 +39,4 @@ const parseList = (list: string | null): Settings =>
   );
 
 export const describeMemberEdit = ({ before, after }: Pick<Change, 'before' | 'after'>): string =>
-  describeEdit({ differences: differencesOf(parseList(before), parseList(after)) });
+  describeEdit({ differences: differencesOf(settingsOf(parseList(before)), settingsOf(parseList(after))) });

@@ -7,6 +7,8 @@ export type ConversionContext = {
   store: HistoryStore;
   /** The format in which the rows were found. A store also holds rows of every format that it had before. */
   fromFormat: number;
+  /** The configured clusters. The store can have others too. */
+  clusters: readonly { key: string; clientKeyPem: string; visibleUserKeys: readonly string[] }[];
   /** Reports how much of the step is done, from 0 to 1. */
   onProgress(share: number): void;
 };

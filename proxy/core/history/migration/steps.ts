@@ -1,4 +1,6 @@
+import { rejectedValues } from './rejected-values.ts';
 import type { ConversionStep } from './step.ts';
+import { userValues } from './user-values.ts';
 
 /** In the order in which they run. */
-export const STEPS: readonly ConversionStep[] = [];
+export const STEPS: readonly ConversionStep[] = [rejectedValues, userValues];

@@ -21,9 +21,9 @@ const MAX_WAL_BYTES = 64 * 1024 * 1024;
 export type Connection = { sql: Sql; database: Database.Database };
 
 /** `waitsForLock` applies only to opening the file. Later statements always wait. */
-export type ConnectOptions = { waitsForLock?: boolean };
+export type ConnectOptions = { waitsForLock?: boolean; onMigrating?: (message: string) => void };
 
-export function connect(path: string, { waitsForLock = true }: ConnectOptions = {}): Connection {
+export function connect(path: string, { waitsForLock = true, onMigrating }: ConnectOptions = {}): Connection {
   if (path !== MEMORY) {
     makeDirectory(dirname(path));
     createPrivateFile(path);
@@ -31,7 +31,7 @@ export function connect(path: string, { waitsForLock = true }: ConnectOptions = 
   const database = new Database(path, { timeout: waitsForLock ? BUSY_TIMEOUT_MS : 0 });
   try {
     requireSupported(database);
-    backUpBeforeMigration(database, path);
+    backUpBeforeMigration(database, path, onMigrating);
     prepare(database);
     migrate(database);
     database.pragma('busy_timeout = 0');
@@ -62,12 +62,17 @@ function requireWritable(database: Database.Database): void {
 }
 
 /** Copies a file in an older format before migrating it, so that the user can downgrade. */
-function backUpBeforeMigration(database: Database.Database, path: string): void {
+function backUpBeforeMigration(
+  database: Database.Database,
+  path: string,
+  log: ConnectOptions['onMigrating'],
+): void {
   const version = olderVersionOf(database);
   if (version === null) return;
   // Fail before the copy, which would otherwise be repeated for as long as a lock prevents the migration.
   tryWrite(database);
   const copy = `${path}.format-${version}`;
+  log?.(`copying the history to ${copy}`);
   // A copy from before a downgrade may be the only intact one, so only a verified copy replaces it.
   const unverified = `${copy}.part`;
   try {

@@ -108,7 +108,7 @@ export const MIGRATIONS: readonly string[] = [
   // They would also skip a failed backup.
   '',
   // Format 11 rewrites old rows (`../migration/`). Until that is done, this table has the format that they were in.
-  'CREATE TABLE unconverted (format INTEGER NOT NULL) STRICT;',
+  'CREATE TABLE IF NOT EXISTS unconverted (format INTEGER NOT NULL) STRICT;',
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;

@@ -2,7 +2,6 @@
 
 import * as z from 'zod/mini';
 import { StoredAuthMethod } from './audit.ts';
-import { serverError } from './server-error.ts';
 
 const text = z.string();
 const texts = z.array(text);
@@ -71,7 +70,7 @@ const Run = z.object({
   ),
   stopped: z._default(texts, []),
   placements: z.exactOptional(z.array(InstanceState)),
-  message: z.nullable(serverError()),
+  message: textOrNull,
   maintenanceRun: z.exactOptional(text),
 });
 

@@ -1,6 +1,5 @@
 import * as z from 'zod/mini';
 import { StoredSince as since } from './part.ts';
-import { serverError } from './server-error.ts';
 
 const instance = { project: z.string(), name: z.string(), member: z.string() };
 
@@ -21,9 +20,9 @@ export const InstanceProblemFact = z.object({
     }),
   ),
   operation: z.exactOptional(
-    z.object({ description: z.string(), by: z.nullable(z.string()), error: z.nullable(serverError()) }),
+    z.object({ description: z.string(), by: z.nullable(z.string()), error: z.nullable(z.string()) }),
   ),
-  failedStart: z.exactOptional(z.object({ atMs: z.number(), error: serverError() })),
+  failedStart: z.exactOptional(z.object({ atMs: z.number(), error: z.string() })),
   needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),
 });
 

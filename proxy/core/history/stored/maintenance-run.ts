@@ -2,7 +2,6 @@
 
 import * as z from 'zod/mini';
 import { StoredAuthMethod } from './audit.ts';
-import { serverError } from './server-error.ts';
 
 /** The newest run of each cluster, by cluster. Its `atMs` increases with every write and acts as a revision. */
 export const LATEST_RUN_KIND = 'maintenance-latest';
@@ -94,7 +93,7 @@ export const StoredMaintenanceRun = z.object({
       message: text,
       atMs: z.number(),
       needsConsent: z.exactOptional(z.literal(true)),
-      error: z.exactOptional(serverError()),
+      error: z.exactOptional(text),
     }),
   ),
   /** Set in the step `ready` while the gates do not allow a reboot. `reason` is null until they are checked. */
@@ -106,7 +105,7 @@ export const StoredMaintenanceRun = z.object({
   /** The number of actions that have ended. The ID of the next action is derived from it. */
   endedActions: z.number(),
   members: z.array(Member),
-  log: z.array(z.object({ atMs: z.number(), by: textOrNull, text, error: z.exactOptional(serverError()) })),
+  log: z.array(z.object({ atMs: z.number(), by: textOrNull, text, error: z.exactOptional(text) })),
 });
 export type StoredMaintenanceRun = z.infer<typeof StoredMaintenanceRun>;
 

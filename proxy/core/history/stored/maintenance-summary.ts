@@ -1,7 +1,6 @@
 /** The state of rolling maintenance in a `frame` record, from which past verdicts are computed. */
 
 import * as z from 'zod/mini';
-import { serverError } from './server-error.ts';
 
 const text = z.string();
 const number = z.number();
@@ -33,7 +32,7 @@ export const ActiveRunFact = z.object({
       message: text,
       atMs: number,
       needsConsent: z.exactOptional(z.literal(true)),
-      error: z.exactOptional(serverError()),
+      error: z.exactOptional(text),
     }),
   ),
 });

@@ -2,7 +2,6 @@
 
 import * as z from 'zod/mini';
 import { ObservedTime, StoredFailure, StoredSince, StoredPart } from './part.ts';
-import { serverError } from './server-error.ts';
 import { StoredDisruption } from './transitions.ts';
 
 const text = z.string();
@@ -36,7 +35,7 @@ export const MemberFact = z.object({
       startedAtMs: number,
       endedAtMs: numberOrNull,
       progress: z.nullable(z.object({ total: number, moved: number, stopped: number })),
-      error: z.nullable(serverError()),
+      error: z.nullable(text),
     }),
   ),
   leftRunning: z.exactOptional(number),

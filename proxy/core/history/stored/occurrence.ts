@@ -2,7 +2,6 @@
 
 import * as z from 'zod/mini';
 import { StoredEvent } from './event.ts';
-import { serverError } from './server-error.ts';
 import { WarningFact } from './warning.ts';
 
 const text = z.string();
@@ -17,7 +16,7 @@ const StoredOperation = z.object({
   status_code: z.number(),
   location: text,
   may_cancel: z.boolean(),
-  err: serverError(),
+  err: text,
   createdAtMs: numberOrNull,
   updatedAtMs: numberOrNull,
   progress: textOrNull,
@@ -58,7 +57,7 @@ export const StoredOccurrence = z.discriminatedUnion('kind', [
       by: textOrNull,
       startedAtMs: z.number(),
       state: z.enum(['done', 'failed', 'unknown']),
-      message: z.nullable(serverError()),
+      message: textOrNull,
       instances: z._default(
         z.nullable(z.object({ moved: z.number(), stopped: z.number(), started: z.number() })),
         null,

@@ -1,15 +1,12 @@
 import * as z from 'zod/mini';
 import { ProblemParams } from '#core/wire/problem-params.ts';
 import { StoredSince } from './part.ts';
-import { serverError } from './server-error.ts';
-
-const errorParam = z.exactOptional(z.nullable(serverError()));
 
 const diagnosis = {
   /** A string, so that a new kind of problem needs no change here. */
   code: z.string(),
   level: z.enum(['notice', 'degraded', 'critical', 'unknown']),
-  params: z.extend(ProblemParams, { error: errorParam, startError: errorParam, workError: errorParam }),
+  params: ProblemParams,
 };
 
 /** A version of a problem's record. The last version of an occurrence has its whole interval. */

@@ -4,7 +4,6 @@ import * as z from 'zod/mini';
 import { InstanceProblemFact } from './instance-problem.ts';
 import { StoredReason } from './instance-reason.ts';
 import { StoredSince } from './part.ts';
-import { serverError } from './server-error.ts';
 
 const text = z.string();
 const time = z.number();
@@ -89,7 +88,7 @@ export const InstanceStateFact = z.object({
         by: z.nullable(text),
         atMs: time,
         result: z.enum(['running', 'done', 'failed', 'unknown']),
-        error: z.nullable(serverError()),
+        error: z.nullable(text),
       }),
     ),
     stopOperationAtMs: z.exactOptional(time),

@@ -4,7 +4,6 @@
  */
 
 import * as z from 'zod/mini';
-import { serverError } from './server-error.ts';
 
 export const WarningFact = z.object({
   uuid: z.string(),
@@ -14,7 +13,7 @@ export const WarningFact = z.object({
   severity: z.string(),
   status: z.string(),
   count: z.number(),
-  last_message: serverError(),
+  last_message: z.string(),
   entity_url: z.string(),
   firstSeenAtMs: z.nullable(z.number()),
   lastSeenAtMs: z.nullable(z.number()),

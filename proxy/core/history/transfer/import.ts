@@ -20,10 +20,13 @@ import { slices } from '../sql/slices.ts';
 import { StoreError, attempt } from '../sql/store-error.ts';
 import type { TableRow } from '../sql/table-pages.ts';
 import type { Sql } from '../sql/tables.ts';
+import { markUnconverted } from '../sql/unconverted.ts';
 import type { StoreResult } from '../store.ts';
 import { parseJson } from '../stored/read.ts';
 
 const BATCH_SIZE = 500;
+/** The last store format whose exports do not name it. */
+const UNNAMED_FORMAT = 4;
 
 export type ImportOptions = {
   /** Stores rows with unreadable content as they are, instead of failing. */
@@ -35,7 +38,10 @@ export type ImportResult = { rows: number; tokens: number; damaged: number };
 
 type NumberedRow = { lineNumber: number; row: TableRow };
 
-/** Fails with `conflict` unless the target is new or empty. Errors in the input include the line number. */
+/**
+ * Fails with `conflict` unless the target is new or empty. Errors in the input include the line number. Old rows are
+ * converted when the store is next opened.
+ */
 export const importHistory = (
   location: StoreLocation,
   lines: AsyncIterable<string>,
@@ -79,11 +85,13 @@ async function importLines(
     if (line.trim() === '') continue;
     const value = parseJson(line);
     if (!started) {
-      if (!ExportHeader.safeParse(value).success)
+      const header = ExportHeader.safeParse(value);
+      if (!header.success)
         throw lineError(
           lineNumber,
           `not a history export, or exported by a newer Rollcall; the first line must be ${headerLine(SCHEMA_VERSION)}`,
         );
+      await markUnconverted(db, header.data.storeFormat ?? UNNAMED_FORMAT);
       started = true;
       continue;
     }

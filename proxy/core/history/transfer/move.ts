@@ -14,6 +14,7 @@ import { withoutNul } from '../sql/postgres/postgres.ts';
 import { StoreError, attempt } from '../sql/store-error.ts';
 import { type Snapshot, type TableRow, readPage } from '../sql/table-pages.ts';
 import { PRIMARY_KEYS, type Sql } from '../sql/tables.ts';
+import { markUnconverted } from '../sql/unconverted.ts';
 import type { StoreResult } from '../store.ts';
 import { insertRows, requireEmpty } from './import.ts';
 
@@ -50,6 +51,7 @@ async function markCopyStarted(copy: Sql): Promise<void> {
 }
 
 async function copyAll(original: Snapshot, copy: Sql): Promise<number> {
+  await markUnconverted(copy, original.format);
   let count = 0;
   for (const table of TABLE_NAMES) count += await copyTable(original, copy, table);
   return count;

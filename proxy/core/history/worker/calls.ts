@@ -1,6 +1,10 @@
 /** Messages from the main thread to the store's worker thread. */
 
+import type { StoreLocation } from '../location/location.ts';
+import type { ConversionOptions } from '../migration/convert.ts';
 import type { SqlStore } from '../sql/store.ts';
+
+export type ThreadData = { location: StoreLocation; clusters: ConversionOptions['clusters'] };
 
 export type Method = Exclude<keyof SqlStore, 'close' | 'over'>;
 export type Args = { [M in Method]: Parameters<SqlStore[M]> };

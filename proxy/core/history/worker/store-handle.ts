@@ -1,7 +1,9 @@
-/** Keeps a SQLite store open, and reopens the file after failures that may be temporary. */
+/** Keeps a store open and converted, also after failures that may be temporary. */
 
 import { statSync } from 'node:fs';
 import { type Result, err } from '#core/util/result.ts';
+import type { ConversionOptions } from '../migration/convert.ts';
+import type { PostgresStore } from '../postgres.ts';
 import { MEMORY } from '../sql/connect.ts';
 import type { SqlStore } from '../sql/store.ts';
 import { openSqlite } from '../sqlite.ts';
@@ -10,7 +12,7 @@ import type { StoreFailure, StoreFailureKind } from '../store.ts';
 /** Failures that require a new connection, for example if the disk was read-only when the file was opened. */
 const REOPEN_AFTER: readonly StoreFailureKind[] = ['read-only', 'cannot-open', 'corrupt', 'failed'];
 
-export type StoreHandle = {
+type StoreHandle = {
   use<T>(
     method: string,
     work: (store: SqlStore) => Promise<Result<T, StoreFailure>>,
@@ -76,6 +78,22 @@ export function createStoreHandle(path: string, openFile = openSqlite): StoreHan
       await opening;
       await store?.close();
     },
+  };
+}
+
+export function createPostgresHandle(store: PostgresStore, conversion: ConversionOptions): StoreHandle {
+  /** Concurrent calls share one attempt. */
+  let converting: Promise<Result<void, StoreFailure>> | undefined;
+  return {
+    async use(_method, work) {
+      converting ??= store.convert(conversion);
+      const converted = await converting;
+      const result = converted.ok ? await work(store) : converted;
+      // A database that comes back may have been restored from an older dump.
+      if (!converted.ok || (!result.ok && result.error.kind === 'cannot-open')) converting = undefined;
+      return result;
+    },
+    close: store.close,
   };
 }
 

@@ -6,23 +6,25 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { allowDistantServers } from '#core/util/connection-attempts.ts';
 import type { Result } from '#core/util/result.ts';
-import type { StoreLocation } from '../location/location.ts';
+import type { ConversionOptions } from '../migration/convert.ts';
 import type { SqlStore } from '../sql/store.ts';
+import { openSqlite } from '../sqlite.ts';
 import type { StoreFailure } from '../store.ts';
 import { onDamagedRow } from '../upkeep/damaged-rows.ts';
-import type { Args, Call, Method } from './calls.ts';
-import { type StoreHandle, createStoreHandle } from './store-handle.ts';
+import type { Args, Call, Method, ThreadData } from './calls.ts';
+import { createPostgresHandle, createStoreHandle } from './store-handle.ts';
 
 allowDistantServers();
-const location: StoreLocation = workerData;
+const { location, clusters }: ThreadData = workerData;
+const conversion: ConversionOptions = {
+  clusters,
+  log: (level, message) => parentPort?.postMessage({ progress: { level, message } }),
+};
 const handle =
   typeof location === 'string'
-    ? createStoreHandle(location)
-    : wrapStore((await import('../postgres.ts')).openPostgres(location));
-
-function wrapStore(store: SqlStore): StoreHandle {
-  return { use: (_method, work) => work(store), close: store.close };
-}
+    ? createStoreHandle(location, (path, options) => openSqlite(path, { ...options, conversion }))
+    : createPostgresHandle((await import('../postgres.ts')).openPostgres(location), conversion);
+parentPort?.postMessage({ isLoaded: true });
 
 async function handleCall(call: Call): Promise<Result<unknown, StoreFailure>> {
   if (call.method === 'close') {

@@ -2,6 +2,7 @@
 
 import type { Cluster } from '#core/cluster/cluster.ts';
 import { withMembers } from '#core/cluster/state/snapshot.ts';
+import { isHiddenValue } from '#core/domain/members/hidden-value.ts';
 import { productName } from '#core/domain/members/member-status.ts';
 import { isStandalone } from '#core/domain/members/standalone.ts';
 import { rulesFor } from '#core/domain/placement/rules.ts';
@@ -81,11 +82,18 @@ export async function assessAction(
   const { preview, ...assessment } = assess(action, context);
   if (!current.ok && preview.refusal === null)
     return refused(`The current settings could not be read: ${current.error.message}`);
-  return ok({
-    ...assessment,
-    context,
-    preview: { ...preview, fixed, current: current.ok ? current.value : null },
-  });
+  let settings = current.ok ? current.value : null;
+  if (action.kind === 'edit-member' && settings !== null) {
+    const { config = {} } = settings;
+    const [key] =
+      Object.entries(action.config ?? {}).find(
+        ([name, value]) => isHiddenValue(value) && !(name in config),
+      ) ?? [];
+    if (key !== undefined)
+      return refused(`${key}: a hidden value cannot be copied to another key. Enter the value.`);
+    settings = { ...settings, config: cluster.userKeys().hide(config) };
+  }
+  return ok({ ...assessment, context, preview: { ...preview, fixed, current: settings } });
 }
 
 /** The certificate for actions may see Rollcall's instance where the one for monitoring does not. */

@@ -1,5 +1,7 @@
 /** Converts a configuration to and from editable `key=value` lines. */
 
+import { displayValue } from '~domain/members/hidden-value.ts';
+
 /** Changes to a configuration. A null value removes the key. */
 export type ConfigPatch = Record<string, string | null>;
 
@@ -10,7 +12,7 @@ export type ConfigPatch = Record<string, string | null>;
 export const formatConfig = (config: Readonly<Record<string, string>>): string =>
   Object.entries(config)
     .filter(([, value]) => !/[\r\n]/.test(value))
-    .map(([key, value]) => `${key}=${value}`)
+    .map(([key, value]) => `${key}=${displayValue(value)}`)
     .toSorted()
     .join('\n');
 

@@ -2,6 +2,7 @@
 
 import { isHarmlessKey } from '~domain/edits/harmless-keys.ts';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
+import { isChangedValue } from '~domain/members/hidden-value.ts';
 import {
   type ProbeStatus,
   WAITING_LABEL,
@@ -19,9 +20,10 @@ import { formatLoad, formatShare } from '#web/lib/text/units.ts';
 import { type Zone, formatFull } from '#web/lib/time/instant.ts';
 import { type Fact, type FactValue, measured, measuredShare, yesNo } from './difference.ts';
 
-function configValue(key: string, value: string | undefined): FactValue {
+function configValue(key: string, value: string | undefined, otherValue: string | undefined): FactValue {
   if (value === undefined) return { text: null };
-  return { text: isHarmlessKey(key) ? value : 'value not shown', data: value };
+  const isChanged = otherValue === undefined || isChangedValue(value, otherValue);
+  return { text: isHarmlessKey(key) ? value : 'value not shown', data: isChanged ? value : '' };
 }
 
 /** `config` is excluded here because it is compared key by key. */
@@ -89,7 +91,9 @@ export function memberFacts(
     }),
     ...Object.keys({ ...member.config, ...other.config })
       .toSorted()
-      .map((key) => fact(['config', key], `config ${key}`, configValue(key, config.get(key)))),
+      .map((key) =>
+        fact(['config', key], `config ${key}`, configValue(key, config.get(key), other.config[key])),
+      ),
     fact(
       ['vitals', 'uptimeS'],
       'host booted',

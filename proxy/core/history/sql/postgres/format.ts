@@ -13,6 +13,7 @@ import { createPeerTables } from './peers.ts';
 /** Advisory lock keys are shared by all applications. The first number is "roll" in ASCII. */
 const USAGE_LOCK = '1919904876, 1';
 export const WRITE_LOCK = '1919904876, 2';
+export const CONVERSION_LOCK = '1919904876, 3';
 
 /**
  * The purpose of a connection:
@@ -134,6 +135,8 @@ async function migrate(client: ClientBase): Promise<void> {
     await client.query(INITIAL_SCHEMA);
   }
   for (const step of MIGRATIONS.slice(version)) await client.query(toPostgres(step));
+  if (version > 0 && version < SCHEMA_VERSION)
+    await client.query('insert into unconverted values ($1)', [version]);
   await client.query('update format set version = $1', [SCHEMA_VERSION]);
   await client.query('commit');
 }

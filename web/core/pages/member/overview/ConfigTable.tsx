@@ -1,3 +1,4 @@
+import { displayValue } from '~domain/members/hidden-value.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import { compareNatural } from '#web/lib/text/natural.ts';
 import { clip } from '#web/lib/text/untrusted-text.ts';
@@ -26,7 +27,7 @@ export function ConfigTable({ config }: { config: Readonly<Record<string, string
                   <UntrustedText text={key} />
                 </th>
                 <td className="py-1.5 pr-5">
-                  <LongText text={value} label={`Value of ${clip(key, 80)}`} />
+                  <LongText text={displayValue(value)} label={`Value of ${clip(key, 80)}`} />
                 </td>
               </tr>
             ))}

@@ -1,0 +1,48 @@
+/** Converts a PostgreSQL history in one process, while the others wait. */
+
+import { setTimeout as pause } from 'node:timers/promises';
+import { sql } from 'kysely';
+import type { PostgresLocation } from '../location/location.ts';
+import { TABLE_NAMES } from '../sql/exported.ts';
+import { CONVERSION_LOCK, prepare } from '../sql/postgres/format.ts';
+import { connectPostgres } from '../sql/postgres/postgres.ts';
+import type { Sql } from '../sql/tables.ts';
+import type { HistoryStore } from '../store.ts';
+import { type ConversionOptions, convertOldRows } from './convert.ts';
+
+const LOCK_RETRY_MS = 500;
+
+export async function convertPostgres(
+  location: PostgresLocation,
+  store: HistoryStore,
+  options: ConversionOptions,
+): Promise<void> {
+  // The lock belongs to the connection, so it ends with the process, and a new connection takes it again.
+  const db = connectPostgres(location, {
+    writes: true,
+    maxConnections: 1,
+    queryTimeoutMs: 0,
+    keepIdleConnections: true,
+    async prepare(client) {
+      await prepare(client, 'keep');
+      await client.query("set idle_in_transaction_session_timeout to '1min'");
+      const tryLock = `select from pg_try_advisory_lock(${CONVERSION_LOCK}) as locked where locked`;
+      while ((await client.query(tryLock)).rowCount === 0) {
+        options.log('info', 'waiting for another Rollcall to convert the history');
+        await pause(LOCK_RETRY_MS);
+      }
+    },
+  });
+  const copies = (): string => "PostgreSQL's write-ahead log and older backups and exports";
+  try {
+    await convertOldRows({ db, store, compact: () => compact(db), copies }, options);
+  } finally {
+    await db.destroy();
+  }
+}
+
+/** ANALYZE replaces the sample values in the planner's statistics. Samples are only numbers. */
+async function compact(db: Sql): Promise<void> {
+  for (const table of TABLE_NAMES.filter((name) => name !== 'samples'))
+    await sql`vacuum (full, analyze) ${sql.table(table)}`.execute(db);
+}

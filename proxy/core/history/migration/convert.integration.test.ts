@@ -1,0 +1,133 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import Database from 'better-sqlite3';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { createUserKeys } from '#core/lxd/user-keys.ts';
+import { readReleased } from '#testing/released.ts';
+import { openSqlite } from '../sqlite.ts';
+import { type Scratch, makeScratch } from '../testing/scratch.ts';
+import { valueOf } from '../testing/store-suite.ts';
+import { backUp } from '../transfer/backup.ts';
+import { exportHistory } from '../transfer/export.ts';
+import { importHistory } from '../transfer/import.ts';
+import { openInThread } from '../worker.ts';
+import { type ConversionOptions, WITHOUT_CONFIGURATION } from './convert.ts';
+
+const LXD = { key: 'lxd', clientKeyPem: 'key', visibleUserKeys: [] };
+
+let scratch: Scratch;
+let path: string;
+beforeEach(async () => {
+  scratch = await makeScratch();
+  path = scratch.path('rollcall.db');
+  await writeFile(path, readReleased('rollcall.db', '8cd2c220'));
+});
+afterEach(() => scratch.dispose());
+
+const convert = async (file: string, options: Partial<ConversionOptions> = {}) =>
+  valueOf(
+    await openSqlite(file, { conversion: { ...WITHOUT_CONFIGURATION, clusters: [LXD], ...options } }),
+  ).close();
+
+async function exported(file: string): Promise<string> {
+  const chunks: string[] = [];
+  valueOf(await exportHistory(file, async (lines) => void chunks.push(lines)));
+  return chunks.join('');
+}
+
+const secretsIn = async (file: string) => [
+  ...new Set((await readFile(file, 'latin1')).match(/planted-[a-z]+/gi)),
+];
+
+function run(statement: string): unknown[] {
+  const database = new Database(path);
+  onTestFinished(() => void database.close());
+  const prepared = database.prepare(statement);
+  return prepared.reader ? prepared.all() : [prepared.run()];
+}
+
+it('leaves no secret in the open database, its log, a backup or an export', async () => {
+  run("insert into records values ('deleted', 'a', 0, null, printf('%.20000c', 'x') || 'planted-deleted')");
+  run("delete from records where kind = 'deleted'");
+  const store = valueOf(await openSqlite(path));
+  onTestFinished(() => store.close());
+  valueOf(await backUp(path, `${path}.backup`));
+  for (const suffix of ['', '-wal', '.backup']) expect(await secretsIn(path + suffix)).toEqual([]);
+  expect(await exported(path)).not.toMatch(/planted-/i);
+  expect(await secretsIn(`${path}.format-10`)).toHaveLength(3);
+});
+
+it('keeps the text around the error in a queued message', async () => {
+  await convert(path);
+  expect(run("select body ->> '$.message.text' as text from records where kind = 'message'")).toContainEqual({
+    text: expect.stringContaining('Invalid raw.lxc line: [hidden]". Fix that error, then start wiki.'),
+  });
+});
+
+it('keeps the values of visible keys, only for the cluster that lists them', async () => {
+  const other = scratch.path('other.db');
+  await writeFile(other, await readFile(path));
+  const visible = { ...LXD, visibleUserKeys: ['user.ipmi-password'] };
+  await convert(path, { clusters: [visible] });
+  await convert(other, { clusters: [{ ...visible, key: 'edge' }] });
+  expect([await secretsIn(path), await secretsIn(other)]).toEqual([['planted-ipmi'], []]);
+});
+
+it('hides a value as the polls do, so that the upgrade is no change', async () => {
+  await convert(path);
+  const hidden = createUserKeys('key').hide({ 'user.ipmi-password': 'planted-ipmi-Bd3sL6' });
+  expect(await exported(path)).toContain(hidden['user.ipmi-password']);
+});
+
+it('hides the values in old changes and in edits that were made through Rollcall', async () => {
+  run(`insert into changes values (900, 'lxd', 1, 'config', 'node-1', 'user.a=planted-a, user.b=planted-b',
+    'scheduler.instance=all, user.a=planted-a, user.b=planted-c', null, null, 'planted-b')`);
+  const action = { kind: 'edit-member', config: { 'user.a': 'planted-a', 'user.b': null } };
+  run(
+    `insert into records values ('test', 'a', 0, null, '${JSON.stringify({ cluster: 'lxd', run: { action } })}')`,
+  );
+  await convert(path);
+  expect(await secretsIn(path)).toEqual([]);
+  expect(run('select before, after from changes where id = 900')).toEqual([
+    { before: 'user.b=(old value)', after: 'scheduler.instance=all, user.b=(new value)' },
+  ]);
+});
+
+it.each(['errors, 0%', 'errors, 75%', 'members, 100%', 'compacting'])(
+  'finishes after a failure at "%s"',
+  async (stage) => {
+    const uninterrupted = scratch.path('uninterrupted.db');
+    await writeFile(uninterrupted, await readFile(path));
+    await convert(uninterrupted);
+    const log = (_level: string, message: string) => {
+      if (message.includes(stage)) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+    };
+    expect(await openSqlite(path, { conversion: { clusters: [LXD], log } })).toMatchObject({
+      error: { kind: 'disk-full' },
+    });
+    expect((await exported(path)).split('\n', 1)[0]).toContain('"storeFormat":10');
+    await convert(path);
+    expect(await exported(path)).toBe(await exported(uninterrupted));
+  },
+);
+
+it('converts an imported export according to its format', async () => {
+  const imported = scratch.path('imported.db');
+  const lines = readReleased('history.jsonl', '8cd2c220').toString().split('\n');
+  valueOf(await importHistory(imported, ReadableStream.from(lines)));
+  const logged: string[] = [];
+  await convert(imported, { log: (_level, message) => logged.push(message) });
+  expect(logged[0]).toContain('format 10');
+  expect(await secretsIn(imported)).toEqual([]);
+});
+
+it('waits for the conversion in the thread, and logs where the secrets remain', async () => {
+  const logged: string[] = [];
+  const store = openInThread(path, {
+    clusters: [],
+    log: (level, message) => logged.push(`${level} ${message}`),
+  });
+  onTestFinished(() => store.close());
+  await store.converted(new AbortController().signal);
+  expect(logged).toContainEqual(expect.stringMatching(/^info .*100%/));
+  expect(logged.at(-1)).toMatch(/^warn .*rollcall\.db\.format-10 and older backups.*secrets/);
+});

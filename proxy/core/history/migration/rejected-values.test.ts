@@ -1,0 +1,57 @@
+import Database from 'better-sqlite3';
+import { expect, it, onTestFinished } from 'vitest';
+import { openSqlite } from '../sqlite.ts';
+import { makeScratch } from '../testing/scratch.ts';
+import { valueOf } from '../testing/store-suite.ts';
+
+/** Returns the body of a record after two conversions, as when the first was interrupted. */
+async function convertRecord(body: string): Promise<unknown> {
+  const scratch = await makeScratch();
+  onTestFinished(() => scratch.dispose());
+  const path = scratch.path('rollcall.db');
+  await valueOf(await openSqlite(path)).close();
+  const database = new Database(path);
+  onTestFinished(() => void database.close());
+  database.prepare("insert into records values ('test', 'a', 0, null, ?)").run(body);
+  for (const _run of [1, 2]) {
+    database.exec('insert into unconverted values (10)');
+    await valueOf(await openSqlite(path)).close();
+  }
+  return database.prepare("select body from records where kind = 'test'").pluck().get();
+}
+
+it.each([
+  [
+    'error',
+    'Invalid config: Invalid raw.lxc line: hunter2',
+    'Invalid config: Invalid raw.lxc line: [hidden]',
+  ],
+  ['text', 'It failed: "Invalid value: hunter2". Fix it.', 'It failed: "Invalid value: [hidden]". Fix it.'],
+  [
+    'text',
+    'It failed ("Invalid value "a". hunter2=1"). Fix it.',
+    'It failed ("Invalid value [hidden]. [hidden]"). Fix it.',
+  ],
+  [
+    'text',
+    'a: "Invalid value: x1". b: "Invalid value: x2".',
+    'a: "Invalid value: [hidden]". b: "Invalid value: [hidden]".',
+  ],
+  ['text', 'It failed: "Invalid value: hunt…', 'It failed: "Invalid value: [hidden]'],
+  ['text', 'On "a", it failed, Invalid value: x1 "b". c', 'On "a", it failed, Invalid value: [hidden]'],
+])('removes the value from the %s %j', async (field, before, after) => {
+  expect(await convertRecord(JSON.stringify({ [field]: before }))).toBe(JSON.stringify({ [field]: after }));
+});
+
+it('filters the error of a failed edit in any wording', async () => {
+  const operation = { description: 'Updating instance', err: 'Failed to load kernel module "hunter2"' };
+  expect(await convertRecord(JSON.stringify(operation))).toContain('Failed to load kernel module [hidden]');
+});
+
+it.each([
+  '{"error": "Create backup: no space left on device"}',
+  '{"comment":"Invalid value: see ticket 12"}',
+  '{"error":"damaged',
+])('keeps %s', async (body) => {
+  expect(await convertRecord(body)).toBe(body);
+});

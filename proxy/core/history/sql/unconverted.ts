@@ -1,0 +1,19 @@
+/** The table `unconverted` has the format of the old rows until `../migration/` has converted all of them. */
+
+import { sql } from 'kysely';
+import { SCHEMA_VERSION } from './migrations.ts';
+import type { Sql } from './tables.ts';
+
+export async function unconvertedFormat(db: Sql): Promise<number | null> {
+  const { rows } = await sql<{
+    format: number | null;
+  }>`select min(format) as format from unconverted`.execute(db);
+  return rows[0]?.format ?? null;
+}
+
+/** Null and the current format mean that nothing needs converting. */
+export async function markUnconverted(db: Sql, format: number | null): Promise<void> {
+  await sql`delete from unconverted`.execute(db);
+  if (format !== null && format < SCHEMA_VERSION)
+    await sql`insert into unconverted values (${format})`.execute(db);
+}
