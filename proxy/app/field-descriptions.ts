@@ -195,7 +195,7 @@ export function registerFieldDescriptions(): void {
     otherLaterChanges: 'Counts the edits that `log` omits. Set only if there are any.',
   });
   describeFields(LifecycleEvent, {
-    edit: 'What an edit of an instance or a profile changed. Only harmless keys have `before` and `after`.',
+    edit: 'What an edit changed. Only harmless keys have `before` and `after`. The differences that a profile made are on the events of its instances, with `inherited`. The `profile-updated` event names who edited the profile.',
     requestorName: "The name of the requestor's certificate or identity, if Rollcall could look it up.",
     sinceMs:
       'Set on an `instance-updated` that Rollcall adds for a difference without a known author. The edit was made between `sinceMs` and `atMs`.',

@@ -18,9 +18,9 @@ export const Edit = z.object({
   differences: z.array(Difference),
   /** How many more differences there were. */
   omitted: z.exactOptional(z.number()),
-  /** Set if the differences of an instance come from a profile. */
+  /** Set if the differences of an instance come from a profile. The profile's own event names who edited it. */
   inherited: z.exactOptional(z.literal(true)),
-  /** For a profile: how many instances it changed. Omitted unless all of its instances were read. */
+  /** For a profile: how many instances it changed. Set only if it was stored with the event. */
   instances: z.exactOptional(z.number()),
   /** The authors, if the edits of several share one reading. It is unknown who changed which key. */
   authors: z.exactOptional(z.array(z.string())),
@@ -48,7 +48,7 @@ export const LifecycleEvent = z.object({
   requestor: z.nullable(z.object({ username: z.string(), protocol: z.string(), address: z.string() })),
   /** The name of the requestor's certificate or identity, if Rollcall could look it up. */
   requestorName: z.exactOptional(z.string()),
-  /** Set for an edit of an instance or a profile, if Rollcall has readings from before and after it. */
+  /** Set for an edit of an instance, if Rollcall has readings from before and after it. */
   edit: z.exactOptional(Edit),
   /**
    * Set on an `instance-updated` that Rollcall adds for a difference that no event is known to explain. The edit was

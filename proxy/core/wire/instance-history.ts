@@ -108,6 +108,8 @@ export const InstanceHistory = z.object({
   /** The data gaps in the range, oldest first. */
   gaps: z.array(DataGap),
   events: z.array(RecordedEvent),
+  /** The edits of the instance's profiles at about the times of the `events` that came through a profile. */
+  profileEdits: z.exactOptional(z.array(RecordedEvent)),
   /** True if the range has older events than the `MAX_INSTANCE_EVENTS` that are listed. */
   hasMoreEvents: z.boolean(),
   /** The number of stored rows that were omitted because this version of Rollcall cannot parse them. */

@@ -1,6 +1,8 @@
 /** Merges the changes that Rollcall detected and the cluster's lifecycle events into one feed. */
 
 import { shortLives } from '~domain/activity/short-lived.ts';
+import { groupInherited } from '~domain/edits/echoes.ts';
+import { isInherited } from '~domain/edits/edit-events.ts';
 import type { AuthoredChange } from '~domain/edits/member-edits.ts';
 import { MIGRATED } from '~domain/instances/instance-events.ts';
 import type { RecordedChange } from '~wire/change.ts';
@@ -112,15 +114,17 @@ export function mergeActivity(
     }));
   const shortLived = shortLivedLine(ungrouped);
   const collapsed = new Set(shortLived.flatMap(({ lives }) => lives.flat()));
-  const previous = fold([
-    ...ungrouped.filter((event) => !collapsed.has(event)),
+  const folds = fold([
+    ...ungrouped.filter((event) => !collapsed.has(event) && !isInherited(event)),
     ...unplanned.flatMap((group) => group.events),
-  ])
-    .toReversed()
-    .map(({ events: grouped }): Activity => {
+  ]);
+  const inherited = groupInherited(ungrouped.filter((event) => !collapsed.has(event)));
+  const previous = [...folds.toReversed().map((each) => each.events), ...inherited].map(
+    (grouped): Activity => {
       const oldest = grouped.at(-1) ?? grouped[0];
       return { kind: 'events', key: `event-${oldest.id}`, atMs: grouped[0].atMs, events: grouped };
-    });
+    },
+  );
   return [...maintenance, ...healed, ...roleLines, ...changed, ...previous, ...shortLived].toSorted(
     (a, b) => b.atMs - a.atMs,
   );

@@ -103,8 +103,6 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       return status === 'ok' ? observedAtMs : null;
     },
     ping: deps.pingEvents,
-    offlineMembers: () =>
-      current.get().members.flatMap(({ status, server_name }) => (status === 'Offline' ? server_name : [])),
   });
   let pendingEvents: LifecycleEvent[] = [];
   /** Unlike `pendingEvents`, these have no limit: the edit of a profile sends one for each of its instances. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PROFILE_EDIT_MS } from '#core/domain/edits/edit-events.ts';
+import { groupInherited } from '#core/domain/edits/echoes.ts';
 import { type Config, type Spec, startEditRecording as start } from '../testing/edit-recording.ts';
 
 const memory = (size: string): Config => ({ 'limits.memory': size });
@@ -151,7 +151,9 @@ describe("a profile's edit", () => {
     overriding: { inherited: memory(size), own: memory('8GiB') },
   });
 
-  it.each(['first', 'last'])('is one line if its event comes %s', (order) => {
+  const LOWERED = 'limits.memory 1GiB → 64MiB, through a profile';
+
+  it.each(['first', 'last'])('is listed next to its differences if its event comes %s', (order) => {
     const { edit, editProfile, settle, lines } = start(using('1GiB'));
     if (order === 'first') editProfile('web', 'ben');
     edit('a', 'ben');
@@ -159,241 +161,42 @@ describe("a profile's edit", () => {
     edit('overriding', null);
     if (order === 'last') editProfile('web', 'ben');
     settle(using('64MiB'));
-    expect(lines()).toEqual(['ben web: limits.memory 1GiB → 64MiB, in 2 instances']);
+    expect(lines().toSorted()).toEqual(['ben web: ', `null a: ${LOWERED}`, `null b: ${LOWERED}`]);
   });
 
-  it('has no effect if it was rejected', () => {
+  it('has no differences if it was rejected', () => {
     const { editProfile, settle, lines } = start(using('1GiB'));
     editProfile('web', 'ben');
     settle(using('1GiB'));
-    expect(lines()).toEqual(['ben web: no effect on any instance']);
+    expect(lines()).toEqual(['ben web: ']);
   });
 
-  it.each(['before', 'after'])('has no share in a saved edit if it was rejected shortly %s it', (order) => {
-    const { edit, editProfile, settle, wait, lines } = start(using('1GiB'));
-    if (order === 'before') editProfile('web', 'ben');
-    settle(using('1GiB'));
-    wait(2000);
-    for (const name of ['a', 'b', 'overriding']) edit(name, null);
-    editProfile('web', 'ana');
-    settle(using('64MiB'));
-    wait(2000);
-    if (order === 'after') editProfile('web', 'ben');
-    settle(using('64MiB'));
-    expect(lines().toSorted()).toEqual([
-      'ana web: limits.memory 1GiB → 64MiB, in 2 instances',
-      'ben web: no effect on any instance',
-    ]);
-  });
-
-  it.each([null, 'ana'])('has no author at the moment of a rejected one, if its echo names %s', (user) => {
-    const { edit, editProfile, settle, lines } = start({ a: { inherited: memory('1GiB') } });
+  it.each([null, 'ana'])("gives another user's PATCH no author if the next echo names %s", (user) => {
+    const { edit, editProfile, settle, wait, lines } = start({ a: { inherited: memory('1GiB') } });
     editProfile('web', 'ben');
+    wait(9000);
     edit('a', user);
     editProfile('web', 'ana');
-    settle({ a: { inherited: memory('2GiB') } });
-    expect(lines().toSorted()).toEqual([
-      'ana web: ',
-      'ben web: ',
-      'null a: limits.memory 1GiB → 2GiB, through a profile',
-    ]);
-  });
-
-  it('keeps its author if it is a PATCH without echoes, and so does the next edit', () => {
-    const { edit, editProfile, settle, wait, lines } = start({ a: { inherited: memory('1GiB') } });
-    editProfile('web', 'ana');
     settle({ a: { inherited: memory('64MiB') } });
-    wait(5000);
-    edit('a', null);
-    editProfile('web', 'ben');
-    settle({ a: { inherited: memory('2GiB') } });
-    expect(lines()).toEqual([
-      'ana web: limits.memory 1GiB → 64MiB, in 1 instance',
-      'ben web: limits.memory 64MiB → 2GiB, in 1 instance',
-    ]);
+    expect(lines()).toEqual(['ben web: ', `null a: ${LOWERED}`, 'ana web: ']);
   });
 
-  it("does not get another user's PATCH that a paused member hid", () => {
-    const { edit, editProfile, settle, wait, lines } = start({ a: {} });
-    editProfile('web', 'ana');
-    wait(9000);
-    edit('a', null);
-    editProfile('web', 'ben');
-    settle({ a: { inherited: { ...memory('64MiB'), 'user.note': 'x' } } });
-    expect(lines()).toEqual([
-      'ana web: ',
-      'null a: limits.memory unset → 64MiB, user.note added, through a profile',
-      'ben web: ',
-    ]);
-  });
-
-  it('names both users whose edits share a reading', () => {
-    const { edit, editProfile, settle, wait, lines, events } = start({ a: {} });
-    for (const user of ['ben', 'ana']) {
-      edit('a', user);
-      editProfile('web', user);
-      wait(100);
-    }
-    settle({ a: { inherited: { ...memory('64MiB'), 'limits.cpu': '2' } } });
-    expect(lines()).toEqual(['ben and ana web: limits.cpu unset → 2, limits.memory unset → 64MiB']);
-    const ofInstance = events().filter(({ subject, edit: own }) => subject === 'a' && !own?.merged);
-    expect(ofInstance).toMatchObject([{ requestor: null, edit: { inherited: true } }]);
-  });
-
-  it('keeps its author after an edit that was made during a restart', () => {
-    const { edit, editProfile, settle, restart, wait, lines } = start({ a: {} });
-    restart({ a: { inherited: memory('1GiB') } });
-    wait(8000);
-    edit('a', null);
-    editProfile('web', 'ana');
-    settle({ a: { inherited: memory('2GiB') } });
-    expect(lines().at(-1)).toMatch(/^ana web: limits.memory 1GiB → 2GiB/);
-  });
-
-  it('names its author at once only if the member that sent no echo is offline', () => {
-    const on = (size: string) =>
-      Object.fromEntries(['a', 'b', 'c'].map((member) => [member, { member, inherited: memory(size) }]));
-    const linesWith = (offline: string[]): string[] => {
-      const { edit, editProfile, setOffline, settle, lines } = start(on('1GiB'));
-      setOffline(offline);
-      for (const name of ['a', 'b']) edit(name, null);
-      editProfile('web', 'ana');
-      settle(on('2GiB'));
-      return lines();
-    };
-    expect(linesWith(['c'])).toEqual(['ana web: limits.memory 1GiB → 2GiB, in 3 instances']);
-    expect(linesWith([])).toContain('ana web: ');
-  });
-
-  describe('on several members, whose echoes name no user', () => {
-    const MEMBERS = { a: 'h1', a2: 'h1', b: 'h2', c: 'h3' };
-    type Name = keyof typeof MEMBERS;
-    const on = (size: string, names: Name[]): Record<string, Spec> =>
-      Object.fromEntries(names.map((name) => [name, { member: MEMBERS[name], inherited: memory(size) }]));
-    const put = (rollcall: ReturnType<typeof start>, user: string, size: string, names: Name[]): void => {
-      for (const name of names) rollcall.edit(name, null);
-      rollcall.editProfile('web', user);
-      rollcall.settle(on(size, names));
-      rollcall.wait(8000);
-    };
-
-    it.each<[string, Name[], Name[]]>([
-      ['created', ['a', 'b'], ['a', 'a2', 'b']],
-      ['deleted', ['a', 'a2', 'b'], ['a', 'b']],
-    ])('has its author at once if an instance was %s since the previous edit', (_title, before, after) => {
-      const rollcall = start(on('1GiB', before));
-      put(rollcall, 'ana', '2GiB', before);
-      if (!after.includes('a2')) rollcall.remove('a2');
-      rollcall.read(on('2GiB', after));
-      rollcall.wait(8000);
-      put(rollcall, 'ben', '3GiB', after);
-      expect(rollcall.lines()).toEqual([
-        `ana web: limits.memory 1GiB → 2GiB, in ${before.length} instances`,
-        `ben web: limits.memory 2GiB → 3GiB, in ${after.length} instances`,
-      ]);
-    });
-
-    it('has its author at once after an instance was saved without a change', () => {
-      const names: Name[] = ['a', 'a2', 'b'];
-      const rollcall = start(on('1GiB', names));
-      rollcall.edit('a', null);
-      rollcall.settle(on('1GiB', names));
-      rollcall.wait(8000);
-      put(rollcall, 'ben', '2GiB', names);
-      expect(rollcall.lines().at(-1)).toBe('ben web: limits.memory 1GiB → 2GiB, in 3 instances');
-    });
-
-    it.each<[Name[], Name[]]>([
-      [['c'], []],
-      [['a', 'c'], ['a']],
-    ])("keeps a PATCH of %j apart from a later edit's echoes", (names, echoed) => {
-      const rollcall = start(on('1GiB', names));
-      rollcall.editProfile('web', 'ben');
-      rollcall.wait(30);
-      for (const name of echoed) rollcall.edit(name, null);
-      rollcall.settle(on('2GiB', names));
-      rollcall.wait(20_000);
-      put(rollcall, 'ana', '2GiB', names);
-      const withKeys = rollcall.lines().filter((line) => line.includes('limits.memory'));
-      expect(withKeys).toEqual([expect.stringMatching(/^ben web: limits.memory 1GiB → 2GiB/)]);
-    });
-
-    it('has no author and lists no echo after a gap in the events, unlike the next edit', () => {
-      const rollcall = start(on('1GiB', ['a', 'b']));
-      rollcall.disconnect();
-      rollcall.wait(3000);
-      rollcall.reconnect();
-      put(rollcall, 'ana', '2GiB', ['a', 'b']);
-      put(rollcall, 'ben', '3GiB', ['a', 'b']);
-      rollcall.wait(PROFILE_EDIT_MS);
-      rollcall.compare();
-      expect(rollcall.lines()).toEqual([
-        'ana web: ',
-        'null a: limits.memory 1GiB → 2GiB, through a profile',
-        'null b: limits.memory 1GiB → 2GiB, through a profile',
-        'ben web: limits.memory 2GiB → 3GiB',
-      ]);
-    });
-  });
-
-  it('keeps its author after quick edits of an unrelated profile', () => {
-    const other = { profiles: ['db'], inherited: memory('3GiB') };
-    const { edit, editProfile, read, wait, lines } = start({ a: {}, b: { profiles: ['db'] } });
-    for (const user of ['ben', 'cem']) {
-      edit('b', user);
-      editProfile('db', user);
-    }
-    read({ b: other });
-    wait(7000);
-    edit('a', null);
-    editProfile('web', 'ana');
-    read({ a: { inherited: memory('2GiB') } });
-    expect(lines().at(-1)).toBe('ana web: limits.memory unset → 2GiB');
-  });
-
-  it('keeps its author if a slow member delays its event, and another user then reverts it', () => {
-    const { edit, editProfile, settle, wait, lines } = start({ a: { inherited: memory('1GiB') } });
-    edit('a', null);
-    settle({ a: { inherited: memory('64MiB') } });
-    wait(20_000);
-    editProfile('web', 'ana');
-    settle({ a: { inherited: memory('64MiB') } });
+  it('gives the differences the time of their echo, even if a list showed them first', () => {
+    const { edit, read, wait, events, now } = start({ a: { inherited: memory('1GiB') } });
+    read({ a: { inherited: memory('64MiB') } });
+    expect(events()).toMatchObject([{ sinceMs: expect.any(Number), edit: { inherited: true } }]);
     wait(20_000);
     edit('a', null);
-    editProfile('web', 'ben');
-    settle({ a: { inherited: memory('1GiB') } });
-    expect(lines()).toEqual([
-      'ana web: limits.memory 1GiB → 64MiB, in 1 instance',
-      'ben web: limits.memory 64MiB → 1GiB, in 1 instance',
-    ]);
+    expect(events()).toMatchObject([{ atMs: now(), edit: { differences: [{ after: '64MiB' }] } }]);
   });
 
-  it('has no count while one of its instances has not been read', () => {
-    const { edit, editProfile, read, lines } = start(using('1GiB'));
-    edit('a', null);
-    editProfile('web', 'ben');
-    read({ a: { inherited: memory('64MiB') } });
-    expect(lines()).toEqual(['ben web: limits.memory 1GiB → 64MiB']);
-  });
-
-  it.each([
-    ['before', 1, ''],
-    ['after', 60_000, ', in 1 instance'],
-  ])('counts only what is certain if an unknown instance was created %s it', (_when, createdAtMs, count) => {
-    const { edit, editProfile, settle, lines } = start({ a: {} });
-    edit('a', null);
+  it('lists no echo after a gap in the events', () => {
+    const { edit, editProfile, settle, reconnect, lines } = start(using('1GiB'));
+    reconnect();
+    for (const name of ['a', 'b']) edit(name, null);
     editProfile('web', 'ana');
-    settle({ a: { inherited: memory('1GiB') }, b: { inherited: memory('1GiB'), createdAtMs } });
-    expect(lines()).toEqual([`ana web: limits.memory unset → 1GiB${count}`]);
-  });
-
-  it('has no count if the list was read before a PATCH was saved', () => {
-    const { edit, editProfile, read, lines } = start(using('1GiB'));
-    editProfile('web', 'ben');
-    read(using('1GiB'));
-    edit('a', null);
-    read({ a: { inherited: memory('64MiB') } });
-    expect(lines()).toEqual(['ben web: limits.memory 1GiB → 64MiB']);
+    settle(using('64MiB'));
+    expect(lines()).toEqual(['ana web: ', `null a: ${LOWERED}`, `null b: ${LOWERED}`]);
   });
 
   it("does not take an instance's own edit", () => {
@@ -401,38 +204,23 @@ describe("a profile's edit", () => {
     editProfile('web', 'ben');
     edit('a', null);
     edit('a', 'ana');
-    settle({ a: { inherited: memory('2GiB'), own: { 'limits.cpu': '1' } } });
-    expect(lines()).toEqual([
-      'ben web: limits.memory 1GiB → 2GiB, in 1 instance',
-      'ana a: limits.cpu unset → 1',
-    ]);
+    settle({ a: { inherited: memory('64MiB'), own: { 'limits.cpu': '1' } } });
+    expect(lines()).toEqual(['ben web: ', `null a: ${LOWERED}`, 'ana a: limits.cpu unset → 1']);
   });
 
-  it('is not guessed if two profiles of an instance were edited', () => {
-    const profiles = ['web', 'small'];
-    const { edit, editProfile, settle, lines } = start({ a: { profiles } });
-    editProfile('web', 'ben');
-    editProfile('small', 'ana');
-    edit('a', null);
-    settle({ a: { profiles, inherited: memory('2GiB') } });
-    expect(lines()).toEqual([
-      'ben web: ',
-      'ana small: ',
-      'null a: limits.memory unset → 2GiB, through a profile',
-    ]);
-  });
-
-  it('loses none of the events of 500 instances', () => {
+  it('makes one group of 500 instances for each edit, even if one repeats another', () => {
     const all = (size: string) =>
       Object.fromEntries(
         Array.from({ length: 500 }, (_, index) => [`c${index}`, { inherited: memory(size) }]),
       );
-    const { edit, editProfile, settle, lines, events } = start(all('1GiB'));
-    for (const name of Object.keys(all(''))) edit(name, null);
-    editProfile('web', 'ben');
-    settle(all('2GiB'));
-    expect(lines()).toEqual(['ben web: limits.memory 1GiB → 2GiB, in 500 instances']);
-    expect(events()).toHaveLength(501);
+    const { edit, editProfile, settle, events } = start(all('1GiB'));
+    for (const size of ['2GiB', '1GiB', '2GiB']) {
+      for (const name of Object.keys(all(''))) edit(name, null);
+      editProfile('web', 'ben');
+      settle(all(size));
+    }
+    expect(events()).toHaveLength(3 * 501);
+    expect(groupInherited(events()).map(({ length }) => length)).toEqual([500, 500, 500]);
   });
 });
 

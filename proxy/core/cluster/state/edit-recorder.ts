@@ -1,27 +1,16 @@
 /** Compares each reading of an instance with the previous one. It does not decide who made a difference. */
 
 import { type Settings, differencesByOrigin, storedSettingsOf } from '#core/domain/edits/differences.ts';
-import {
-  EVENT_LAG_MS,
-  PROFILE_EDIT_MS,
-  PROFILE_UPDATED,
-  usesProfile,
-} from '#core/domain/edits/edit-events.ts';
+import { EVENT_LAG_MS, PROFILE_EDIT_MS } from '#core/domain/edits/edit-events.ts';
 import {
   type Comparison,
   type EditRecord,
-  type Evidence,
-  MERGED,
-  PROFILE_CHECKED,
   comparisonsOf,
   hasDifferences,
-  timeOf,
 } from '#core/domain/edits/evidence.ts';
-import { JOIN_REACH_MS } from '#core/domain/edits/join.ts';
 import { fromSavedSettings, toSavedSettings } from '#core/domain/edits/saved-settings.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
-import { jsonEqual } from '#core/domain/members/same-listing.ts';
 import { settingsOf } from '#core/lxd/read/instance-settings.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
@@ -37,7 +26,6 @@ export type EditRecorder = {
 
 export type EditRecorderDeps = ListeningSocket & {
   instances: Pick<Instances, 'list' | 'lastKnown' | 'readTimes' | 'setReadingListener'>;
-  offlineMembers(): string[];
 };
 
 /** `staleSinceMs` is the time of the reading, once the list no longer confirms it. */
@@ -88,9 +76,6 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
   /** By `uuid`. A renamed instance leaves the list before it is read under its new name. */
   const departed = new Map<string, Baseline & { leftAtMs: number }>();
   const unread = new Map<string, Unread>();
-  /** When instances were first read with their current profiles, as long as the join can need that. */
-  const profilesSince = new Map<string, number>();
-  let uncheckedProfiles: { event: EditRecord; receivedAtMs: number }[] = [];
 
   const listeningAt = (atMs: number): { listeningSinceMs?: number } => {
     const sinceMs = listeningSinceMs();
@@ -114,24 +99,9 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
     if (pair === null) return [];
     // The join would not see an event that has waited this long, and would credit a later one.
     const isOutOfReach = events !== undefined && nowMs - events.firstMs > PROFILE_EDIT_MS;
-    const profilesSinceMs = profilesSince.get(id);
-    const evidence: Evidence = {
-      atMs,
-      ...(!isOutOfReach && listeningAt(sinceMs)),
-      ...(profilesSinceMs !== undefined && { profilesSinceMs }),
-      ...(!isConfirmed(instance) && { unconfirmed: true }),
-    };
+    const evidence = { atMs, ...(!isOutOfReach && listeningAt(sinceMs)) };
     const found = comparisonsOf(instance, differencesByOrigin(...pair), { sinceMs, atMs: nowMs, evidence });
     return found.filter((each) => hasDifferences(each) || followsEvent);
-  };
-
-  /** An earlier edit of its profile can have changed the instance too, so that edit gets no count. */
-  const noteFirstReading = (instance: MonitoredInstance): void => {
-    unread.delete(instanceId(instance));
-    const { createdAtMs } = instance;
-    uncheckedProfiles = uncheckedProfiles.filter(
-      ({ event }) => !usesProfile(instance, event) || (createdAtMs !== null && createdAtMs > event.atMs),
-    );
   };
 
   const compareList = (
@@ -147,16 +117,13 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
         departed.set(each.instance.uuid, { staleSinceMs: previousReadAtMs(id), ...each, leftAtMs: nowMs });
     for (const [uuid, { leftAtMs }] of departed)
       if (Math.abs(nowMs - leftAtMs) > PROFILE_EDIT_MS) departed.delete(uuid);
-    for (const [id, atMs] of profilesSince)
-      if (Math.abs(nowMs - atMs) > JOIN_REACH_MS) profilesSince.delete(id);
     const found = list.flatMap((instance) => {
       const id = instanceId(instance);
       const known = earlier.get(id) ?? departed.get(instance.uuid ?? '');
       const isRecreated =
         instance.createdAtMs !== null && known?.instance.createdAtMs !== instance.createdAtMs;
       const last = isRecreated ? undefined : known;
-      if (last === undefined) noteFirstReading(instance);
-      if (!jsonEqual(last?.instance.profiles, instance.profiles)) profilesSince.set(id, readAtMs(id));
+      if (last === undefined) unread.delete(id);
       const isNews =
         settingsOf(instance) !== undefined &&
         (last === undefined || settingsOf(instance) !== settingsOf(last.instance));
@@ -174,41 +141,10 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
     return found;
   };
 
-  /** The next reading of an unread instance is too late for the event, and must not be credited to a later one. */
-  const expireProfiles = (nowMs: number): void => {
-    uncheckedProfiles = uncheckedProfiles.filter(({ event, receivedAtMs }) => {
-      if (Math.abs(nowMs - timeOf(event)) <= PROFILE_EDIT_MS) return true;
-      const users = (compared ?? []).filter((instance) => usesProfile(instance, event)).map(instanceId);
-      for (const id of users.filter((each) => previousReadAtMs(each) < receivedAtMs + EVENT_LAG_MS))
-        unread.set(id, { firstMs: timeOf(event), lastMs: unread.get(id)?.lastMs ?? receivedAtMs });
-      return false;
-    });
-  };
-
-  const checkProfiles = (readAtMs: (id: string) => number, nowMs: number): Comparison[] => {
-    const checks: Comparison[] = [];
-    uncheckedProfiles = uncheckedProfiles.filter(({ event, receivedAtMs }) => {
-      const users = (compared ?? []).filter((instance) => usesProfile(instance, event));
-      if (users.length === 0) return false;
-      const atMs = users.reduce((least, each) => Math.min(least, readAtMs(instanceId(each))), Infinity);
-      // A PATCH is saved after its event.
-      if (atMs < receivedAtMs + EVENT_LAG_MS || !users.every(isConfirmed)) return true;
-      const { source, subject, project } = event;
-      const profile = { source, subject, project, location: null, requestor: null, edit: MERGED };
-      const evidence = { atMs, ...listeningAt(receivedAtMs) };
-      checks.push({ atMs: nowMs, sinceMs: receivedAtMs, action: PROFILE_CHECKED, ...profile, evidence });
-      return false;
-    });
-    return checks;
-  };
-
   return {
     add(sent, sentAtMs, nowMs) {
-      const offline = sent.action === PROFILE_UPDATED ? deps.offlineMembers() : [];
-      const evidence = { atMs: sentAtMs, ...listeningAt(nowMs), ...(offline.length > 0 && { offline }) };
-      const event = { ...sent, evidence };
+      const event = { ...sent, evidence: { atMs: sentAtMs, ...listeningAt(nowMs) } };
       const ref = instanceOf(event);
-      if (event.action === PROFILE_UPDATED) uncheckedProfiles.push({ event, receivedAtMs: nowMs });
       if (ref === null) return event;
       const id = instanceId(ref);
       unread.set(id, { firstMs: unread.get(id)?.firstMs ?? sentAtMs, lastMs: nowMs });
@@ -218,11 +154,10 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
       const list = instances.list();
       if (list === null) return [];
       const readAtMs = instances.readTimes();
-      expireProfiles(nowMs);
       // An unchanged response leaves the same list, with a later time.
       const found = list !== compared || unread.size > 0 ? compareList(list, readAtMs, nowMs) : [];
       [compared, previousReadAtMs] = [list, readAtMs];
-      return [...delivery.pass(found, nowMs), ...checkProfiles(readAtMs, nowMs)];
+      return delivery.pass(found, nowMs);
     },
   };
 }

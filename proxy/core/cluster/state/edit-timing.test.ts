@@ -221,8 +221,9 @@ it.each([
   fc.assert(
     fc.property(scenario, (steps) => {
       const { shown, authors, edits } = play(steps, namesUser);
-      for (const subject of [...NAMES, 'web']) {
-        const found = differencesIn(shown, subject, subject === 'web' ? INHERITED : OWN);
+      for (const subject of NAMES) {
+        for (const { event } of differencesIn(shown, subject, INHERITED)) expect(actorOf(event)).toBeNull();
+        const found = differencesIn(shown, subject, OWN);
         for (const [event, differences] of Map.groupBy(found, (each) => each.event)) {
           const named = event.edit?.authors ?? [actorOf(event)].filter((name) => name !== null);
           const editors = (edits.get(subject) ?? [])
@@ -237,20 +238,6 @@ it.each([
   );
 });
 
-it('gives a profile the number of its instances or none, and no effect only if it had none', () => {
-  fc.assert(
-    fc.property(scenario, (steps) => {
-      const { shown } = play(steps);
-      const counts = shown.flatMap(({ edit }) => edit?.instances ?? []);
-      expect(counts.filter((count) => count !== 0 && count !== NAMES.length)).toEqual([]);
-      expect(counts.filter((count) => count === 0).length).toBeLessThanOrEqual(
-        steps.filter(({ kind }) => kind === 'rejected').length,
-      );
-    }),
-    RUNS,
-  );
-});
-
 it.each([true, false])(
   'names every author if the edits do not overlap and no event is lost (echoes name the user: %s)',
   (namesUser) => {
@@ -259,9 +246,12 @@ it.each([true, false])(
         const steps = all
           .filter(({ kind }) => kind !== 'gap' && kind !== 'restart')
           .map((each) => ({ ...each, pauseMs: 50_000, losesReading: false }));
-        const { shown, authors } = play(steps, namesUser);
+        const { shown } = play(steps, namesUser);
         const credited = shown.filter(({ edit }) => edit && edit.differences.length > 0 && !edit.inherited);
-        expect(credited.map(actorOf)).toEqual(authors.slice(1));
+        const usersOf = (isOwn: boolean) =>
+          steps.filter(({ kind }) => kind !== 'list' && (kind === 'own') === isOwn).map(({ user }) => user);
+        expect(credited.map(actorOf)).toEqual(usersOf(true));
+        expect(shown.filter(({ subject }) => subject === 'web').map(actorOf)).toEqual(usersOf(false));
       }),
       RUNS,
     );

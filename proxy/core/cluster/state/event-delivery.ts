@@ -3,7 +3,6 @@
  * can be lost while another's has arrived.
  */
 
-import { PROFILE_EDIT_MS } from '#core/domain/edits/edit-events.ts';
 import { type Comparison, EVENTS_CHECKED, MERGED } from '#core/domain/edits/evidence.ts';
 
 export type ListeningSocket = {
@@ -22,16 +21,7 @@ export type EventDelivery = {
 
 export function createEventDelivery({ listeningSinceMs, ping }: ListeningSocket): EventDelivery {
   let [readings, confirmedReadings] = [0, 0];
-  /** The times up to which the join needs to know that no event was lost. */
-  let dueAtMs: number[] = [];
   const checks: Comparison['evidence'][] = [];
-
-  const checkIfDue = (nowMs: number): void => {
-    if (dueAtMs.every((atMs) => atMs > nowMs)) return;
-    dueAtMs = dueAtMs.filter((atMs) => atMs > nowMs);
-    const sinceMs = listeningSinceMs();
-    if (sinceMs !== null) ping(() => checks.push({ atMs: nowMs, listeningSinceMs: sinceMs }));
-  };
 
   return {
     onReading() {
@@ -41,9 +31,8 @@ export function createEventDelivery({ listeningSinceMs, ping }: ListeningSocket)
     pass(comparisons, nowMs) {
       const joinable = comparisons.filter(({ evidence }) => evidence.listeningSinceMs !== undefined);
       const isBehind = confirmedReadings < readings && joinable.length > 0;
-      if (isBehind) dueAtMs.push(nowMs);
-      if (joinable.some(({ edit }) => edit?.inherited)) dueAtMs.push(nowMs + PROFILE_EDIT_MS);
-      checkIfDue(nowMs);
+      const sinceMs = listeningSinceMs();
+      if (isBehind && sinceMs !== null) ping(() => checks.push({ atMs: nowMs, listeningSinceMs: sinceMs }));
       const socket = { source: '/1.0/events', subject: '', project: null, location: null, requestor: null };
       return [
         ...comparisons.map((each): Comparison =>

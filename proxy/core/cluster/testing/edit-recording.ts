@@ -61,13 +61,11 @@ export function startEditRecording(first: Specs, ping: ListeningSocket['ping'] =
   let nowMs = 10_000;
   let openedAtMs: number | null = 1000;
   let instances = createInstances();
-  let offline: string[] = [];
   const createRecorder = () =>
     createEditRecorder({
       instances,
       ping,
       listeningSinceMs: () => openedAtMs,
-      offlineMembers: () => offline,
     });
   let recorder = createRecorder();
   const compare = (): void => void records.push(...recorder.compare(nowMs));
@@ -113,7 +111,6 @@ export function startEditRecording(first: Specs, ping: ListeningSocket['ping'] =
       wait(400);
     },
     remove: (name: string) => instances.remove({ project: 'default', name }, nowMs),
-    setOffline: (members: string[]) => void (offline = members),
     disconnect: () => void (openedAtMs = null),
     reconnect: () => void (openedAtMs = nowMs),
     /** Continues from what history has, and reads `specs` as the first list. */

@@ -18,8 +18,20 @@ export const PROFILE_RENAMED = 'profile-renamed';
 export const isEdit = ({ action }: LifecycleEvent): boolean =>
   action === INSTANCE_UPDATED || action === INSTANCE_RESTORED || action === PROFILE_UPDATED;
 
+export const isInherited = ({ edit }: LifecycleEvent): boolean =>
+  edit?.inherited === true && edit.differences.length > 0;
+
 /** A project without its own profiles uses those of `default`. */
 export const usesProfile = (
   { project, profiles }: Pick<Instance, 'project' | 'profiles'>,
   event: LifecycleEvent,
 ): boolean => profiles.includes(event.subject) && [project, 'default'].includes(event.project ?? 'default');
+
+/** Whether the instance got differences from a profile, or an echo, at about the time of the profile's event. */
+export const coincidesWith = (
+  { edit, atMs, sinceMs = atMs }: LifecycleEvent,
+  profile: LifecycleEvent,
+): boolean =>
+  edit?.inherited === true &&
+  profile.atMs >= sinceMs - PROFILE_EDIT_MS &&
+  profile.atMs <= atMs + PROFILE_EDIT_MS;

@@ -2,8 +2,8 @@
  * What Rollcall records about edits, each when it is seen: the server's events, and its own comparisons of readings.
  * `joinEdits` turns them into the events that users and programs get.
  *
- * A comparison has the form of an event, so that it is stored, expired and exported like one, and so that 1.7 can show
- * it. It has `sinceMs`, which no event from a server has.
+ * A comparison has the form of an event, so that it is stored, expired and exported like one. It has
+ * `sinceMs`, which no event from a server has.
  */
 
 import type { Difference, Edit, LifecycleEvent } from '#core/wire/event.ts';
@@ -18,14 +18,8 @@ export type Evidence = {
   listeningSinceMs?: number;
   /** The profiles of a compared instance. */
   profiles?: string[];
-  /** When the instance was first read with these profiles, if that was recently. It got no echo before. */
-  profilesSinceMs?: number;
-  /** The instance's member did not respond to the reading, so it may not have applied the edit. */
-  unconfirmed?: true;
   /** The reading can have overtaken events, so it has no author until `EVENTS_CHECKED` follows. */
   awaitsEvents?: true;
-  /** The members that were offline at the edit of a profile. They send no echoes. */
-  offline?: string[];
 };
 
 /** An event without `evidence` is final. */
@@ -35,12 +29,10 @@ export type Comparison = EditRecord & { sinceMs: number };
 
 /** The reading after an instance's event showed no difference. */
 const INSTANCE_CHECKED = 'instance-checked';
-/** Every instance that uses a profile has been read since `evidence.atMs`. */
-export const PROFILE_CHECKED = 'profile-checked';
 /** The socket has delivered every event that was sent by `evidence.atMs`. */
 export const EVENTS_CHECKED = 'events-checked';
 
-/** Another entry has the differences. The checks have it too, so that 1.7 hides them. */
+/** Another entry has the differences. */
 export const MERGED: Edit = { differences: [], merged: true };
 
 const MAX_STORED = 20;
@@ -49,8 +41,6 @@ export const isEditRecord = <E extends ObservedEvent>(event: E): event is E & Ed
   event.evidence !== undefined;
 export const isComparison = (record: EditRecord): record is Comparison => record.sinceMs !== undefined;
 export const hasDifferences = ({ edit }: LifecycleEvent): boolean => (edit?.differences.length ?? 0) > 0;
-
-export const timeOf = ({ evidence }: EditRecord): number => evidence.atMs;
 
 export const byTime = (a: EditRecord, b: EditRecord): number =>
   a.evidence.atMs - b.evidence.atMs || a.atMs - b.atMs || userOf(a).localeCompare(userOf(b));
@@ -71,17 +61,8 @@ export const canJoin = (event: EditRecord, comparison: Comparison): boolean =>
   comparison.evidence.listeningSinceMs === event.evidence.listeningSinceMs &&
   isNear(event, comparison);
 
-/** Whether the socket of `record` has delivered every event that was sent by `atMs`. */
-export const wasDelivered = (record: EditRecord, atMs: number, checks: readonly Comparison[]): boolean =>
-  checks.some(
-    ({ action, evidence }) =>
-      action === EVENTS_CHECKED &&
-      evidence.listeningSinceMs === record.evidence.listeningSinceMs &&
-      evidence.atMs >= atMs,
-  );
-
-export function editOf(differences: readonly Difference[], alreadyOmitted = 0): Edit {
-  const omitted = alreadyOmitted + Math.max(0, differences.length - MAX_STORED);
+function editOf(differences: readonly Difference[]): Edit {
+  const omitted = differences.length - MAX_STORED;
   return { differences: differences.slice(0, MAX_STORED), ...(omitted > 0 && { omitted }) };
 }
 

@@ -1,7 +1,11 @@
-/** Gives each difference to the event of the edit that made it. In doubt, it stays an entry of its own, without an author. */
+/**
+ * Gives each difference to the event of the edit that made it. In doubt, it stays an entry of its own, without an author.
+ * A difference that comes from a profile never has one: the profile's own event says who edited the profile.
+ */
 
 import type { Difference, Edit } from '#core/wire/event.ts';
 import { actorOf } from '../activity/operator.ts';
+import { bisect } from '../time-index.ts';
 import {
   INSTANCE_RESTORED,
   PROFILE_EDIT_MS,
@@ -15,7 +19,6 @@ import {
   type EditRecord,
   type ObservedEvent,
   EVENTS_CHECKED,
-  PROFILE_CHECKED,
   byTime,
   hasDifferences,
   isComparison,
@@ -23,13 +26,8 @@ import {
   isNear,
   subjectIdOf,
   userOf,
-  wasDelivered,
 } from './evidence.ts';
-import { historyOf, matchInstance, promptEchoesOf } from './join-instance.ts';
-import { matchProfiles } from './join-profiles.ts';
-import { patchedAmong } from './patches.ts';
-import type { PossibleEchoes } from './profile-evidence.ts';
-import { hasSameProfiles } from './waves.ts';
+import { type ProfileUsersAt, matchInstance } from './join-instance.ts';
 
 /** An event depends on the comparisons near it, and they depend on the other events near them. */
 export const JOIN_REACH_MS = 2 * PROFILE_EDIT_MS;
@@ -64,22 +62,50 @@ function renamingOf(comparison: Comparison, renames: readonly EditRecord[]): Ren
   return { event, difference: isRename ? { ...lists, before: former, after: event.subject } : null };
 }
 
-/** Treats a reading whose events may never have arrived like one that was taken while the socket was closed. */
-function withKnownDelivery(record: EditRecord, checks: readonly Comparison[]): EditRecord {
-  if (!record.evidence.awaitsEvents || wasDelivered(record, record.atMs, checks)) return record;
+/**
+ * Treats a reading whose events may never have arrived like one that was taken while the socket was closed.
+ * `deliveredUntil` has the last check of each socket, by the time at which it was opened.
+ */
+function withKnownDelivery(
+  record: EditRecord,
+  deliveredUntil: ReadonlyMap<number | undefined, number>,
+): EditRecord {
+  const untilMs = deliveredUntil.get(record.evidence.listeningSinceMs);
+  if (!record.evidence.awaitsEvents || (untilMs !== undefined && untilMs >= record.atMs)) return record;
   const { listeningSinceMs: _listeningSinceMs, ...evidence } = record.evidence;
   return { ...record, evidence };
+}
+
+/** `events` are sorted oldest first. The instances of one reading share the result if they have the same profiles. */
+function indexProfileUsers(events: readonly EditRecord[]): ProfileUsersAt {
+  const known = new Map<string, ReadonlySet<string>>();
+  const indexAfter = (atMs: number): number => bisect(events, ({ evidence }) => evidence.atMs > atMs);
+  return ({ atMs, project, evidence: { profiles = [] } }) => {
+    const key = `${atMs} ${project} ${profiles.join(' ')}`;
+    const users =
+      known.get(key) ??
+      new Set(
+        events
+          .slice(indexAfter(atMs - PROFILE_EDIT_MS), indexAfter(atMs + PROFILE_EDIT_MS))
+          .filter((each) => usesProfile({ project: project ?? 'default', profiles }, each))
+          .map(userOf),
+      );
+    known.set(key, users);
+    return users;
+  };
 }
 
 /** The result does not depend on the order of `events`. */
 export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
   const observed = events.filter(isEditRecord).toSorted(byTime);
-  const checks = observed
-    .filter(({ action }) => action === EVENTS_CHECKED || action === PROFILE_CHECKED)
-    .filter(isComparison);
-  const records = observed.map((each) => withKnownDelivery(each, checks));
+  const deliveredUntil = new Map(
+    observed
+      .filter(({ action }) => action === EVENTS_CHECKED)
+      .map(({ evidence }) => [evidence.listeningSinceMs, evidence.atMs]),
+  );
+  const records = observed.map((each) => withKnownDelivery(each, deliveredUntil));
   const having = (action: string): EditRecord[] => records.filter((each) => each.action === action);
-  const [profileEvents, renames] = [having(PROFILE_UPDATED), having(PROFILE_RENAMED)];
+  const [profileUsersAt, renames] = [indexProfileUsers(having(PROFILE_UPDATED)), having(PROFILE_RENAMED)];
   /** Null stands for a comparison that is not shown. */
   const edits = new Map<ObservedEvent, Edit | null>();
   const carriers = new Map<ObservedEvent, EditRecord[]>();
@@ -103,10 +129,8 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
     return rest.differences.length > 0 ? { ...check, edit: rest } : check;
   };
 
-  const echoOf = new Map<Comparison, EditRecord>();
-  const possibleEchoes: PossibleEchoes[] = [];
   const ofInstances = records.filter(({ source }) => source.startsWith('/1.0/instances/'));
-  const instances = [...Map.groupBy(ofInstances, subjectIdOf).values()].map((own) => {
+  for (const own of Map.groupBy(ofInstances, subjectIdOf).values()) {
     const originals = new Map(
       own.filter(isComparison).flatMap((each) => {
         const rest = withoutRenaming(each);
@@ -114,20 +138,9 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
       }),
     );
     const sent = own.filter((each) => !isComparison(each));
-    return { originals, history: historyOf(sent, [...originals.keys()], profileEvents) };
-  });
-  const inherited = records.filter(isComparison).filter(({ edit }) => edit?.inherited);
-  const promptEchoes = new Map(instances.flatMap(({ history }) => [...promptEchoesOf(history)]));
-  const patched = patchedAmong(inherited, promptEchoes, profileEvents);
-  for (const { originals, history } of instances) {
-    const { authors, echoes, unexplained, withoutEffect } = matchInstance(history, patched);
-    const [instance] = history.inherited;
-    if (instance !== undefined) {
-      const last = history.comparisons.findLast((each) => hasSameProfiles(each, instance)) ?? instance;
-      possibleEchoes.push({ instance, lastSeenMs: last.atMs, ...unexplained });
-    }
+    const { authors, echoes, withoutEffect } = matchInstance(sent, [...originals.keys()], profileUsersAt);
     for (const [event, edit] of withoutEffect) edits.set(event, edit);
-    for (const [comparison, echo] of echoes) echoOf.set(comparison, echo);
+    for (const [comparison, echo] of echoes) give(comparison, echo, comparison.edit ?? MERGED);
     for (const [comparison, shared] of authors) {
       for (const each of shared) edits.set(each, MERGED);
       const names = [...new Set(shared.map((each) => actorOf(each) ?? 'an unknown user'))];
@@ -141,21 +154,6 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
     }
   }
 
-  const profiles = matchProfiles({
-    events: profileEvents,
-    inherited,
-    echoOf,
-    possibleEchoes,
-    checks,
-  });
-  for (const [comparison, echo] of echoOf) {
-    // The user of this echo would get the differences of another user's edit too.
-    if (profiles.contested.has(comparison) && userOf(echo) !== '') edits.set(echo, MERGED);
-    else give(comparison, echo, comparison.edit ?? MERGED);
-  }
-  for (const [event, edit] of profiles.edits) edits.set(event, edit);
-  for (const [comparison, event] of profiles.origins) carry(comparison, event);
-
   return {
     shown(record) {
       const { evidence, ...event } = record;
@@ -164,7 +162,13 @@ export function joinEdits(events: readonly ObservedEvent[]): JoinedEdits {
       if (record.sinceMs !== undefined) return edit && hasDifferences(record) ? { ...event, edit } : null;
       // An empty edit reads as no change, but a restore also replaces the instance's files.
       const isEmptyRestore = record.action === INSTANCE_RESTORED && edit?.differences.length === 0;
-      return !edit || isEmptyRestore ? event : { ...event, edit };
+      if (!edit || isEmptyRestore) return event;
+      if (!edit.inherited || edit.differences.length === 0) return { ...event, edit };
+      // The same reading can have the differences of another user's edit, whose event is late or was lost.
+      const anonymous = { ...event, edit, requestor: null };
+      delete anonymous.requestorName;
+      delete anonymous.operator;
+      return anonymous;
     },
     carriersOf: (comparison) => carriers.get(comparison) ?? [],
   };

@@ -24,8 +24,8 @@ export function createRequestorFinder(): RequestorFinder {
   return (event, operationsOf) => {
     const [instance, description] = [instanceOf(event), OPERATION_BEHIND.get(event.action)];
     if (!instance || !description || event.maintenanceOf !== undefined) return event;
-    // The time of a difference without an event is only a bound.
-    if (event.sinceMs !== undefined) return event;
+    // The time of a difference without an event is only a bound, and a profile starts no operation for an instance.
+    if (event.sinceMs !== undefined || event.edit?.inherited) return event;
     const isMove = event.action === MIGRATED;
     const fits = (each: Operation): boolean =>
       description.test(each.description) &&

@@ -23,6 +23,7 @@ import { instanceSpans, readabilityOf } from './instance-spans.ts';
 import { readJoinedEvents } from './joined-events.ts';
 import { lastSeenAt } from './last-seen.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf, wasRunning } from './past-usage.ts';
+import { readProfileEdits } from './profile-edits.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
 import { stopIfAborted, unwrap } from './store-reads.ts';
@@ -252,6 +253,9 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         const { part, value } = instancesAt(decoded, { atMs, seenMs });
         const missed = missedStarts(interruptions, events).filter((event) => event.atMs >= fromMs);
         const all = [...events, ...missed].toSorted((a, b) => b.atMs - a.atMs);
+        const listed = all.slice(0, MAX_INSTANCE_EVENTS);
+        const readings = periods.flatMap((each) => each.facts);
+        const profileEdits = await readProfileEdits(store, { cluster, atMs }, readings, listed);
         const history = {
           ...ref,
           part,
@@ -260,7 +264,8 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
           toMs: atMs,
           spans,
           gaps,
-          events: all.slice(0, MAX_INSTANCE_EVENTS),
+          events: listed,
+          ...(profileEdits.length > 0 && { profileEdits }),
           hasMoreEvents: parts.some((each) => each.hasMoreEvents) || all.length > MAX_INSTANCE_EVENTS,
         };
         return { ...history, unreadable: unreadable.length };

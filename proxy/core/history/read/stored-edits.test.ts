@@ -27,7 +27,11 @@ it.each([
     [edit(-90, 'ben'), edit(-89.5, 'ana')],
     ['ben and ana: limits.memory 1GiB → 64MiB'],
   ],
-  ["a profile's edit", [edit(-90, null), edit(-89.9, 'ben', 'default')], ['ben: limits.memory 1GiB → 64MiB']],
+  [
+    "a profile's edit",
+    [edit(-90, null), edit(-89.9, 'ben', 'default')],
+    ['null: limits.memory 1GiB → 64MiB, through a profile', 'ben: '],
+  ],
   ['an edit of another key', [edit(-300, 'ben')], ['ben: ']],
 ])('completes %s from the stored limits', async (_name, events, lines) => {
   const store = openMemory();

@@ -1,8 +1,12 @@
 /** Finds the last edit of an instance before it failed. */
 
-import { actorOf } from '#core/domain/activity/operator.ts';
-import { withoutEchoes } from '#core/domain/edits/echoes.ts';
-import { EVENT_LAG_MS, PROFILE_UPDATED, isEdit, usesProfile } from '#core/domain/edits/edit-events.ts';
+import {
+  EVENT_LAG_MS,
+  PROFILE_UPDATED,
+  coincidesWith,
+  isEdit,
+  usesProfile,
+} from '#core/domain/edits/edit-events.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
 import { instanceRefOf } from '#core/domain/problems/kind.ts';
@@ -16,8 +20,8 @@ type KnownInstance = Pick<Instance, 'project' | 'name' | 'profiles' | 'createdAt
 /** What Rollcall has in memory. The events can be in any order, and can repeat. */
 export type EditEvidence = { events: readonly LifecycleEvent[]; instances: readonly KnownInstance[] };
 
-/** `event` is that of the instance. `profile` is set if exactly one edit of a profile explains it. */
-export type LatestEdit = { failure: AccountProblem; event: LifecycleEvent; profile: LifecycleEvent | null };
+/** `event` is that of the instance. If it came through a profile, `profiles` has the edits of its profiles at that time. */
+export type LatestEdit = { failure: AccountProblem; event: LifecycleEvent; profiles: LifecycleEvent[] };
 
 export const RESTORED = 'instance-restored';
 const CREATED = 'instance-created';
@@ -55,20 +59,6 @@ function inServiceFromMs(
   return Math.max(named?.atMs ?? 0, createdAtMs, startedAtMs);
 }
 
-function profileBehind(
-  event: LifecycleEvent,
-  instance: KnownInstance | undefined,
-  profiles: readonly LifecycleEvent[],
-): LifecycleEvent | null {
-  if (instance === undefined || event.edit?.inherited !== true) return null;
-  const [first, ...others] = profiles.filter(
-    (profile) => usesProfile(instance, profile) && !withoutEchoes([profile, event]).includes(event),
-  );
-  if (first === undefined) return null;
-  const isClear = others.every((each) => each.subject === first.subject && actorOf(each) === actorOf(first));
-  return isClear ? first : null;
-}
-
 /** Returns one entry for each failure that has a recent edit. */
 export function latestEdits(
   failures: readonly AccountProblem[],
@@ -77,7 +67,7 @@ export function latestEdits(
   const oldestFirst = events.toSorted((a, b) => a.atMs - b.atMs);
   const eventsById = Map.groupBy(oldestFirst, instanceIdOf);
   const instancesById = new Map(instances.map((each) => [instanceId(each), each]));
-  const profiles = oldestFirst.filter(({ action }) => action === PROFILE_UPDATED);
+  const profileEdits = oldestFirst.filter(({ action }) => action === PROFILE_UPDATED);
   return failures.flatMap((failure) => {
     const id = instanceId(instanceRefOf(failure));
     const [own, instance] = [eventsById.get(id) ?? [], instancesById.get(id)];
@@ -87,6 +77,10 @@ export function latestEdits(
     const mayPrecede = ({ atMs, sinceMs = atMs }: LifecycleEvent): boolean =>
       atMs >= recentFromMs(failure) && sinceMs >= fromMs && sinceMs <= toMs;
     const event = own.findLast((each) => hasEffect(each) && mayPrecede(each));
-    return event ? { failure, event, profile: profileBehind(event, instance, profiles) } : [];
+    if (event === undefined) return [];
+    const profiles = profileEdits.filter(
+      (each) => instance && usesProfile(instance, each) && coincidesWith(event, each),
+    );
+    return { failure, event, profiles };
   });
 }

@@ -116,35 +116,45 @@ describe('if a time is not exact', () => {
 });
 
 describe('an edit through a profile', () => {
-  const echo = edit(-3, 'echo', { edit: { differences: [MEMORY], inherited: true } });
-  const attempt = (by: string, overrides: Overrides = {}): LifecycleEvent =>
-    event(8, 'profile-updated', {
+  const echo = event(-3, 'instance-updated', {
+    requestor: null,
+    edit: { differences: [MEMORY], inherited: true },
+  });
+  const CHANGED =
+    'db was changed through a profile 3 s before the problem began: limits.memory 8GiB → 64MiB.';
+  const ofProfile = (seconds: number, by: string, overrides: Overrides = {}): LifecycleEvent =>
+    event(seconds, 'profile-updated', {
       source: '/1.0/profiles/base',
       subject: 'base',
       requestorName: by,
       ...overrides,
     });
-  const saved = (by: string, overrides: Overrides = {}): LifecycleEvent =>
-    attempt(by, { edit: { differences: [CPU, MEMORY], instances: 2 }, ...overrides });
 
-  it('names the profile and its author, with the differences of the instance', () => {
-    expect(sentence([echo, saved('ana'), attempt('bob')])).toBe(
-      'ana changed db through profile base 3 s before the problem began: limits.memory 8GiB → 64MiB.',
+  it("states the instance's differences, and who edited its profile", () => {
+    expect(sentence([echo, ofProfile(8, 'ana')])).toBe(`${CHANGED} Profile base was edited by ana at T8.`);
+  });
+
+  it('names everyone who edited one of its profiles at that time', () => {
+    const events = [echo, ofProfile(-9, 'bob', { subject: 'small' }), ofProfile(8, 'ana')];
+    expect(sentence(events, undefined, { instances: [{ ...DB, profiles: ['base', 'small'] }] })).toBe(
+      `${CHANGED} Profiles small and base were edited by bob and ana between T-9 and T8.`,
     );
   });
 
-  it.each<[string, LifecycleEvent[]]>([
-    ['the differences of the profile are unknown', [attempt('ana')]],
-    ['the profile has other differences', [attempt('ana', { edit: { differences: [CPU] } })]],
-    ['the instance does not use the profile', [saved('ana', { subject: 'other' })]],
-    ['the profile is of another project', [saved('ana', { project: 'shop' })]],
-    ['the edits of two users fit', [saved('ana'), saved('bob')]],
-  ])('has no author if %s', (_title, profiles) => {
-    expect(sentence([echo, ...profiles])).toMatch(/^db was changed through a profile /);
+  it.each<[string, LifecycleEvent]>([
+    ['the instance does not use the profile', ofProfile(8, 'ana', { subject: 'other' })],
+    ['the profile is of another project', ofProfile(8, 'ana', { project: 'shop' })],
+    ['the profile was edited long before', ofProfile(-600, 'ana')],
+  ])('names nobody if %s', (_title, profile) => {
+    expect(sentence([echo, profile])).toBe(CHANGED);
+  });
+
+  it("is not mentioned next to the instance's own edit", () => {
+    expect(sentence([edit(-3, 'bob'), ofProfile(-5, 'ana')])).not.toContain('ana');
   });
 
   it('is skipped if it did not change this instance', () => {
-    expect(sentence([saved('ana', { atMs: at(-3) })])).toBe('');
+    expect(sentence([ofProfile(-3, 'ana')])).toBe('');
   });
 });
 

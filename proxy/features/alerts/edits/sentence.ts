@@ -3,8 +3,9 @@
 import { actorClause, actorOf } from '#core/domain/activity/operator.ts';
 import { describeDifference } from '#core/domain/edits/differences.ts';
 import { instanceNameOf } from '#core/domain/problems/kind.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
 import type { FormatTime } from '#core/domain/problems/situation.ts';
-import { leading } from '#core/domain/text/clause.ts';
+import { capitalize, leading } from '#core/domain/text/clause.ts';
 import { formatPreciseDuration } from '#core/domain/text/duration.ts';
 import { timeRange } from '#core/domain/text/time-range.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
@@ -19,14 +20,15 @@ const MAX_PART_LENGTH = 80;
 
 const short = (text: string): string => truncate(text, MAX_PART_LENGTH);
 
-function describeAct({ failure, event, profile }: LatestEdit): string {
+function describeAct({ failure, event }: LatestEdit): string {
   const name = instanceNameOf(failure);
   const { inherited, authors } = event.edit ?? {};
-  const actor = inherited ? profile && actorOf(profile) : actorOf(event);
+  const actor = actorOf(event);
   // Of several authors, only one has restored the instance.
   const isRestore = event.action === RESTORED && authors === undefined;
-  const through = profile === null ? ' through a profile' : ` through profile ${short(profile.subject)}`;
-  const [verb, how] = isRestore ? ['restored', ' from a snapshot'] : ['changed', inherited ? through : ''];
+  const [verb, how] = isRestore
+    ? ['restored', ' from a snapshot']
+    : ['changed', inherited ? ' through a profile' : ''];
   return actor === null
     ? `${name} was ${verb}${how}`
     : leading(actorClause(short(actor), `${verb} ${name}${how}`));
@@ -47,7 +49,18 @@ function listDifferences({ differences, omitted = 0 }: Edit): string {
   return `${shown.join(', ')}${more === 0 ? '' : ` and ${more} more`}`;
 }
 
-/** Returns at most one sentence. It prefers the instances that the message is sent for, and then the newest edit. */
+/** Any of these edits can have been rejected, or have changed other keys, so the sentence stands by itself. */
+function describeProfileEdits({ profiles }: LatestEdit, time: FormatTime): string {
+  const [first, last] = [profiles[0], profiles.at(-1)];
+  if (first === undefined || last === undefined) return '';
+  const users = [...new Set(profiles.map((each) => short(actorOf(each) ?? 'an unknown user')))];
+  const names = [...new Set(profiles.map(({ subject }) => short(subject)))];
+  const what = `${names.length === 1 ? 'profile' : 'profiles'} ${nameList(names)}`;
+  const when = timeRange(time(first.atMs), time(last.atMs));
+  return ` ${capitalize(what)} ${names.length === 1 ? 'was' : 'were'} edited by ${nameList(users)} ${when}.`;
+}
+
+/** Describes at most one edit. It prefers the instances that the message is sent for, and then the newest edit. */
 export function describeRecentEdit(
   open: readonly AccountProblem[],
   evidence: () => EditEvidence,
@@ -61,5 +74,5 @@ export function describeRecentEdit(
   );
   if (latest === undefined) return '';
   const differences = latest.event.edit === undefined ? '' : listDifferences(latest.event.edit);
-  return `${describeAct(latest)} ${describeTime(latest, time)}${differences && `: ${differences}`}.`;
+  return `${describeAct(latest)} ${describeTime(latest, time)}${differences && `: ${differences}`}.${describeProfileEdits(latest, time)}`;
 }

@@ -3,6 +3,7 @@
 import { describeAction } from '#core/domain/activity/action.ts';
 import { actorOf } from '#core/domain/activity/operator.ts';
 import { shortLives, creatorsOf } from '#core/domain/activity/short-lived.ts';
+import { sinceOf } from '#core/domain/edits/echoes.ts';
 import { CONFIRMATION_MS, MEMBER_EDITS, eventsBehind } from '#core/domain/edits/member-edits.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { SECOND_MS } from '#core/domain/time.ts';
@@ -50,7 +51,7 @@ export function candidatesOf(
     ...memberCandidates(changes, events, concerns, times.onsetMs),
     ...groupEvents(unconfirmed).map((group): Candidate => {
       const [last] = group;
-      const line = lineOf(last.atMs, partsOfGroup(group), last.sinceMs);
+      const line = lineOf(last.atMs, partsOfGroup(group), sinceOf(group));
       return {
         line: { ...line, visibleAtMs: visibleAt(last, events, times) },
         member: last.location,

@@ -3,15 +3,14 @@
 import { distinctActivity } from '#core/domain/activity/distinct.ts';
 import { hasNoEffect } from '#core/domain/activity/format-event.ts';
 import { actorOf } from '#core/domain/activity/operator.ts';
-import { withoutEchoes } from '#core/domain/edits/echoes.ts';
-import { PROFILE_UPDATED } from '#core/domain/edits/edit-events.ts';
+import { groupInherited } from '#core/domain/edits/echoes.ts';
+import { PROFILE_UPDATED, coincidesWith, isInherited } from '#core/domain/edits/edit-events.ts';
 import { MIGRATED, STOP_EVENTS } from '#core/domain/instances/instance-events.ts';
 import { hasRequestor, instanceNamesOf, hasSucceeded } from '#core/domain/instances/instance-requests.ts';
 import { decodePathSegment } from '#core/domain/text/path-segment.ts';
 import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Operation } from '#core/wire/operation.ts';
-import { SHORTLY_BEFORE_MS } from '../preceding.ts';
 import { COPY_EVENT } from './concerns.ts';
 
 /** Newest first. */
@@ -58,15 +57,12 @@ export function rebuildsOf(operations: readonly Operation[]): LifecycleEvent[] {
 
 /** The server also sends the event for an edit of a profile that it rejects. No instance is then updated. */
 export function withoutRejectedEdits(events: readonly LifecycleEvent[]): LifecycleEvent[] {
-  const updates = events.filter(({ action }) => action === 'instance-updated');
-  // A slow member applies a profile late, and its differences may then not be joined to the profile's event.
-  const unexplained = withoutEchoes(events).filter(
-    ({ edit }) => edit?.inherited && edit.differences.length > 0,
-  );
+  const uncompared = events.filter(({ action, edit }) => action === 'instance-updated' && edit === undefined);
+  const inherited = events.filter(isInherited);
   const hasEffect = (event: LifecycleEvent): boolean =>
     event.edit === undefined
-      ? updates.some(({ atMs }) => Math.abs(atMs - event.atMs) <= SAME_COMMAND_MS) ||
-        unexplained.some(({ atMs }) => Math.abs(atMs - event.atMs) <= SHORTLY_BEFORE_MS)
+      ? uncompared.some(({ atMs }) => Math.abs(atMs - event.atMs) <= SAME_COMMAND_MS) ||
+        inherited.some((each) => coincidesWith(each, event))
       : !hasNoEffect(event);
   return events.filter((event) => event.action !== PROFILE_UPDATED || hasEffect(event));
 }
@@ -113,10 +109,10 @@ export function withoutSideEffects(all: readonly LifecycleEvent[]): LifecycleEve
 
 /** Joins what one user did to several instances at once, or to the same ones repeatedly. Edits are not repetitions. */
 export function groupEvents(events: readonly LifecycleEvent[]): EventGroup[] {
-  const alike = Map.groupBy(events.toReversed(), (event) =>
+  const alike = Map.groupBy(events.filter((event) => !isInherited(event)).toReversed(), (event) =>
     JSON.stringify([event.action, actorOf(event), event.movedTo, event.edit, event.sinceMs]),
   );
-  return [...alike.values()].flatMap((own) => {
+  const commands = [...alike.values()].flatMap((own) => {
     const groups = new Map<string, EventGroup>();
     const all = new Set<EventGroup>();
     for (const [index, event] of own.entries()) {
@@ -125,8 +121,7 @@ export function groupEvents(events: readonly LifecycleEvent[]): EventGroup[] {
         later && later.atMs - event.atMs <= SAME_COMMAND_MS ? groups.get(entityOf(later)) : undefined;
       const repeated =
         event.action.endsWith('-updated') && !hasNoEffect(event) ? undefined : groups.get(entityOf(event));
-      const joined =
-        repeated ?? (command?.some((each) => entityOf(each) === entityOf(event)) ? undefined : command);
+      const joined = repeated ?? (groups.get(entityOf(event)) === command ? undefined : command);
       joined?.push(event);
       const group = joined ?? [event];
       groups.set(entityOf(event), group);
@@ -134,4 +129,5 @@ export function groupEvents(events: readonly LifecycleEvent[]): EventGroup[] {
     }
     return [...all];
   });
+  return [...commands, ...groupInherited(events)];
 }

@@ -45,7 +45,7 @@ export function partsOfGroup(group: EventGroup): ChangePart[] {
   const { before, name, after } = describeEvents(group);
   const names = [...new Set(group.map((event) => nameOf(event)))].toSorted();
   const actor = actorOf(first);
-  const author = first.sinceMs === undefined ? actor : 'an unknown user';
+  const author = first.sinceMs === undefined || first.edit?.inherited ? actor : 'an unknown user';
   const [start, end] = (actor === null ? null : activeOf(group, actor, before, names.length === 1)) ?? [
     capitalize(before),
     [after, author && `by ${author}`].filter(Boolean).join(' '),

@@ -133,6 +133,24 @@ it("keeps a profile's event whose differences arrived late", async () => {
   ]);
 });
 
+it("omits a profile's event that only an instance's own edit is near", async () => {
+  const occurrences = [event(-62, 'profile-updated', 'ana', 'profiles/base'), edit(-60, 'ben', 'a')];
+  expect((await changesOf(occurrences, CRASH)).earlier).toEqual(['ben changed db: a added']);
+});
+
+it('has one line for the instances that got the same differences through a profile', async () => {
+  const more = { edit: { ...editOf('a'), inherited: true as const }, sinceMs: at(-80) };
+  const occurrences = [
+    event(-62, 'profile-updated', 'ana', 'profiles/base'),
+    inherited(-60, 'a'),
+    event(-30, 'instance-updated', null, 'instances/wiki', more),
+  ];
+  expect((await changesOf(occurrences, OUTAGE)).earlier).toEqual([
+    'ana edited profile base',
+    '2 instances changed (db and wiki): a added, through a profile',
+  ]);
+});
+
 it("prefers a failed instance's differences to events of its profile that have none", async () => {
   const bare = ['ana', 'ben', 'cem', 'dan', 'eve'].map((user, index) =>
     event(-50 + index, 'profile-updated', user, 'profiles/base'),

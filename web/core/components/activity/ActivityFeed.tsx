@@ -1,8 +1,11 @@
 import { Fragment, memo, useDeferredValue, useMemo } from 'react';
 import { distinctActivity } from '~domain/activity/distinct.ts';
 import { type NearbyInstances, describeEvents, nameOf } from '~domain/activity/format-event.ts';
+import { MAX_EVENTS } from '~domain/activity/limits.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { describeEdit } from '~domain/edits/differences.ts';
+import { sinceOf } from '~domain/edits/echoes.ts';
+import { PROFILE_EDIT_MS, isInherited } from '~domain/edits/edit-events.ts';
 import { mergeMemberEdits } from '~domain/edits/member-edits.ts';
 import { foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
@@ -56,6 +59,10 @@ export function ActivityFeed(props: ActivityFeedProps) {
   }, [changes, events, member, waiting]);
   const nearby = useMemo(() => instancesIn(shown.events), [shown]);
   const lines = useDeferredList(useMemo(() => mergeActivity(shown.changes, shown.events), [shown]));
+  // The edit of a large profile sends more events than the list holds.
+  const cutAtMs = events.length >= MAX_EVENTS ? events.at(-1)?.atMs : undefined;
+  const mayBeCut = ({ atMs }: Activity): boolean =>
+    cutAtMs !== undefined && atMs - cutAtMs <= PROFILE_EDIT_MS;
   if (lines.length === 0)
     return (
       <EmptyState title="No activity yet.">
@@ -66,7 +73,15 @@ export function ActivityFeed(props: ActivityFeedProps) {
   return (
     <ActivityLines className={className}>
       {lines.map((line) => (
-        <Line key={line.key} line={line} nowMs={nowMs} member={member} product={product} nearby={nearby} />
+        <Line
+          key={line.key}
+          line={line}
+          nowMs={nowMs}
+          member={member}
+          product={product}
+          nearby={nearby}
+          mayBeCut={mayBeCut(line)}
+        />
       ))}
     </ActivityLines>
   );
@@ -78,11 +93,12 @@ type LineProps = {
   member: string | undefined;
   product: string;
   nearby: NearbyInstances;
+  mayBeCut: boolean;
 };
 
 /** Memoized because the feed has hundreds of lines and few of them change with each clock tick. */
 const Line = memo(
-  function Line({ line, nowMs, member, product, nearby }: LineProps) {
+  function Line({ line, nowMs, member, product, nearby, mayBeCut }: LineProps) {
     return (
       <ActivityLine atMs={line.atMs} nowMs={nowMs} brief>
         {line.kind === 'changes' ? (
@@ -96,7 +112,7 @@ const Line = memo(
         ) : line.kind === 'maintenance' ? (
           <MaintenanceEntry group={line} member={member} nearby={nearby} />
         ) : (
-          <Events events={line.events} member={member} nearby={nearby} />
+          <Events events={line.events} member={member} nearby={nearby} mayBeCut={mayBeCut} />
         )}
       </ActivityLine>
     );
@@ -104,6 +120,7 @@ const Line = memo(
   (before, after) =>
     before.member === after.member &&
     before.nearby.length === after.nearby.length &&
+    before.mayBeCut === after.mayBeCut &&
     before.product === after.product &&
     // In every time zone, the date changes only on a minute boundary.
     Math.floor(before.nowMs / MINUTE_MS) === Math.floor(after.nowMs / MINUTE_MS) &&
@@ -158,12 +175,13 @@ function HealingSentence({ healing: { first, instances }, product }: { healing: 
 }
 
 type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> &
-  Pick<LineProps, 'member' | 'nearby'>;
+  Pick<LineProps, 'member' | 'nearby' | 'mayBeCut'>;
 
-function Events({ events, member, nearby }: EventsProps) {
+function Events({ events, member, nearby, mayBeCut }: EventsProps) {
   const { before, name, after } = describeEvents(events, nearby);
   const [newest] = events;
-  const { action, source, location, project, requestor, error, atMs, sinceMs } = newest;
+  const { action, source, location, project, requestor, error, atMs } = newest;
+  const sinceMs = sinceOf(events);
   const zone = useZone();
   const names = [...new Set(events.toReversed().map((event) => nameOf(event, nearby)))];
   const [actor, edit] = [actorOf(newest), describeEdit(newest.edit)];
@@ -172,6 +190,7 @@ function Events({ events, member, nearby }: EventsProps) {
   return (
     <>
       <p className="line-clamp-3 text-pretty">
+        {mayBeCut && isInherited(newest) && name === '' && 'At least '}
         {before}{' '}
         {name !== '' && <InstanceLink instance={instanceOf(newest)} label={name} className="font-semibold" />}{' '}
         <UntrustedText text={after} />
@@ -199,7 +218,10 @@ function Events({ events, member, nearby }: EventsProps) {
         </p>
       )}
       {sinceMs !== undefined && (
-        <p className="text-faint">{formatBetween(sinceMs, atMs, zone)}, author unknown</p>
+        <p className="text-faint">
+          {formatBetween(sinceMs, atMs, zone)}
+          {!isInherited(newest) && ', author unknown'}
+        </p>
       )}
       {error !== undefined && (
         <p className="wrap-anywhere text-soft">

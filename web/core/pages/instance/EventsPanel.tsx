@@ -12,7 +12,8 @@ const NOTE = 'border-t border-line px-5 py-2.5 text-sm text-soft';
 
 /** Lists the instance's lifecycle events with their requestors, and its recent problems. */
 export function EventsPanel({ history, view, nowMs }: EventsPanelProps) {
-  const { events, hasMoreEvents, fromMs } = history;
+  const { hasMoreEvents, fromMs, profileEdits = [] } = history;
+  const events = [...history.events, ...profileEdits].toSorted((a, b) => b.atMs - a.atMs);
   const { snapshot } = view;
   const changes = view.changes.filter((change) => {
     const instance = instanceOfChange(change);

@@ -1,15 +1,17 @@
 /** Merges changes, lifecycle events, operations, warnings and incidents into one list of timeline events. */
 
 import { describeChange } from '~domain/activity/change.ts';
-import { type NearbyInstances, describeEvents } from '~domain/activity/format-event.ts';
+import { type NearbyInstances, describeEvents, nameOf } from '~domain/activity/format-event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
 import { describeEdit } from '~domain/edits/differences.ts';
-import { withoutEchoes } from '~domain/edits/echoes.ts';
+import { groupInherited, sinceOf, withoutEchoes } from '~domain/edits/echoes.ts';
+import { isInherited } from '~domain/edits/edit-events.ts';
 import { type AuthoredChange, mergeMemberEdits } from '~domain/edits/member-edits.ts';
 import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { isReported } from '~domain/problems/interval.ts';
+import { nameList } from '~domain/problems/phrases.ts';
 import { latestProblems, occurrenceId, isMemberOutage } from '~domain/problems/record.ts';
 import { lookDuring } from '~domain/summary/unreachable.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
@@ -103,16 +105,21 @@ function withLiveEvents(
   return [...events.values()];
 }
 
-function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEvent {
-  const { before, name, after } = describeEvents([event], nearby);
+function fromEvents(group: [LifecycleEvent, ...LifecycleEvent[]], nearby: NearbyInstances): TimelineEvent {
+  const [event] = group;
+  const { before, name, after } = describeEvents(group, nearby);
+  const subject = group.length === 1 ? [before, name] : [nameList(group.map((each) => nameOf(each, nearby)))];
+  const member = event.source.startsWith(MEMBERS_PATH)
+    ? event.subject
+    : (event.location ?? event.movedTo ?? null);
   const edit = describeEdit(event.edit);
   return createTimelineEvent({
     key: eventKey(event),
     kind: 'events',
     atMs: event.atMs,
-    sinceMs: event.sinceMs ?? null,
-    member: event.source.startsWith(MEMBERS_PATH) ? event.subject : (event.location ?? event.movedTo ?? null),
-    text: [before, name, after, edit && `(${edit})`].filter(Boolean).join(' '),
+    sinceMs: sinceOf(group) ?? null,
+    member: group.every(({ location }) => location === event.location) ? member : null,
+    text: [...subject, after, edit && `(${edit})`].filter(Boolean).join(' '),
     by: actorOf(event),
   });
 }
@@ -171,7 +178,8 @@ export function collectEvents(
   const nearby = instancesIn(events);
   const all = [
     ...authored.filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
-    ...events.map((event) => fromEvent(event, nearby)),
+    ...events.filter((event) => !isInherited(event)).map((event) => fromEvents([event], nearby)),
+    ...groupInherited(events).map((group) => fromEvents(group, nearby)),
     ...spans,
     ...latestProblems(sources).flatMap(fromProblem),
     ...operationSpans(occurrences, live?.operations ?? []),
