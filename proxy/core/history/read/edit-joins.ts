@@ -2,6 +2,7 @@
 
 import { type ObservedEvent, isEditRecord } from '#core/domain/edits/evidence.ts';
 import { JOIN_REACH_MS, joinEdits } from '#core/domain/edits/join.ts';
+import { inTurn } from '#core/util/take-turns.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import type { HistoryStore } from '../store.ts';
 import { unwrap } from './store-reads.ts';
@@ -23,6 +24,8 @@ const PAGE_SIZE = 5000;
 const LARGE_JOIN = 2000;
 /** The last large join of each store, until the garbage collector takes it. */
 const largeJoins = new WeakMap<HistoryStore, WeakRef<Loaded>>();
+/** The joins of a store are read one at a time, so that simultaneous requests share a large one. */
+const lastReads = new WeakMap<HistoryStore, Promise<unknown>>();
 
 export const hasEvidence = (item: Occurrence): item is Lifecycle =>
   item.kind === 'lifecycle' && isEditRecord(item.event);
@@ -75,7 +78,9 @@ async function readJoin(store: HistoryStore, cluster: string, range: Range): Pro
     last?.cluster === cluster && last.fromMs <= range.fromMs && range.toMs <= last.toMs ? last : undefined;
   const added = await readRecords(store, cluster, known ?? range, known?.lastId ?? 0);
   if (known !== undefined && added.length === 0) return known;
-  const loaded = join(cluster, known ?? range, [...(known?.rows.values() ?? []), ...added]);
+  const loaded = await inTurn(() =>
+    join(cluster, known ?? range, [...(known?.rows.values() ?? []), ...added]),
+  );
   if (loaded.rows.size >= LARGE_JOIN) largeJoins.set(store, new WeakRef(loaded));
   return loaded;
 }
@@ -94,6 +99,14 @@ export async function readJoins(
     else ranges.push({ fromMs, toMs: fromMs + JOIN_REACH_MS });
   }
   const joins: EditJoin[] = [];
-  for (const range of ranges) joins.push(await readJoin(store, cluster, range));
+  for (const range of ranges) {
+    const read = Promise.resolve(lastReads.get(store)).then(() => readJoin(store, cluster, range));
+    // The next read needs neither this one's error nor its rows.
+    lastReads.set(
+      store,
+      Promise.allSettled([read]).then(() => null),
+    );
+    joins.push(await read);
+  }
   return joins;
 }

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { actorOf } from '#core/domain/activity/operator.ts';
 import { describeEdit } from '#core/domain/edits/differences.ts';
 import { type ObservedEvent, comparisonsOf } from '#core/domain/edits/evidence.ts';
@@ -93,7 +93,7 @@ it.each([0, 2, 100])("counts only the server's events in a digest of the newest 
   expect(counts.reduce((sum, { count }) => sum + count, 0)).toBe(2);
 });
 
-it('joins an event that is stored after a large join has been read', async () => {
+it('reads a large join once for all requests, and adds an event that is stored later', async () => {
   const { store, read } = await start();
   const write = (seq: number, events: ObservedEvent[]) => {
     const occurrences = events.map(
@@ -105,7 +105,10 @@ it('joins an event that is stored after a large join has been read', async () =>
     2,
     Array.from({ length: 2000 }, () => ({ ...edit(-120, 'ci'), source: '/1.0/instances/job' })),
   );
-  expect((await read({ limit: 1 })).lines).toEqual([NOBODY]);
+  const queries = vi.spyOn(store, 'occurrences');
+  const pages = await Promise.all([read({ limit: 1 }), read({ limit: 1 })]);
+  expect(pages.map(({ lines }) => lines)).toEqual([[NOBODY], [NOBODY]]);
+  expect(queries.mock.calls.filter(([query]) => query.editRecordsAfterId === 0)).toHaveLength(1);
   await write(3, [edit(-11, 'cem')]);
   expect((await read({ limit: 1 })).lines).toEqual(['cem: limits.memory unset → 3GiB']);
 });
