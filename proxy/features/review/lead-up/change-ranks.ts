@@ -27,15 +27,17 @@ export function createRanking(
   const created = new Set(
     events.flatMap((event) => (event.action === 'instance-created' ? entityOf(event) : [])),
   );
+  const newest = new Map(events.map((event) => [entityOf(event), event]));
   return (group) => {
     const [event] = group;
     // A job that is still running has been configured as well, and setup's defaults watch it.
     const isSetup = group.every((each) => created.has(entityOf(each)) && !concerns.isSubject(each));
     const hasImportant = !isSetup && group.some(concerns.isImportant);
     if (EDIT_EVENT.test(event.action) && !hasNoEffect(event) && !isSetup) {
-      // Without differences, the event of a profile must not take the place of the lines that have them.
+      // A profile's last edit is listed for its author. Earlier ones must not displace the lines with the differences.
       const isBare = event.action.startsWith('profile-') && event.edit === undefined;
-      if (group.some(concerns.isSubject)) return isBare ? 'resource-edit' : 'subject-edit';
+      const isMinor = isBare && newest.get(entityOf(event)) !== event;
+      if (group.some(concerns.isSubject)) return isMinor ? 'resource-edit' : 'subject-edit';
       if (group.some(concerns.isResource)) return 'resource-edit';
       return hasImportant ? 'edit' : 'other-edit';
     }

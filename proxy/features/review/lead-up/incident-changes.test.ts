@@ -151,6 +151,15 @@ it('has one line for the instances that got the same differences through a profi
   ]);
 });
 
+it('names who edited a profile last, although its differences could fill the list', async () => {
+  const occurrences = [1, 2, 3, 4, 5, 6].flatMap((index) => [
+    inherited(-10 * index, `key${index}`),
+    event(1 - 10 * index, 'profile-updated', 'ana', 'profiles/base'),
+  ]);
+  const { earlier } = await changesOf(occurrences, CRASH);
+  expect(earlier.filter((line) => !line.endsWith('through a profile'))).toEqual(['ana edited profile base']);
+});
+
 it("prefers a failed instance's differences to events of its profile that have none", async () => {
   const bare = ['ana', 'ben', 'cem', 'dan', 'eve'].map((user, index) =>
     event(-50 + index, 'profile-updated', user, 'profiles/base'),
