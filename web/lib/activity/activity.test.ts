@@ -188,3 +188,16 @@ it.each([
   ]);
   expect(mergeActivity([], events).map(({ kind }) => kind)).toEqual(kinds);
 });
+
+it('has one line for equal differences through a profile, whatever their members and bounds', () => {
+  const got = (id: number, key: string, differs: Partial<RecordedEvent> = {}) =>
+    event(id, -id, {
+      action: 'instance-updated',
+      source: `/1.0/instances/c${id}`,
+      location: `node-${id}`,
+      edit: { differences: [{ key, kind: 'added' }], inherited: true },
+      ...differs,
+    });
+  const events = [got(3, 'b'), got(2, 'a', { sinceMs: NOW_MS - MINUTE }), got(1, 'a')];
+  expect(idsOf(mergeActivity([], events))).toEqual([[3], [2, 1]]);
+});

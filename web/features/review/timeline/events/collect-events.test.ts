@@ -230,3 +230,19 @@ it('replaces a stored edit without an author once the live list has joined it wi
     [true, null],
   ]);
 });
+
+it('has one entry for the instances that got the same differences through a profile', () => {
+  const events = ['db', 'web'].map((subject, id) =>
+    lifecycle(id, {
+      action: 'instance-updated',
+      source: `/1.0/instances/${subject}`,
+      subject,
+      location: `node-${id}`,
+      requestor: null,
+      edit: { differences: [{ key: 'user.note', kind: 'added' }], inherited: true },
+    }),
+  );
+  expect(collectEvents(told({ live: { ...NOTHING, events } }))).toMatchObject([
+    { text: 'db and web changed (user.note added, through a profile)', member: null, by: null },
+  ]);
+});

@@ -108,7 +108,8 @@ function withLiveEvents(
 function fromEvents(group: [LifecycleEvent, ...LifecycleEvent[]], nearby: NearbyInstances): TimelineEvent {
   const [event] = group;
   const { before, name, after } = describeEvents(group, nearby);
-  const subject = group.length === 1 ? [before, name] : [nameList(group.map((each) => nameOf(each, nearby)))];
+  const subject =
+    group.length === 1 ? [before, name] : [nameList(group.map((each) => nameOf(each, nearby)).toSorted())];
   const member = event.source.startsWith(MEMBERS_PATH)
     ? event.subject
     : (event.location ?? event.movedTo ?? null);
