@@ -46,8 +46,6 @@ const MEMBER = 'node-2';
 const DOCUMENTED = ['10.0.0.11:8484', '10.0.0.12:8484', '10.0.0.13:8484'];
 
 type Viewer = { title: string; page: Page; board: Dashboard };
-type LiveRow = { value: { snapshot: { members: { server_name: string; description: string }[] } } };
-const Rows = z.array(z.object({ body: z.string() }));
 
 const kinds = KINDS.filter(({ need }) => need !== 'caddy');
 const missing = kinds.map(whyNoFront).find((why) => why !== undefined);
@@ -391,31 +389,10 @@ describe.skipIf(whyNot !== undefined)(
       });
 
       describe('during a rolling upgrade, a proxy', () => {
-        it('ignores unknown fields from another version, and polls independently if a field is missing', async () => {
+        it('polls independently while the polling proxy runs another version', async () => {
           await takeLease();
-          const publish = async (
-            description: string,
-            change: (liveRow: LiveRow) => object,
-          ): Promise<void> => {
-            const [row] = Rows.parse(await sql(`select body from rollcall.live where part = 'view'`));
-            const liveRow: LiveRow = JSON.parse(row?.body ?? '');
-            for (const member of liveRow.value.snapshot.members)
-              if (member.server_name === MEMBER) member.description = description;
-            const body = JSON.stringify(change(liveRow));
-            await sql(`update rollcall.live set number = nextval('rollcall.live_numbers'), body = $told$${body}$told$
-          where part = 'view'`);
-          };
-          await publish('with one field more', (liveRow) => ({
-            ...liveRow,
-            value: { ...liveRow.value, mood: 'calm' },
-          }));
-          await untilShown('with one field more');
-          expect(countInLogs('has a different version')).toEqual([0, 0, 0]);
-
-          await publish('with one field less', ({ value, ...liveRow }) => {
-            const { flapping: _left, ...rest }: LiveRow['value'] & { flapping?: unknown } = value;
-            return { ...liveRow, value: rest };
-          });
+          await sql(`update rollcall.live set number = nextval('rollcall.live_numbers'),
+            body = jsonb_set(body::jsonb, '{version}', '"99.0.0"')::text`);
           await untilSeen('as each sees for itself');
           expect(countInLogs('has a different version')).toEqual([1, 1, 1]);
 

@@ -19,7 +19,6 @@ let sim: Sim;
 let store: HistoryStore;
 let rows: Map<string, LivePart>;
 let open: { clusters: ManagedClusters; parts: LiveParts }[];
-let monotonicMs = 0;
 beforeEach(async () => {
   sim = await startSim({ members: 3, speed: 10, instances: 6 });
   store = openMemory();
@@ -34,14 +33,12 @@ afterEach(async () => {
   await sim.close();
 });
 
+let lastNumber = 0;
 /** An in-memory equivalent of the database table. */
 const database: Pick<PeerDatabase, 'write' | 'read'> = {
   async write(_run, parts, anew) {
     if (anew) rows.clear();
-    for (const part of parts) {
-      const number = 1 + Math.max(0, ...[...rows.values()].map((each) => each.number));
-      rows.set(`${part.cluster} ${part.part}`, { ...part, number });
-    }
+    for (const part of parts) rows.set(`${part.cluster} ${part.part}`, { ...part, number: ++lastNumber });
     return ok(undefined);
   },
   async read(after) {
@@ -64,8 +61,8 @@ async function start(by: HistoryStore = store) {
     random: () => 0.5,
   });
   const strange: boolean[] = [];
-  const onUnreadable = (isSo: boolean): void => void strange.push(isSo);
-  const parts = createLiveParts({ clusters, database, onUnreadable, monotonicMs: () => monotonicMs });
+  const onVersionMismatch = (isSo: boolean): void => void strange.push(isSo);
+  const parts = createLiveParts({ clusters, database, onVersionMismatch });
   const one = { clusters, parts, strange };
   open.push(one);
   return one;
@@ -130,20 +127,13 @@ it('a follower mirrors the leader without polling, and takes over when it stops'
     .toEqual(told);
 });
 
-it('a follower of another version ignores unknown data, and polls if data is missing', async () => {
+it('a follower polls while the leader runs another version', async () => {
   const [first, second] = [await start(), await start()];
   first.parts.lead('run-1');
   await first.clusters.takeOver('run-1', true);
   second.clusters.follow();
   second.parts.follow();
   const follower = clusterIn(second);
-  /** Modifies a stored part, as if the leader had written it differently. */
-  const rewrite = async (part: string, change: (value: Record<string, unknown>) => object): Promise<void> => {
-    const told = JSON.parse(rows.get(`prod ${part}`)?.body ?? '{}');
-    const body = JSON.stringify({ ...told, value: change(told.value) });
-    valueOf(await database.write('run-1', [{ cluster: 'prod', part, body }], false));
-    await second.parts.read();
-  };
   const asked = () => [...follower.requests().values()].reduce((sum, count) => sum + count, 0);
   const membersShown = () => follower.view().snapshot.members.length;
   await expect
@@ -154,15 +144,14 @@ it('a follower of another version ignores unknown data, and polls if data is mis
     }, patience)
     .toBe(3);
 
-  await rewrite('view', (view) => ({ ...view, mood: 'calm' }));
-  valueOf(
-    await database.write('run-1', [{ cluster: 'prod', part: 'moods', body: '{"kind":"moods"}' }], false),
-  );
-  await second.parts.read();
-  expect(follower.view()).not.toHaveProperty('mood');
   expect([second.strange, asked()]).toEqual([[], 0]);
 
-  await rewrite('view', ({ flapping: _left, ...view }) => view);
+  const ofAnotherVersion = [...rows.values()].map((row) => ({
+    ...row,
+    body: JSON.stringify({ ...JSON.parse(row.body), version: '99.0.0' }),
+  }));
+  valueOf(await database.write('run-1', ofAnotherVersion, false));
+  await second.parts.read();
   expect(second.strange).toEqual([true]);
   await sim.control.setDescription('node-2', 'seen by the second itself');
   await expect
@@ -173,7 +162,6 @@ it('a follower of another version ignores unknown data, and polls if data is mis
   // The leader now runs the same version.
   first.parts.lead('run-2');
   await first.parts.write();
-  monotonicMs += 10_000;
   await second.parts.read();
   expect(second.strange).toEqual([true, false]);
   const seenByFirst = async (description: string): Promise<void> => {

@@ -2,9 +2,8 @@
 
 import type { ManagedCluster, SharedPart } from '../cluster/cluster.ts';
 import type { ManagedClusters } from '../cluster/clusters.ts';
-import { monotonicMs as systemMonotonicMs } from '../util/monotonic-clock.ts';
+import { VERSION } from '../util/version.ts';
 import type { LivePart, PeerDatabase } from './database.ts';
-import { readPart } from './read-part.ts';
 
 export type LiveParts = {
   /**
@@ -30,24 +29,15 @@ type ClusterList = Pick<ManagedClusters, 'keys' | 'all'>;
 export type LivePartsDeps = {
   clusters: ClusterList;
   database: Pick<PeerDatabase, 'write' | 'read'>;
-  /**
-   * Called with true when the first cluster falls back to local polling because its shared state is
-   * unreadable, and with false when the last one recovers.
-   */
-  onUnreadable(isUnreadable: boolean): void;
-  /** Monotonic clock. */
-  monotonicMs?(): number;
+  /** Called when this proxy starts to poll because the leader runs another version, and when it stops. */
+  onVersionMismatch(differs: boolean): void;
 };
 
-/** Interval for retrying unreadable state, in case the leader has changed or been upgraded. */
-const READ_AGAIN_MS = 10_000;
+/** What this version wrote needs no validation, and what another one wrote is not used. */
+const isOwnPart = (body: unknown): body is SharedPart =>
+  typeof body === 'object' && body !== null && 'version' in body && body.version === VERSION;
 
-export function createLiveParts({
-  clusters,
-  database,
-  onUnreadable,
-  monotonicMs = systemMonotonicMs,
-}: LivePartsDeps): LiveParts {
+export function createLiveParts({ clusters, database, onVersionMismatch }: LivePartsDeps): LiveParts {
   /** The run ID while leading, otherwise null. */
   let leading: string | null = null;
   /** The last written value of each section of each cluster's state. */
@@ -55,19 +45,19 @@ export function createLiveParts({
   let lastNumber = 0;
   let isResyncDue = false;
   let knownKeys = '';
-  /** Clusters whose shared state cannot be parsed. */
-  const unreadable = new Set<ManagedCluster>();
-  let readAgainAtMs = 0;
+  /** The clusters that this follower polls itself. */
+  let polled = new Set<ManagedCluster>();
 
+  /** A new leader replaces all rows at once, so they have one version, and none is missed after a mismatch. */
   const applyRows = (cluster: ManagedCluster, rows: readonly LivePart[]): void => {
-    const parts = rows.map(({ body }) => readPart(body));
-    if (parts.includes(null)) {
-      if (!unreadable.has(cluster)) cluster.pollWithoutRecording();
-      unreadable.add(cluster);
+    const parts = rows.map(({ body }): unknown => JSON.parse(body));
+    if (!parts.every(isOwnPart)) {
+      if (!polled.has(cluster)) cluster.pollWithoutRecording();
+      polled.add(cluster);
       return;
     }
-    if (unreadable.delete(cluster)) cluster.follow();
-    for (const part of parts) if (part) cluster.applyShared(part);
+    if (polled.delete(cluster)) cluster.follow();
+    for (const part of parts) cluster.applyShared(part);
   };
 
   /** Deferred, because a write or read in progress would overwrite the reset. */
@@ -86,7 +76,7 @@ export function createLiveParts({
     follow() {
       leading = null;
       lastNumber = 0;
-      unreadable.clear();
+      polled.clear();
     },
     async write() {
       const run = leading;
@@ -102,7 +92,7 @@ export function createLiveParts({
       const rows = changed.map(({ cluster, part }) => ({
         cluster,
         part: partName(part),
-        body: JSON.stringify(part),
+        body: JSON.stringify({ ...part, version: VERSION }),
       }));
       const result = await database.write(run, rows, written === null);
       if (!result.ok || run !== leading) return;
@@ -113,27 +103,20 @@ export function createLiveParts({
       // Read the full state after a cluster is added, because some of its state may have been written
       // earlier.
       const keys = clusters.keys().join(' ');
-      if (keys !== knownKeys || (unreadable.size > 0 && monotonicMs() >= readAgainAtMs)) lastNumber = 0;
+      if (keys !== knownKeys) lastNumber = 0;
       knownKeys = keys;
-      const isAll = lastNumber === 0;
       const found = await database.read(lastNumber);
       if (!found.ok || leading !== null) return;
       lastNumber = found.value.at(-1)?.number ?? lastNumber;
-      const all = clusters.all();
-      const hadUnreadable = unreadable.size > 0;
-      if (isAll) {
-        readAgainAtMs = monotonicMs() + READ_AGAIN_MS;
-        for (const cluster of unreadable) if (!all.includes(cluster)) unreadable.delete(cluster);
-      }
+      const didDiffer = polled.size > 0;
+      polled = new Set(clusters.all().filter((cluster) => polled.has(cluster)));
       const rowsByCluster = Map.groupBy(found.value, ({ cluster }) => cluster);
-      for (const cluster of all) {
+      for (const cluster of clusters.all()) {
         const rows = rowsByCluster.get(cluster.key);
-        // A cluster with unreadable state recovers only on a full read, because an incremental read may omit
-        // the invalid section.
-        if (rows !== undefined && (isAll || !unreadable.has(cluster))) applyRows(cluster, rows);
+        if (rows !== undefined) applyRows(cluster, rows);
       }
-      const hasUnreadable = unreadable.size > 0;
-      if (hasUnreadable !== hadUnreadable) onUnreadable(hasUnreadable);
+      const differs = polled.size > 0;
+      if (differs !== didDiffer) onVersionMismatch(differs);
     },
   };
 }

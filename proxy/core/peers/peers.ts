@@ -71,11 +71,11 @@ export function openPeers({ place, name, log, now }: PeersDeps): Peers {
     claims,
     async start(clusters) {
       let sendsAlerts: boolean | null = null;
-      const logUnreadable = (isUnreadable: boolean): void => {
-        if (isUnreadable) log.warn(VERSION_MISMATCH_MESSAGE);
-        else log.info('the cluster state shared by the polling Rollcall is readable again');
+      const logMismatch = (differs: boolean): void => {
+        if (differs) log.warn(VERSION_MISMATCH_MESSAGE);
+        else log.info('the polling Rollcall has the same version again, and this one serves its results');
       };
-      const polling = createPolling(clusters, database, logUnreadable, (role) => {
+      const polling = createPolling(clusters, database, logMismatch, (role) => {
         log[role.kind === 'alone' ? 'warn' : 'info'](describeRole(role));
         sendsAlerts = shouldSendAlerts(role, sendsAlerts);
         for (const listener of roleListeners) listener(sendsAlerts);
@@ -131,10 +131,10 @@ function createPoolingCheck(place: PostgresLocation, log: FastifyBaseLogger): ()
 function createPolling(
   clusters: ManagedClusters,
   database: PeerDatabase,
-  onUnreadable: (isUnreadable: boolean) => void,
+  onVersionMismatch: (differs: boolean) => void,
   afterRoleChange: (role: PeerRole) => void,
 ) {
-  const parts = createLiveParts({ clusters, database, onUnreadable });
+  const parts = createLiveParts({ clusters, database, onVersionMismatch });
   let hasEnded = false;
   const onRoleChange = (role: PeerRole): void => {
     if (hasEnded) return;
@@ -201,7 +201,7 @@ function describeRole(role: PeerRole): string {
 }
 
 const VERSION_MISMATCH_MESSAGE =
-  'the polling Rollcall has a different version and some of its data is unreadable: this one polls the affected clusters itself until the versions match';
+  'the polling Rollcall has a different version: this one polls the clusters itself until the versions match';
 const OUTDATED_MESSAGE =
   'a newer Rollcall has migrated the history tables: this one cannot write to the database until it is upgraded';
 
