@@ -12,7 +12,7 @@ test('the help page leads to the manual, whose links open other pages at their h
   await expect(board.title).toHaveText('Configuration');
   await expect(page.locator('#https')).toBeInViewport();
 
-  await page.goto('/docs/alerts#pagerduty');
+  await page.goto('/docs/channels#pagerduty');
   await expect(page.locator('#pagerduty')).toBeInViewport();
 
   const response = await page.goto('/docs/incidents#silences');
@@ -87,9 +87,3 @@ test(
     });
   },
 );
-
-test('the former page on standalone servers leads to its section', { tag: '@slow' }, async ({ page }) => {
-  await page.goto('/docs/standalone');
-  await expect(page).toHaveURL(/\/docs\/enrollment#standalone-servers$/);
-  await expect(page.getByRole('heading', { name: 'Standalone servers' })).toBeInViewport();
-});

@@ -1,5 +1,5 @@
 import { use, useMemo } from 'react';
-import { Link, NavLink, useLocation, useParams, Navigate } from 'react-router';
+import { Link, NavLink, useParams } from 'react-router';
 import { useInvocation } from '#web/core/api/installation.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { type ManualPage, isManualPage, manualTitle } from '#web/lib/manual.ts';
@@ -12,18 +12,13 @@ import { adaptCommands } from './adapt-commands.ts';
 import { Article } from './Article.tsx';
 import { GUIDE, type ManualEntry, ManualIndex, REFERENCE } from './components/ManualIndex.tsx';
 import { ManualLink } from './components/ManualLink.tsx';
-import { movedTo } from './moved.ts';
 import { type ParsedPage, parsePage, plainText } from './parse-page.ts';
 
 /** A page of the manual, or its index. */
 export function DocsPage() {
-  const paths = usePaths();
   const { page } = useParams();
-  const { hash } = useLocation();
   // The proxy never renders the manual. This check keeps its text out of the server bundle.
   if (import.meta.env.SSR) return null;
-  const moved = page && movedTo(page, hash);
-  if (moved) return <Navigate to={paths.docs(moved)} replace />;
   return page !== undefined && isManualPage(page) ? (
     <Page key={page} page={page} />
   ) : (

@@ -7,9 +7,7 @@ import { Message } from '#web/ui/Message.tsx';
 import { adaptCommands } from './adapt-commands.ts';
 import { Article } from './Article.tsx';
 import { GUIDE, REFERENCE } from './components/ManualIndex.tsx';
-import { movedTo } from './moved.ts';
 import { parsePage, plainText } from './parse-page.ts';
-import releasedLinks from './released-links.txt?raw';
 
 const PAGES = [...GUIDE, ...REFERENCE.flatMap(({ pages }) => pages)].map(([page]) => page);
 const PARSED = new Map(PAGES.map((page) => [page, parsePage(page)]));
@@ -31,16 +29,6 @@ const html = (page: ManualPage): string =>
   );
 
 describe('links to the manual', () => {
-  test('every page and anchor of a released version is still served', () => {
-    const targets = releasedLinks.match(/^[a-z]\S*/gm) ?? [];
-    expect(targets).toContain('enrollment#which-token');
-    const lost = targets.filter((target) => {
-      const [page = '', hash = ''] = target.split(/(?=#)/);
-      return !isServed(movedTo(page, hash) ?? target);
-    });
-    expect(lost).toEqual([]);
-  });
-
   test.each(PAGES)('every link on the page %s leads to a served page and anchor', (page) => {
     const internal = [...parsePage(page).links.values()].filter((link) => !link.startsWith('https:'));
     expect(internal.filter((link) => !isServed(link.replace('/docs/', '')))).toEqual([]);
