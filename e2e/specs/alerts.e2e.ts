@@ -53,8 +53,7 @@ test('an operator tests a channel, acknowledges an incident and sees it resolved
   chat,
 }) => {
   await stubNotifications(page, `throw new TypeError('Illegal constructor')`);
-  await page.goto('/settings');
-  await panelOf(page, 'Alerts').getByRole('link', { name: 'Incidents' }).click();
+  await page.goto('/incidents#channels');
   const channels = panelOf(page, 'Channels');
   await page.getByLabel('Notify me in this browser').click();
   await expect(channels).toContainText('not supported on Android');

@@ -11,7 +11,6 @@ import { ButtonLink } from '#web/ui/Button.tsx';
 import { DocLink } from '#web/ui/DocLink.tsx';
 import { EmptyState } from '#web/ui/EmptyState.tsx';
 import { Tab, Tabs } from '#web/ui/Tabs.tsx';
-import { TextLink } from '#web/ui/TextLink.tsx';
 import { usePageTitle } from '#web/ui/usePageTitle.ts';
 import { AboutSection } from './AboutSection.tsx';
 import { AccessSection } from './AccessSection.tsx';
@@ -73,20 +72,10 @@ export function SettingsPage() {
         ))}
       </Tabs>
       <Section settings={data} configOption={configOptionOf(data)} nowMs={nowMs} />
-      <div className="flex flex-wrap justify-between gap-x-6 gap-y-1 text-sm text-soft">
-        <p>
-          As of <Timestamp atMs={data.nowMs} nowMs={nowMs} />. To change settings,{' '}
-          <DocLink page="configuration">edit the configuration file</DocLink>.
-        </p>
-        {/* Bookmarks and runbooks written for older versions lead here for silences and channels. */}
-        <section aria-label="Alerts">
-          Silences, alert channels and browser notifications are under{' '}
-          <TextLink to={paths.channels} look="inline">
-            Incidents
-          </TextLink>
-          .
-        </section>
-      </div>
+      <p className="text-sm text-soft">
+        As of <Timestamp atMs={data.nowMs} nowMs={nowMs} />. To change settings,{' '}
+        <DocLink page="configuration">edit the configuration file</DocLink>.
+      </p>
     </main>
   );
 }
@@ -123,13 +112,11 @@ function OperatorRequired() {
               <ButtonLink look="primary" to={paths.home}>
                 Go to the overview
               </ButtonLink>
-              <ButtonLink to={paths.incidents()}>Open incidents</ButtonLink>
               <DocLink page="access#roles">About roles</DocLink>
             </>
           }
         >
-          To get access, ask an operator to change your role. Silences, alert channels and browser
-          notifications are under Incidents.
+          To get access, ask an operator to change your role.
         </EmptyState>
       </div>
     </main>
