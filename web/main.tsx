@@ -22,12 +22,7 @@ import { shareStreams } from './core/api/share-streams.ts';
 import { createUpdates } from './core/api/updates.ts';
 import { watchBrowser } from './core/api/watch-browser.ts';
 import { BASE_PATH, redirectToBasePath, withBasePath, pagePath } from './core/url/base-path.ts';
-import {
-  parseDisplay,
-  importAppearanceFromUrl,
-  syncAppearanceCookie,
-  setDefaultZone,
-} from './core/url/display.tsx';
+import { parseDisplay, syncAppearanceCookie, setDefaultZone } from './core/url/display.tsx';
 import { keyHistoryEntries } from './core/url/history-keys.ts';
 import { restoreInlineStyles } from './lib/rendered-styles.ts';
 import { readBrowserClocks } from './lib/time/browser-clocks.ts';
@@ -40,7 +35,6 @@ redirectToBasePath();
 // does not apply.
 const firstPage = captureDisplayToken() ? null : readFirstPage();
 setDefaultZone(document.documentElement.dataset['defaultZone']);
-importAppearanceFromUrl();
 syncAppearanceCookie();
 keyHistoryEntries();
 

@@ -11,6 +11,7 @@ import {
 } from '../fixtures.ts';
 import { waitForAlert } from '../fixtures/alerts.ts';
 import { type Receiver, startChat } from '../fixtures/receivers.ts';
+import { presetDisplay } from '../fixtures/user-menu.ts';
 
 const test = base.extend<{ chat: Receiver }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
@@ -92,7 +93,8 @@ test.describe('with failing requests', () => {
     'a silence uses the selected time zone and needs a known member',
     { tag: '@slow' },
     async ({ page }) => {
-      await page.goto('/incidents?zone=Asia/Tokyo');
+      await presetDisplay(page, 'zone=Asia/Tokyo');
+      await page.goto('/incidents');
       const silences = panelOf(page, 'Silences');
       await page.getByRole('link', { name: 'Silences' }).click();
       await page.getByRole('button', { name: 'Add silence' }).click();
@@ -142,7 +144,8 @@ test.describe('with failing requests', () => {
         };
         return route.fulfill({ json });
       });
-      await page.goto('/incidents?zone=Asia/Tokyo');
+      await presetDisplay(page, 'zone=Asia/Tokyo');
+      await page.goto('/incidents');
       const history = panelOf(page, 'Incidents');
       await history.getByRole('button', { name: 'Show older incidents' }).click();
       await expect(history.getByRole('table').getByRole('link')).toHaveText([/first page/, /second page/]);

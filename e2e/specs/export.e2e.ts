@@ -1,13 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import { checkedStep, expect, test } from '../fixtures.ts';
 import { openExportMenu } from '../fixtures/timeline.ts';
+import { presetDisplay } from '../fixtures/user-menu.ts';
 
 test('exports the visible or the selected range', { tag: '@slow' }, async ({ board, page, sim }) => {
   await checkedStep(page, 'exports the visible range in each format', async () => {
     await board.open();
     await sim.control.setDescription('node-2', 'rack B2');
     await expect(board.activity).toContainText('rack B2');
-    await page.goto('/clusters/prod/timeline?range=all&zone=Europe/Berlin');
+    await presetDisplay(page, 'zone=Europe/Berlin');
+    await page.goto('/clusters/prod/timeline?range=all');
     const linkTo = async (format: string) =>
       (await openExportMenu(page)).getByRole('link', { name: `Download ${format}` });
     // Retry until the range, which advances with the clock, includes the change.

@@ -9,6 +9,7 @@ import {
 } from '../fixtures.ts';
 import { waitForIncident } from '../fixtures/incident-review.ts';
 import { startChat } from '../fixtures/receivers.ts';
+import { presetDisplay } from '../fixtures/user-menu.ts';
 
 const test = base.extend({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
@@ -29,7 +30,8 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await board.open();
   await expect(board.cell('node-1', 'Instances')).toContainText('Running');
   await sim.control.kill('node-3');
-  await page.goto(`/incidents/${await waitForIncident(rollcall)}?zone=Asia/Tokyo`);
+  await presetDisplay(page, 'zone=Asia/Tokyo');
+  await page.goto(`/incidents/${await waitForIncident(rollcall)}`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
   const header = page.locator('main > header');
   await expect(header).toContainText(/Open, .* since \S+ GMT\+9 · .*so far.*node-3.*Not acknowledged/);

@@ -1,10 +1,12 @@
 import { expect, test } from '../fixtures.ts';
+import { presetDisplay } from '../fixtures/user-menu.ts';
 
 test('the timeline is printed as a report', async ({ board, page, sim }) => {
   await board.open();
   await sim.control.freeze('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
-  await page.goto('/clusters/prod/timeline?range=all&theme=dark&zone=Europe/Berlin');
+  await presetDisplay(page, 'theme=dark&zone=Europe/Berlin');
+  await page.goto('/clusters/prod/timeline?range=all');
   await page.getByRole('button', { name: 'Add note' }).click();
   await page
     .getByRole('textbox', { name: 'Note text (Markdown)' })

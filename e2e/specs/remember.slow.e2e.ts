@@ -56,7 +56,7 @@ test("an older tab keeps another tab's columns, which only this user's HTML has"
   page,
   rollcall,
 }) => {
-  await page.goto(`${OVERVIEW}/instances?theme=dark`);
+  await page.goto(`${OVERVIEW}/instances`);
   await expect(header(page, 'Status')).toBeVisible();
   const second = await page.context().newPage();
   await second.goto(OVERVIEW);

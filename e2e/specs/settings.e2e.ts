@@ -8,6 +8,7 @@ import {
   openAs,
   test,
 } from '../fixtures.ts';
+import { presetDisplay } from '../fixtures/user-menu.ts';
 
 const settingsOf = (page: Page) => ({
   title: page.getByRole('heading', { level: 1, name: 'Settings', exact: true }),
@@ -88,7 +89,8 @@ test.describe('with unrestricted certificates on many clusters', () => {
     async ({ page }) => {
       const { title, concerns, clusters } = settingsOf(page);
       for (const theme of ['dark', 'light']) {
-        await page.goto(`/settings/about?theme=${theme}`);
+        await presetDisplay(page, `theme=${theme}`);
+        await page.goto('/settings/about');
         await expect(title).toBeVisible();
         await expect(concerns).toContainText(/Rollcall's certificate is unrestricted: .* and 9 others\./);
         await expectAccessible(page, theme);

@@ -12,7 +12,7 @@ import {
   holdableClock,
   test,
 } from '../fixtures.ts';
-import { chooseDisplay } from '../fixtures/user-menu.ts';
+import { chooseDisplay, presetDisplay } from '../fixtures/user-menu.ts';
 
 const PHONE = { width: 390, height: 844 };
 const LONG_NAME = 'production-frankfurt-availability-zone-2';
@@ -46,7 +46,8 @@ test.describe('on a phone, with a long cluster name', () => {
   });
 
   test('More opens the time dialog, whose calendar uses the selected zone', async ({ board, page }) => {
-    await board.open(`/clusters/${LONG_NAME}?zone=Europe/Berlin`);
+    await presetDisplay(board.page, 'zone=Europe/Berlin');
+    await board.open(`/clusters/${LONG_NAME}`);
     await menuOf(page).getByRole('button', { name: 'More' }).click();
     await expectAccessible(page, 'the More menu');
     await menuOf(page).getByRole('button', { name: 'Go to time' }).click();

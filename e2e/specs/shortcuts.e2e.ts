@@ -7,6 +7,7 @@ import {
   pressAll,
   test,
 } from '../fixtures.ts';
+import { presetDisplay } from '../fixtures/user-menu.ts';
 
 test.describe('pages', () => {
   test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10 } } });
@@ -24,7 +25,8 @@ test.describe('pages', () => {
     });
 
     await checkedStep(page, 'open with two-key shortcuts', async () => {
-      await board.open('/clusters/prod?theme=dark&sort=-name');
+      await presetDisplay(page, 'theme=dark');
+      await board.open('/clusters/prod?sort=-name');
       await awaitKeyboard(page);
       await pressAll(page, 'g t');
       await expect(page).toHaveURL(/\/clusters\/prod\/timeline$/);

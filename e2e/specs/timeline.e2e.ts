@@ -10,6 +10,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { goToLane } from '../fixtures/timeline.ts';
+import { presetDisplay } from '../fixtures/user-menu.ts';
 
 test('shows which member was down and when, by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
   await simulateOutage(board, sim.control);
@@ -179,7 +180,8 @@ historyTest.describe('a short outage', () => {
       });
 
       await checkedStep(page, 'a custom range is entered in the time zone of the viewer', async () => {
-        await openTimeline(page, '?zone=Asia/Tokyo');
+        await presetDisplay(page, 'zone=Asia/Tokyo');
+        await openTimeline(page);
         const fromMs = Math.floor(Date.now() / 60_000) * 60_000 - 3_600_000;
         const toMs = fromMs + 600_000;
         const inTokyo = (atMs: number): string => new Date(atMs + 9 * 3_600_000).toISOString().slice(0, 16);

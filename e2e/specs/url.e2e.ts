@@ -71,18 +71,6 @@ test.describe('a user in Tokyo', () => {
       await expectDisplay(other, 'light', 'UTC');
     },
   );
-
-  test("applies a legacy link's theme and time zone to one tab", { tag: '@slow' }, async ({ board }) => {
-    const { page } = board;
-    await board.open('/clusters/prod?theme=dark&zone=local&q=node');
-    await expect(page).toHaveURL(/\/clusters\/prod\?q=node$/);
-    await expectDisplay(board, 'dark', 'GMT\\+9');
-    await page.reload();
-    await expectDisplay(board, 'dark', 'GMT\\+9');
-    const another = await page.context().newPage();
-    await another.goto('/clusters/prod');
-    await expect(another.locator('html')).toHaveCSS('color-scheme', 'light dark');
-  });
 });
 
 test(
@@ -90,9 +78,7 @@ test(
   { tag: '@slow' },
   async ({ board, page }) => {
     await checkedStep(page, 'tolerates invalid URL parameters', async () => {
-      await board.open(
-        '/clusters/prod?sort=nope&theme=constructor&zone=toString&q=%20&columns=__proto__,name,seen,nope',
-      );
+      await board.open('/clusters/prod?sort=nope&q=%20&columns=__proto__,name,seen,nope');
       await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6']);
       await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Reachable']);
       await expect(page.getByRole('main')).toContainText('UTC');

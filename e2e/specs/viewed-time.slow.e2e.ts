@@ -27,8 +27,6 @@ async function clickThrice(page: Page, role: 'link' | 'button', name: string): P
 }
 
 test('the configured zone applies until the user chooses a zone', async ({ page }) => {
-  // This is how version 1.5 saved a theme.
-  await page.addInitScript(`localStorage['rollcall appearance'] ??= 'zone=utc&theme=dark'`);
   await page.goto(PAST);
   await chooseDisplay(page, 'Light');
   await page.reload();

@@ -7,7 +7,7 @@ import {
   pressAll,
   test,
 } from '../fixtures.ts';
-import { chooseDisplay, openUserMenu } from '../fixtures/user-menu.ts';
+import { chooseDisplay, openUserMenu, presetDisplay } from '../fixtures/user-menu.ts';
 
 /** A time before recording started, so the tests need no history. */
 const AT = 'at=2026-07-01T12:00:00Z';
@@ -50,16 +50,18 @@ test('a time zone is found by city and applies to every page', { tag: '@slow' },
 });
 
 test(
-  'the URL sets the time zone of all timestamps',
+  'the saved time zone applies to all timestamps',
   { tag: '@slow' },
   async ({ board, newVisitor, page }) => {
     await checkedStep(page, 'an unknown time zone falls back to UTC', async () => {
-      await board.open('/clusters/prod?zone=Mars/Olympus');
+      await presetDisplay(page, 'zone=Mars/Olympus');
+      await board.open();
       await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText(/since .* UTC/);
     });
 
     await checkedStep(page, 'a typed time uses the selected zone, including at DST changes', async () => {
-      await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
+      await presetDisplay(page, 'zone=Europe/Berlin');
+      await page.goto(`/clusters/prod?${AT}`);
       const band = page.getByRole('region', { name: 'Selected time' });
       const field = band.getByRole('textbox', { name: 'Go to time, in CEST' });
       await expect(field).toHaveValue('2026-07-01 14:00:00');
@@ -95,10 +97,10 @@ test(
 
     await checkedStep(page, 'the offset follows daylight saving time', async () => {
       const band = page.getByRole('region', { name: 'Selected time' });
-      await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
+      await page.goto(`/clusters/prod?${AT}`);
       await expect(band).toContainText('Viewing 1 Jul 2026, 14:00:00 CEST');
       await expect(page).toHaveTitle(/^1 Jul 2026, 14:00:00 CEST · /);
-      await page.goto('/clusters/prod?zone=Europe/Berlin&at=2026-01-01T12:00:00Z');
+      await page.goto('/clusters/prod?at=2026-01-01T12:00:00Z');
       await expect(band).toContainText('Viewing 1 Jan 2026, 13:00:00 CET');
       await chooseDisplay(page, 'UTC');
       await expect(band).toContainText('Viewing 1 Jan 2026, 12:00:00 UTC');
@@ -107,7 +109,8 @@ test(
     await checkedStep(page, 'fits a phone, in any zone', async () => {
       const { page: phone } = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true });
       for (const zone of ['America/Argentina/ComodRivadavia', 'Asia/Kolkata']) {
-        await phone.goto(`/clusters/prod?zone=${zone}&${AT}`);
+        await presetDisplay(phone, `zone=${zone}`);
+        await phone.goto(`/clusters/prod?${AT}`);
         await expect(phone.getByRole('region', { name: 'Selected time' })).toBeVisible();
         await expectNoHorizontalScroll(phone, zone);
       }

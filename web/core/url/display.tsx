@@ -1,12 +1,12 @@
 /**
  * The user's time zone, theme, table columns and sort orders, which are stored in the browser. Shared links do not carry the
- * zone and theme. Older links that do include them affect only the current tab.
+ * zone and theme.
  */
 
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
 import { appearanceCookieName } from '~domain/access/appearance-cookie.ts';
 import { type Zone, toZone } from '#web/lib/time/instant.ts';
-import { BASE_PATH, pagePath } from './base-path.ts';
+import { BASE_PATH } from './base-path.ts';
 import { type Param, withParam } from './param.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
@@ -32,22 +32,18 @@ export function setDefaultZone(name = ''): void {
 }
 
 /** Omits missing and invalid values. */
-function parseZoneAndTheme(query: URLSearchParams | string | undefined): Partial<Appearance> {
+function parseChoices(query: URLSearchParams | string | undefined): Partial<Appearance> {
   const params = new URLSearchParams(query);
   const zone = toZone(params.get('zone') ?? '');
   const theme = THEMES.find((candidate) => candidate === params.get('theme'));
-  return { ...(theme && { theme }), ...(zone && { zone }) };
-}
-
-function parseChoices(query: URLSearchParams | string | undefined): Partial<Appearance> {
-  const choices = parseZoneAndTheme(query);
+  const choices: Partial<Appearance> = { ...(theme && { theme }), ...(zone && { zone }) };
   for (const key of COLUMNS_KEYS) {
-    const text = new URLSearchParams(query).get(key) ?? '';
+    const text = params.get(key) ?? '';
     // Every saved list starts with the name. The length limit keeps the cookie valid.
     if (/^name(,[a-z,-]{1,300})?$/.test(text)) choices[key] = text;
   }
   for (const key of SORT_KEYS) {
-    const text = new URLSearchParams(query).get(key) ?? '';
+    const text = params.get(key) ?? '';
     if (/^worst,[a-z-]{1,30}$/.test(text)) choices[key] = text;
   }
   return choices;
@@ -72,29 +68,18 @@ const DISPLAY: Param<Appearance> = {
 
 const STORAGE_KEY = 'rollcall appearance';
 
-/** Versions up to 1.5 saved their default zone along with a theme, although the user had not chosen it. */
-const parseStored = (text: string | undefined): Partial<Appearance> =>
-  parseChoices(text?.replace(/^zone=utc&(?!theme=system)/, ''));
-
-/** A tab keeps its own zone and theme. Its tables have the last saved choices, which the server has rendered. */
 function loadChoices(): Partial<Appearance> {
   try {
-    const { zone, theme } = parseStored(sessionStorage[STORAGE_KEY]);
-    return { ...parseStored(localStorage[STORAGE_KEY]), ...(zone && { zone }), ...(theme && { theme }) };
+    return parseChoices(localStorage[STORAGE_KEY]);
   } catch {
     return {};
   }
 }
 
 /** Saves only what was chosen, so that the rest keeps following the defaults. */
-function saveChoices(change: Partial<Appearance>, inAllTabs: boolean): void {
+function saveChoices(change: Partial<Appearance>): void {
   try {
-    for (const storage of inAllTabs ? [sessionStorage, localStorage] : [sessionStorage]) {
-      const params = new URLSearchParams({ ...parseStored(storage[STORAGE_KEY]), ...change });
-      // With the zone last, `parseStored` can tell a choice of UTC from the former default.
-      params.sort();
-      storage[STORAGE_KEY] = String(params);
-    }
+    localStorage[STORAGE_KEY] = String(new URLSearchParams({ ...loadChoices(), ...change }));
     syncAppearanceCookie();
   } catch {
     // If storage is unavailable, the preference still applies to the current page.
@@ -107,24 +92,13 @@ function saveChoices(change: Partial<Appearance>, inAllTabs: boolean): void {
  */
 export function syncAppearanceCookie(): void {
   try {
-    const params = new URLSearchParams(parseStored(localStorage[STORAGE_KEY]));
+    const params = new URLSearchParams(loadChoices());
     const maxAgeS = params.size === 0 ? 0 : 31_536_000;
     params.set('here', new Intl.DateTimeFormat().resolvedOptions().timeZone);
     document.cookie = `${appearanceCookieName(location.port)}=${params}; path=${BASE_PATH || '/'}; samesite=lax; max-age=${maxAgeS}`;
   } catch {
     // Without the cookie, the server renders the defaults and the client corrects them.
   }
-}
-
-/**
- * Moves the zone and theme of an older link from the URL to this tab's storage. Wall URLs are left unchanged.
- */
-export function importAppearanceFromUrl(): void {
-  const url = new URL(location.href);
-  if (!/[?&](zone|theme)=/.test(url.search) || /^(\/help)?\/wall/.test(pagePath())) return;
-  saveChoices(parseZoneAndTheme(url.search), false);
-  url.search = String(withDisplay(url.searchParams, defaults));
-  history.replaceState(null, '', url);
 }
 
 type Display = Appearance & {
@@ -141,7 +115,7 @@ const listeners = new Set<() => void>();
 
 function choose(change: Partial<Appearance>): void {
   current = { ...getCurrent(), ...change };
-  saveChoices(change, true);
+  saveChoices(change);
   for (const listener of listeners) listener();
 }
 

@@ -94,7 +94,6 @@ describe('a server-rendered page', () => {
     '/clusters/nope',
     '/clusters/prod/timeline',
     '/clusters/prod?at=tomorrow',
-    '/clusters/prod?theme=dark',
     '/clusters/%ff',
     '/settings',
     '/nowhere',

@@ -166,9 +166,7 @@ async function firstPageOf(
   const [matched, pageKey, wallKey] = RENDERED_PATHS.exec(path) ?? [];
   const isWall = path.startsWith('/wall');
   const params = new URLSearchParams(query);
-  // Skip server rendering for legacy URLs with `zone` or `theme` parameters, because the browser rewrites
-  // those URLs.
-  if (matched === undefined || (!isWall && (params.has('zone') || params.has('theme')))) return null;
+  if (matched === undefined) return null;
   const audience = audienceOf(viewer);
   const visible = listVisibleClusters(clusters, viewer.clusters);
   const list = { nowMs, clusters: summariesOf(visible, nowMs) };
