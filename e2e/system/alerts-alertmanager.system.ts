@@ -58,7 +58,7 @@ describe.skipIf(whyMissing('prometheus') !== undefined)('a real Alertmanager', (
     expect(await firingAfter(messageOf('ended'))).toEqual([]);
   });
 
-  it('ends the year-long alerts of version 0.1, but not those of another incident', async () => {
+  it('does not end the alert of another incident', async () => {
     const nowMs = Date.now() - 1000;
     const alertOf = (id: string, lifetimeMs: number): object => ({
       labels: labels('degraded', id),
@@ -69,9 +69,9 @@ describe.skipIf(whyMissing('prometheus') !== undefined)('a real Alertmanager', (
     await fetch(`${alertmanager.url}/api/v2/alerts`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
-      body: JSON.stringify([alertOf('old', 365 * 86_400_000), alertOf('other', 3_600_000)]),
+      body: JSON.stringify([alertOf('other', 3_600_000)]),
     });
-    expect(await alertmanager.firing()).toHaveLength(2);
+    expect(await alertmanager.firing()).toHaveLength(1);
     expect(await firingAfter(messageOf('ended'))).toEqual([labels('degraded', 'other')]);
   });
 });

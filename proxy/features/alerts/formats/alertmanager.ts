@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import type { AlertChannel } from '#core/config/config.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { DeliveryResult } from '../delivery/errors.ts';
 import { type Format, type HttpClient, endpointOf, incidentIdOf } from './format.ts';
@@ -12,8 +12,6 @@ const PATH = '/api/v2/alerts';
 const MAX_DESCRIPTION_LENGTH = 4000;
 /** Long enough to bridge a few failed renewals or a restart of Rollcall. */
 const TTL_MS = 5 * MINUTE_MS;
-/** Version 0.1 posted an open alert once, with this lifetime. */
-const LEGACY_TTL_MS = 365 * DAY_MS;
 
 const PostedAlert = z.object({
   labels: z.record(z.string(), z.string()),
@@ -56,8 +54,8 @@ const post = (
 ): ReturnType<HttpClient> => http({ url: endpointOf(url, PATH).href, body: JSON.stringify(alerts) });
 
 /**
- * Returns the firing alerts that the message replaces. Alertmanager is queried because another process or
- * version may have posted them. If the query fails, they are left to expire.
+ * Returns the firing alerts that the message replaces. Alertmanager is queried because another process
+ * may have posted them. If the query fails, they are left to expire.
  */
 async function findPrevious(
   channel: AlertChannel,
@@ -70,10 +68,7 @@ async function findPrevious(
   url.searchParams.append('filter', `cluster=${JSON.stringify(alert.cluster)}`);
   const response = await http({ url: url.href });
   const firing = response.ok ? (z.array(PostedAlert).safeParse(response.value.json).data ?? []) : [];
-  return firing.filter(
-    ({ labels, startsAt, endsAt }) =>
-      labels['id'] === incident.id || Date.parse(endsAt) - Date.parse(startsAt) >= LEGACY_TTL_MS,
-  );
+  return firing.filter(({ labels }) => labels['id'] === incident.id);
 }
 
 function toAlert(message: AlertMessage): PostedAlert {
