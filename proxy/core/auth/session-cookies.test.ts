@@ -67,12 +67,6 @@ function logIn(access: Authenticator, name: string, request = requestWith()): vo
   );
 }
 
-/** Version 1.4.0 stored the same value under a fixed name. */
-function logInBeforeUpgrade(access: Authenticator, name: string): void {
-  logIn(access, name);
-  jar = new Map([...jar.values()].map((value) => ['rollcall', value]));
-}
-
 const logOut = (access: Authenticator): void =>
   store(access.endSession(requestWith(), access.viewerOf(requestWith()), 'this'));
 
@@ -83,13 +77,10 @@ function visit(access: Authenticator): string | null {
   return viewer?.name ?? null;
 }
 
-describe.each([
-  ['now', logIn],
-  ['before the upgrade', logInBeforeUpgrade],
-])('a login that was made %s', (_title, firstLogIn) => {
+describe('a login', () => {
   it('is neither used nor ended by another installation on the host', () => {
     const [north, south] = [start(), start()];
-    firstLogIn(north, 'ana');
+    logIn(north, 'ana');
     expect(visit(south)).toBeNull();
     logOut(south);
     logOut(createOpenAuthenticator());
@@ -103,7 +94,7 @@ describe.each([
   it('is renewed, replaced and ended in one cookie by processes with different keys', () => {
     const [a, b] = [newKey(), newKey()];
     const [one, other] = [start(a, [b]), start(b, [a])];
-    firstLogIn(one, 'ana');
+    logIn(one, 'ana');
     const names = [...jar.keys()];
     for (const access of [other, one, other]) {
       nowMs += 9 * DAY_MS;
@@ -117,7 +108,7 @@ describe.each([
 
   it("is replaced by a login without the browser's cookies, as after a provider's redirect", () => {
     const old = newKey();
-    firstLogIn(start(old), 'ana');
+    logIn(start(old), 'ana');
     const access = start(newKey(), [old]);
     logIn(access, 'ben', requestWith(new Map()));
     expect([visit(access), jar.size]).toEqual(['ben', 1]);
@@ -125,7 +116,7 @@ describe.each([
 
   it('is reported as a revoked display link only by its own installation', () => {
     const [north, south] = [start(), start()];
-    firstLogIn(north, 'revoked');
+    logIn(north, 'revoked');
     nowMs += 1;
     expect([north, south].map((access) => access.tokenError(requestWith()))).toEqual(['revoked', null]);
   });

@@ -11,9 +11,8 @@ import type { Identity, SessionClaims } from './session.ts';
 import type { Sessions } from './sessions.ts';
 import type { Viewer } from './viewer.ts';
 
-/** Versions up to 1.4.0 use the name without a key ID. */
 const BASE_NAME = 'rollcall';
-const NAME = /^rollcall(?:_[\w-]+)?$/;
+const NAME = /^rollcall_[\w-]+$/;
 
 /**
  * The cookies of lost keys look like those of other installations, and a kiosk would collect one at each

@@ -197,7 +197,7 @@ describe('logging in', () => {
     expect((await ask({ cookie })).statusCode).toBe(401);
     const planted = cookie.replace('__Host-rollcall', 'rollcall');
     expect((await ask({ ...https, cookie: planted })).statusCode).toBe(401);
-    expect((await ask({ ...https, cookie: `rollcall=x; ${cookie}` })).statusCode).toBe(200);
+    expect((await ask({ ...https, cookie: `rollcall_k=x; ${cookie}` })).statusCode).toBe(200);
   });
 
   it('ends the previous session', async () => {
@@ -215,7 +215,7 @@ describe('the current user', () => {
 
   it('is returned by GET /api/session, or null without a session', async () => {
     expect(await who()).toMatchObject({ viewer: null, ways: ['password'], canLogOut: false });
-    expect(await who('rollcall=nonsense')).toMatchObject({ viewer: null });
+    expect(await who('rollcall_k=nonsense')).toMatchObject({ viewer: null });
     expect(await who(await loggedIn('ben', 'battery staple'))).toMatchObject({
       viewer: { name: 'ben', role: 'viewer' },
       canLogOut: true,
@@ -309,12 +309,12 @@ describe('a session', () => {
   it('is rejected if its cookie is malformed', async () => {
     for (const cookie of [
       '',
-      'rollcall=',
+      'rollcall_k=',
       'rollcall',
-      'rollcall=a.b.c.d.e',
-      `rollcall=${'x'.repeat(8000)}`,
+      'rollcall_k=a.b.c.d.e',
+      `rollcall_k=${'x'.repeat(8000)}`,
       ';;;=;',
-      'rollcall="x"',
+      'rollcall_k="x"',
     ])
       expect(await status(cookie), cookie.slice(0, 20)).toBe(401);
   });
