@@ -1,6 +1,7 @@
 /** Validates the content of rows against the stored schemas, for `history check` and `history import`. */
 
 import type * as z from 'zod/mini';
+import { convertedUsageText } from '#core/history/migration/usage-streams.ts';
 import { StoredOccurrence } from '#core/history/stored/occurrence.ts';
 import { type UnreadableRow, parseJson, readRow } from '#core/history/stored/read.ts';
 import { StoredGrant } from '#core/history/stored/token.ts';
@@ -65,7 +66,7 @@ function occurrenceProblem({ id, at_ms: atMs, kind, member, body }: TableRow): s
 function chunkProblem({ step_ms, from_ms, data }: TableRow): string | undefined {
   if (!(data instanceof Uint8Array)) return 'invalid data';
   if (USAGE_CHUNKS_MS.includes(Number(step_ms)))
-    return unpackUsage(data) === null ? 'invalid instance usage' : undefined;
+    return (unpackUsage(data) ?? convertedUsageText(data)) === null ? 'invalid instance usage' : undefined;
   const tier = TIERS.find(({ stepMs }) => stepMs === step_ms);
   if (tier === undefined) return 'unknown resolution';
   const points = decodeChunk(data, Number(from_ms), tier);

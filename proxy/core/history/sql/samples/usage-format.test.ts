@@ -1,4 +1,4 @@
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { type UsageTrack, packUsage, unpackUsage } from './usage-format.ts';
 
@@ -10,32 +10,34 @@ const track = (name: string, member: string, peaks: UsageTrack['peaks']): UsageT
   peaks,
 });
 const TRACKS = [track('node-2', 'node-1', [[], []]), track('db', 'node-2', [[50], [3]])];
-const RELEASED = '["default","node-2","node-1",[1],[10],[99]]\n["default","db","node-2",[1],[10],[99]]';
 
-test('version 1.6 finds only its own format in a row with peaks', () => {
-  expect(inflateRawSync(packUsage(TRACKS)).toString()).toBe(RELEASED);
+test('a row is one table with named columns', () => {
+  expect(inflateRawSync(packUsage(TRACKS)).toString().split('\n')).toEqual([
+    '["default","node-2","node-1"]\t["default","db","node-2"]',
+    '"cpu"\t[1]\t[1]',
+    '"memory"\t[10]\t[10]',
+    '"total"\t[99]\t[99]',
+    '"peak"\t[]\t[40]',
+    '"peakMinute"\t[]\t[3]',
+  ]);
 });
 
-test('a row from version 1.6 has no peaks', () => {
-  expect(unpackUsage(deflateRawSync(RELEASED))).toEqual(TRACKS.map((each) => ({ ...each, peaks: [[], []] })));
+test('a name can contain the separators', () => {
+  const tracks = [track('a\t"b"]\n', 'c\t', [[], []])];
+  expect(unpackUsage(packUsage(tracks), { member: 'c\t' })).toEqual(tracks);
 });
 
 test('a selected track keeps its own peaks', () => {
   expect(unpackUsage(packUsage(TRACKS), { member: 'node-2' })).toEqual([TRACKS[1]]);
 });
 
-test('a row with truncated peaks is unreadable', () => {
+test('a truncated row is unreadable', () => {
   expect(unpackUsage(packUsage(TRACKS).subarray(0, -3))).toBeNull();
 });
 
 const withNamed = (each: UsageTrack): UsageTrack => ({
   ...each,
   columns: new Map([...each.columns, ['rx', [7, null, 9]], ['of-a-later-version', [4]]]),
-});
-
-test('version 1.7 finds its own two streams in a row with named columns', () => {
-  const released = packUsage(TRACKS);
-  expect(Buffer.from(packUsage(TRACKS.map(withNamed)).subarray(0, released.length))).toEqual(released);
 });
 
 test.each([0, 1])('a row keeps its named columns, also unknown ones, with or without peaks (%#)', (index) => {

@@ -6,9 +6,9 @@ import type { UnreadableRow } from '#core/history/stored/read.ts';
 import { USAGE_SERIES } from '#core/wire/usage-series.ts';
 import type { Sql } from '../tables.ts';
 import type { Tier } from './tiers.ts';
-import { MINUTES_COLUMN, USAGE_METRIC, USAGE_TIERS } from './usage-format.ts';
+import { MINUTES_COLUMN, type TrackOwner, USAGE_METRIC, USAGE_TIERS } from './usage-format.ts';
 import { readUsageRows } from './usage-reads.ts';
-import { type TrackOwner, createUsageScanner } from './usage-scan.ts';
+import { createUsageScanner } from './usage-scan.ts';
 
 /** `sums` and `weights` have the steps of one series after another. */
 type TrackTotals = Pick<UsageMeans, 'runningMs' | 'firstSizeBytes' | 'lastSizeBytes'> & {

@@ -3,18 +3,12 @@
  * spend most of its time on garbage, so this reads the numbers from the text into arrays that it reuses.
  */
 
-import * as z from 'zod/mini';
-import type { InstanceRef } from '#core/wire/instance-problem.ts';
-import { POSITIONAL, USAGE_TIERS, inflateFirst } from './usage-format.ts';
+import { type TrackOwner, USAGE_TIERS, inflateUsage, ownerSuffixOf, parseOwner } from './usage-format.ts';
 
-export type TrackOwner = InstanceRef & { member: string };
 /** `owner` is the same object for all its tracks. `columns` are NaN without a reading, and valid only during the call. */
 export type TrackVisitor = (owner: TrackOwner, columns: readonly Float64Array[]) => void;
 
-const Owner = z.tuple([z.string(), z.string(), z.string()]);
 const MAX_STEPS = Math.max(...USAGE_TIERS.map(({ chunkMs, stepMs }) => chunkMs / stepMs));
-/** Node takes a buffer below 4 KiB from its pool. Larger ones cause full garbage collections. */
-const POOLED_BYTES = 4000;
 const codeOf = (character: string): number => character.charCodeAt(0);
 const [CLOSE, COMMA, MINUS, ZERO, NULL] = [codeOf(']'), codeOf(','), codeOf('-'), codeOf('0'), codeOf('n')];
 
@@ -49,46 +43,32 @@ export function createUsageScanner(
   names: readonly string[],
   members: readonly string[] | undefined,
 ): (data: Uint8Array, visit: TrackVisitor) => boolean {
-  const infixes = members?.map((member) => `,${JSON.stringify(member)},[`) ?? [',['];
-  const wanted = names.map((name) => ({
-    place: POSITIONAL.indexOf(name),
-    key: `${JSON.stringify(name)}:[`,
-    column: new Float64Array(MAX_STEPS),
-  }));
-  const columns = wanted.map(({ column }) => column);
-  const owners = new Map<string, TrackOwner>();
-  const isSelected = (text: string): boolean => infixes.some((infix) => text.includes(infix));
-
-  const readTrack = (line: string, named: string): TrackOwner => {
-    const head = line.slice(0, line.lastIndexOf('"') + 1);
-    for (const { place, key, column } of wanted) {
-      column.fill(Number.NaN);
-      if (place < 0) {
-        const at = named.indexOf(key);
-        if (at >= 0) readColumn(named, at + key.length, column);
-        continue;
-      }
-      let at = head.length;
-      for (let passed = 0; passed <= place; passed += 1) at = line.indexOf('[', at) + 1;
-      readColumn(line, at, column);
-    }
-    const known = owners.get(head);
-    if (known !== undefined) return known;
-    const [project, name, member] = z.parse(Owner, JSON.parse(`${head}]`));
-    const owner = { project, name, member };
-    owners.set(head, owner);
-    return owner;
-  };
+  const suffixes = members?.map(ownerSuffixOf) ?? [''];
+  const keys = names.map((name) => `${JSON.stringify(name)}\t`);
+  const columns = names.map(() => new Float64Array(MAX_STEPS));
+  const known = new Map<string, TrackOwner>();
 
   return (data, visit) => {
     try {
-      const first = inflateFirst(data, POOLED_BYTES);
-      const text = first.buffer.toString('utf8');
-      if (!isSelected(text)) return true;
-      const { rest } = first.rest.length === 0 ? first : inflateFirst(first.rest, POOLED_BYTES);
-      const named = rest.length === 0 ? [] : inflateFirst(rest).buffer.toString('utf8').split('\n');
-      text.split('\n').forEach((line, index) => {
-        if (isSelected(line)) visit(readTrack(line, named[index] ?? ''), columns);
+      const { owners, lines } = inflateUsage(data);
+      const wanted = keys.map((key) => ({
+        line: lines.find((line) => line.startsWith(key)),
+        at: 0,
+        index: -1,
+      }));
+      owners.forEach((cell, index) => {
+        if (!suffixes.some((suffix) => cell.endsWith(suffix))) return;
+        columns.forEach((column, place) => {
+          column.fill(Number.NaN);
+          const cursor = wanted[place];
+          if (cursor?.line === undefined) return;
+          for (; cursor.index < index; cursor.index += 1)
+            cursor.at = cursor.line.indexOf('\t', cursor.at) + 1;
+          readColumn(cursor.line, cursor.at + 1, column);
+        });
+        const owner = known.get(cell) ?? parseOwner(cell);
+        known.set(cell, owner);
+        visit(owner, columns);
       });
       return true;
     } catch {
