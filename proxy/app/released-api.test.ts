@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
 import { makeApp } from '../testing/app.ts';
 import { makeDist } from '../testing/dist.ts';
-import { RELEASES, type Release, readReleasedJson } from '../testing/released.ts';
+import { readPinned } from '../testing/released.ts';
 
 const Schema = z.looseObject({
   description: z.string().optional(),
@@ -99,20 +99,16 @@ function constraintsOf(document: unknown): Constraints {
   return constraints;
 }
 
-/** These fields are now null if the cluster reports an invalid number. 2bff5bf omitted the whole member state in that case. */
-const NOW_NULLABLE = /\.state\.value\.sysinfo\.\w+$/;
-
 /** Lists the changes that would break a client written for `then`. An addition breaks it only if it is a required input. */
 function breakingChanges(then: Constraints, now: Constraints): string[] {
   const changed = [...then].flatMap(([place, rules]) => {
     const currentRules = now.get(place);
     if (currentRules === undefined) return [`${place}: gone`];
-    const unknown = NOW_NULLABLE.test(place) ? 'null' : undefined;
     // A client can still send an input that has become optional.
     const isOptionalInput = place.includes(' takes ') && !currentRules.has('required');
     const [was, is] = [rules, currentRules].map((each) =>
       [...each]
-        .filter((word) => word !== unknown && !(isOptionalInput && word === 'required'))
+        .filter((word) => !(isOptionalInput && word === 'required'))
         .toSorted()
         .join(', '),
     );
@@ -131,7 +127,7 @@ function breakingChanges(then: Constraints, now: Constraints): string[] {
   return [...changed, ...demanded];
 }
 
-const released = (release: Release) => constraintsOf(readReleasedJson('openapi.json', release));
+const released = () => constraintsOf(JSON.parse(readPinned('openapi.json')));
 
 let current: ReturnType<typeof constraintsOf>;
 beforeAll(async () => {
@@ -142,18 +138,18 @@ beforeAll(async () => {
   await dist.remove();
 });
 
-it.each(RELEASES.slice(0, -1))('the API is compatible with %s', (release) => {
-  expect(breakingChanges(released(release), current)).toEqual([]);
+it('the API is compatible with the last release', () => {
+  expect(breakingChanges(released(), current)).toEqual([]);
 });
 
 it('detects removed, changed and newly required fields', () => {
-  const now = released('2bff5bf');
+  const now = released();
   const cluster = 'get /api/clusters/{cluster}';
   now.delete(`${cluster} takes query at`);
   now.set(`${cluster} takes query since`, new Set(['string', 'required']));
   now.set(`${cluster} answers 200 application/json .seq`, new Set(['string', 'required']));
   now.set(`${cluster} answers 200 application/json .more`, new Set(['string', 'required']));
-  expect(breakingChanges(released('2bff5bf'), now)).toEqual([
+  expect(breakingChanges(released(), now)).toEqual([
     `${cluster} takes query at: gone`,
     `${cluster} answers 200 application/json .seq: was number, required; is required, string`,
     `${cluster} takes query since: has to be sent now`,

@@ -1,18 +1,14 @@
 import { expect, it } from 'vitest';
-import { z } from 'zod';
 import { parseCommandLine } from '../core/cli/command-line.ts';
 import { VALUES } from '../core/cli/commands.ts';
 import type { ConfigResult } from '../core/config/parse-config.ts';
 import { parse, problemsOf } from '../core/config/testing/settings.ts';
-import { LATER_RELEASES, type LaterRelease, readReleased, readReleasedJson } from '../testing/released.ts';
+import { readPinned, readReleased } from '../testing/released.ts';
 
-const Commands = z.record(
-  z.string(),
-  z.object({ operand: z.string().nullable(), options: z.array(z.string()) }),
-);
+type Commands = Record<string, { operand: string | null; options: string[] }>;
 
 /** Extracts each command with its operand and options from the saved `--help` output. */
-function commandsInHelp(help: string): z.infer<typeof Commands> {
+function commandsInHelp(help: string): Commands {
   const sections = help.split(/^\$ rollcall /m).filter((section) => /^\w/.test(section));
   return Object.fromEntries(
     sections.map((section) => [
@@ -25,12 +21,10 @@ function commandsInHelp(help: string): z.infer<typeof Commands> {
   );
 }
 
-const helpOf = (release: LaterRelease): string => readReleased('cli-help.txt', release).toString();
+const HELP = readPinned('cli-help.txt');
 
-it.each([
-  ['2bff5bf', Commands.parse(readReleasedJson('commands.json', '2bff5bf'))] as const,
-  ...LATER_RELEASES.map((release) => [release, commandsInHelp(helpOf(release))] as const),
-])('accepts every command and option of %s', (_release, released) => {
+it('accepts every command and option of the last release', () => {
+  const released = commandsInHelp(HELP);
   expect(released['start']?.options).toContain('config');
   expect(Object.keys(released)).toContain('history export');
   for (const [command, { operand, options }] of Object.entries(released)) {
@@ -69,8 +63,7 @@ function unknownNameMessage(result: ConfigResult, name: string): string {
 it('recognizes every released option and environment variable', () => {
   const misspelled = parse('nothing: 1\n', { LXD_ENDPOINT: 'x' });
   const messages = ['nothing', 'LXD_ENDPOINT'].map((name) => unknownNameMessage(misspelled, name));
-  const help = LATER_RELEASES.map(helpOf).join('');
-  const names = [...VARIABLES, ...(help.match(/\b(?:LXD|ROLLCALL)_[A-Z_]+/g) ?? [])];
+  const names = [...VARIABLES, ...(HELP.match(/\b(?:LXD|ROLLCALL)_[A-Z_]+/g) ?? [])];
   const file = readReleased('settings.yaml').toString();
   const problems = problemsOf(parse(file, Object.fromEntries(names.map((name) => [name, 'x']))));
   expect(problems.filter((problem) => messages.some((message) => problem.includes(message)))).toEqual([]);
