@@ -138,8 +138,11 @@ beforeAll(async () => {
   await dist.remove();
 });
 
+/** The changelog names the replacement of each. */
+const REMOVED = /\.(?:snapshot|frame)\.began\b.*: gone$/;
+
 it('the API is compatible with the last release', () => {
-  expect(breakingChanges(released(), current)).toEqual([]);
+  expect(breakingChanges(released(), current).filter((change) => !REMOVED.test(change))).toEqual([]);
 });
 
 it('detects removed, changed and newly required fields', () => {

@@ -250,10 +250,6 @@ export type ClusterIdentity = z.infer<typeof ClusterIdentity>;
 export const Leadership = z.object({ member: z.string(), since: Since, previous: z.nullable(z.string()) });
 export type Leadership = z.infer<typeof Leadership>;
 
-/** The start time of each problem, keyed by code and member. */
-export const ProblemStartTimes = z.record(z.string(), Since);
-export type ProblemStartTimes = z.infer<typeof ProblemStartTimes>;
-
 /** Skips validation, so that the action schemas stay out of the initial browser bundle. */
 const UnvalidatedActionRun: z.ZodMiniType<ActionRun> = z.any();
 
@@ -286,7 +282,6 @@ export const SnapshotFrame = z.object({
   }),
   trust: Trust,
   recording: Recording,
-  began: ProblemStartTimes,
   /** Omitted if the defaults apply. */
   thresholds: z.exactOptional(Thresholds),
   /** The open incident. It is set only in live snapshots. */

@@ -21,10 +21,9 @@ import {
 import { isListReadable } from '#core/domain/problems/recovery.ts';
 import { KINDS } from '#core/domain/problems/registry.ts';
 import { type Situation, situationOf } from '#core/domain/problems/situation.ts';
-import { detectUnrecorded, startKeysOf } from '#core/domain/problems/unrecorded.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { Since } from '#core/wire/since.ts';
-import type { ClusterSnapshot, ProblemStartTimes } from '#core/wire/snapshot.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /** The evidence of planned work can arrive this much later than its effect. */
 const LATE_PLAN_MS = 15_000;
@@ -183,21 +182,6 @@ function withCause(
   return cause === undefined ? rest : { ...rest, causedBy: cause.key };
 }
 
-/** `snapshot.began` is part of the API. It lists the starts that the rest of the snapshot does not show. */
-function startTimesOf(
-  problems: readonly ProblemRecord[],
-  found: ReadonlyMap<string, Detected>,
-): ProblemStartTimes {
-  const tracked = problems.filter(
-    ({ key, level, subject, since, end }) =>
-      end === undefined &&
-      level !== 'notice' &&
-      subject.kind !== 'instance' &&
-      found.get(key)?.since?.atMs !== since.atMs,
-  );
-  return Object.fromEntries(tracked.map((problem) => [startKeysOf(problem)[0], problem.since]));
-}
-
 /** Returns `observed` with its problems. `before` is the previous result, or the last stored snapshot. */
 export function trackProblems(
   before: ClusterSnapshot,
@@ -212,8 +196,8 @@ export function trackProblems(
     ...observed
   }: ObservedSnapshot,
 ): ClusterSnapshot {
-  const { problems: recorded, began, observedAtMs: lastMs } = before;
-  const snapshot = { ...observed, began, ...(recorded && { problems: recorded }) };
+  const { problems: recorded, observedAtMs: lastMs } = before;
+  const snapshot = { ...observed, ...(recorded && { problems: recorded }) };
   // Until the first poll ends, the snapshot shows the state from before Rollcall started.
   if (snapshot.parts.members.status === 'pending') return snapshot;
 
@@ -231,8 +215,7 @@ export function trackProblems(
     },
     nowMs,
   );
-  const detected = detectProblems(situation);
-  const found = recorded === undefined ? detectUnrecorded(situation) : detected;
+  const found = detectProblems(situation);
   const known = new Map(
     recorded
       ?.filter(
@@ -270,6 +253,5 @@ export function trackProblems(
   return {
     ...snapshot,
     problems: recorded !== undefined && isDeepStrictEqual(recorded, problems) ? recorded : problems,
-    began: startTimesOf(problems, detected),
   };
 }

@@ -232,10 +232,14 @@ it("adjusts a problem's start time after a clock change", () => {
   views.publish(snapshotOf({ cluster: cluster('prod') }));
   const [wentMs, setByMs] = [NOW_MS + POLL_INTERVAL_MS, 3_600_000];
   views.publish(snapshotOf({ ...isWrong, observedAtMs: wentMs }));
-  expect(viewOf('prod').snapshot.began).toEqual({ 'no-leader/': { atMs: wentMs, witnessed: true } });
+  expect(viewOf('prod').snapshot.problems).toMatchObject([
+    { code: 'no-leader', since: { atMs: wentMs, witnessed: true } },
+  ]);
   views.redate(shiftTimestamps(viewOf('prod').snapshot, -setByMs, wentMs - setByMs));
   views.publish(snapshotOf({ ...isWrong, observedAtMs: wentMs + POLL_INTERVAL_MS - setByMs }));
-  expect(viewOf('prod').snapshot.began).toMatchObject({ 'no-leader/': { atMs: wentMs - setByMs } });
+  expect(viewOf('prod').snapshot.problems).toMatchObject([
+    { code: 'no-leader', since: { atMs: wentMs - setByMs } },
+  ]);
 });
 
 describe('a cluster polled by another proxy', () => {

@@ -13,11 +13,11 @@ export const afterJump =
     atMs >= startedAtMs && atMs <= nowMs - byMs ? atMs + byMs : atMs;
 
 export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: number): ClusterSnapshot {
-  const { watchedSinceMs, parts, rings: slowPolls, leadership, began } = snapshot;
+  const { watchedSinceMs, parts, rings: slowPolls, leadership } = snapshot;
   const move = afterJump(watchedSinceMs, byMs, nowMs);
   return {
     ...snapshot,
-    ...withMovedTimes({ parts, rings: slowPolls, leadership, began }, move),
+    ...withMovedTimes({ parts, rings: slowPolls, leadership }, move),
     observedAtMs: move(snapshot.observedAtMs),
     watchedSinceMs: watchedSinceMs + byMs,
     ...(snapshot.problems && {

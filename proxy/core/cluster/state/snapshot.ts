@@ -59,7 +59,6 @@ export function firstSnapshot(cluster: PolledClusterInfo, nowMs: number): Cluste
     certificates: { clientNotAfterMs: null, serverNotAfterMs: null },
     trust: NO_TRUST,
     recording: { state: 'recording', sinceMs: null, reason: null, firstMs: null },
-    began: {},
     members: [],
     operations: [],
     warnings: [],

@@ -3,6 +3,7 @@ import { trackProblems } from '#core/cluster/problems/tracker.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { codesOf, third, three, verdictOf } from '../testing/reasons.ts';
 import { DAY, MINUTE, NOW_MS, evacuated, silent, snapshotOf, vitals } from '../testing/snapshots.ts';
+import { startedAt } from '../testing/started-at.ts';
 import { assess } from '../verdict/assess.ts';
 import { poolMetricsOf } from './pools.ts';
 import { DEFAULT_THRESHOLDS } from './thresholds.ts';
@@ -36,18 +37,10 @@ describe('pools', () => {
   it('tracks the start time of each pool', () => {
     const before = snapshotOf(third(withPools({ a: 99, b: 10 })));
     const after = snapshotOf(third(withPools({ a: 99, b: 98 })));
-    const began = { 'pool-full:a/node-3': { atMs: 5, witnessed: true } };
-    expect(startsOf(trackProblems({ ...before, began }, after))).toEqual([
+    expect(startsOf(trackProblems(startedAt(before, { atMs: 5, witnessed: true }), after))).toEqual([
       ['a', 5],
       ['b', NOW_MS],
     ]);
-  });
-
-  it('reads and migrates a start time that was stored without the pool name', () => {
-    const start = { atMs: 5, witnessed: true };
-    const snapshot = snapshotOf({ ...third(withPools({ a: 99 })), began: { 'pool-full/node-3': start } });
-    expect(startsOf(snapshot)).toEqual([['a', 5]]);
-    expect(trackProblems(snapshot, snapshot).began).toEqual({ 'pool-full:a/node-3': start });
   });
 });
 

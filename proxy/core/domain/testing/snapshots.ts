@@ -274,7 +274,6 @@ export function snapshotOf({
     pools: [],
     leadership: { member: 'node-1', since: { atMs: LONG_AGO_MS, witnessed: false }, previous: null },
     recording: { state: 'recording', sinceMs: null, reason: null, firstMs: null },
-    began: {},
     certificates: { clientNotAfterMs: null, serverNotAfterMs: null },
     trust: NO_TRUST,
     members: threeHealthy(),

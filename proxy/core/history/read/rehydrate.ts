@@ -166,7 +166,7 @@ export function snapshotAt(
   recording: Recording,
   time: PastTime,
 ): ClusterSnapshot {
-  const { order, parts, recordsProblems, ...rest } = frame;
+  const { order, parts, began, recordsProblems, ...rest } = frame;
   const listed = order.flatMap((name) => {
     const fact = facts.members.get(name);
     return fact === undefined ? [] : [{ fact, pools: memberPools(name, facts.pools.get(name), readings) }];
@@ -187,6 +187,7 @@ export function snapshotAt(
     missingPart('problem', facts) !== UNREADABLE;
   const snapshot: ClusterSnapshot = {
     ...rest,
+    ...(!recordsProblems && { began }),
     ...(hasProblems && { problems: facts.problems }),
     observedAtMs: time.atMs,
     parts: {

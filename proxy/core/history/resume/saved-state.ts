@@ -156,7 +156,6 @@ export function restoreSnapshot(
     groups: fallback.groups,
     leadership: fallback.leadership,
     ...(fallback.upgrade && { upgrade: fallback.upgrade }),
-    began: fallback.began,
     ...(fallback.problems && { problems: fallback.problems.map((problem) => asUnobserved(problem, atMs)) }),
     parts: {
       server: pending(fallback.parts.server),

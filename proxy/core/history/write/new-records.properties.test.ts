@@ -164,15 +164,6 @@ it('marks a member unknown if it was not listed since the last run', async () =>
   });
 });
 
-it('stores problem start times for past views and the next run', async () => {
-  const began = { 'no-leader/': { atMs: NOW_MS - 60_000, witnessed: true } };
-  const { past, store } = await recorded([snapshotOf({ began })], -1);
-  const then = await past.view(NOW_MS);
-  expect(then.ok && then.value.view.snapshot.began).toEqual(began);
-  const recalled = await readSavedState(store, 'prod');
-  expect(restoreSnapshot(snapshotOf({ members: [] }), recalled?.resumeState ?? null).began).toEqual(began);
-});
-
 it("restores a member's baseline latency in the next run", async () => {
   const { store } = await recorded([snapshotOf()], -1);
   const latency = {

@@ -13,6 +13,7 @@ import {
   threeHealthy,
   vitals,
 } from '~domain/testing/snapshots.ts';
+import { startedAt } from '~domain/testing/started-at.ts';
 import { lookOfCluster } from '~domain/verdict/look.ts';
 import type { Acknowledgment, IncidentSummary } from '~wire/incident.ts';
 import { pageAssessment } from '#web/lib/status/page-assessment.ts';
@@ -62,15 +63,15 @@ const incidentWith = (acknowledgment: Acknowledgment | null): IncidentSummary =>
 
 it('lists the problems worst first, each with its own start', () => {
   const members = [online('node-1'), offline('node-2', MINUTE), full];
-  const began = { 'pool-full/node-3': { atMs: NOW_MS - 10 * MINUTE, witnessed: true } };
-  expect(textOf({ members, began })).toMatch(
+  const since = { atMs: NOW_MS - 10 * MINUTE, witnessed: true };
+  expect(textOf(startedAt(snapshotOf({ members }), since, 'pool-full'))).toMatch(
     /Degradednode-2 is offlinefor 1 min, since 03:11.*97% full on node-3for 10 min, since 03:02/,
   );
 });
 
 it('gives a lower bound for a start that was not observed', () => {
-  const began = { 'pool-full/node-3': { atMs: NOW_MS - MINUTE, witnessed: false } };
-  expect(textOf({ members: threeHealthy().with(2, full), began })).toContain(
+  const since = { atMs: NOW_MS - MINUTE, witnessed: false };
+  expect(textOf(startedAt(snapshotOf({ members: threeHealthy().with(2, full) }), since))).toContain(
     'for at least 1 min, since before 03:11',
   );
 });

@@ -9,7 +9,9 @@ import {
   offline,
   online,
   silent,
+  snapshotOf,
 } from '#core/domain/testing/snapshots.ts';
+import { startedAt } from '#core/domain/testing/started-at.ts';
 import type { FailureKind, Member } from '#core/wire/snapshot.ts';
 
 const ago = (ms: number, witnessed = true) => ({ atMs: NOW_MS - ms, witnessed });
@@ -25,7 +27,7 @@ describe('the duration of an outage', () => {
   });
 
   it('includes the time before a brief response', () => {
-    const scene = { ...third(late('node-3', 2 * SECOND)), began: { 'offline/node-3': ago(50 * SECOND) } };
+    const scene = startedAt(snapshotOf(third(late('node-3', 2 * SECOND))), ago(50 * SECOND));
     expect(verdictOf(scene).sentence).toBe('node-3 has been offline for 50 s.');
   });
 
