@@ -139,7 +139,7 @@ beforeAll(async () => {
 });
 
 /** The changelog names the replacement of each. */
-const REMOVED = /\.(?:snapshot|frame)\.began\b.*: gone$/;
+const REMOVED = /\.(?:(?:snapshot|frame)\.began|clusters\[\]\.members)\b.*: gone$/;
 
 it('the API is compatible with the last release', () => {
   expect(breakingChanges(released(), current).filter((change) => !REMOVED.test(change))).toEqual([]);

@@ -53,8 +53,6 @@ export const ClusterSummary = z.object({
   standalone: z.exactOptional(z.literal(true)),
   /** The number of members in each status, as reported by the cluster. */
   statuses: z.record(z.string(), z.number()),
-  /** At most 12 members, worst first. Older proxies omit it. */
-  members: z.exactOptional(z.array(ListedMember)),
   memberGroups: z.exactOptional(z.array(MemberGroup)),
   usage: z.exactOptional(ClusterUsage),
   /** The faults, in the order of attention. An unknown status counts as one once an incident includes it. */

@@ -70,9 +70,6 @@ export function memberStates(
 
 const asListed = ({ name, state }: MemberWithState): ListedMember => ({ name, state });
 
-export const listedMembers = (members: readonly MemberWithState[]): ListedMember[] =>
-  members.slice(0, MAX_LISTED).map(asListed);
-
 /** Takes the members worst first. If they are too many, it names only some of those that are not online. */
 export function memberGroupsOf(members: readonly MemberWithState[]): MemberGroup[] {
   const named = new Set(

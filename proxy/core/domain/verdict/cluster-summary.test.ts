@@ -37,26 +37,13 @@ describe('a cluster summary', () => {
     expect(summaryOf(one, NOW_MS)?.level).not.toBe('ok');
   });
 
-  it('lists at most 12 members, worst first', () => {
-    const more = Array.from({ length: 20 }, (_, index) => online(`node-${index + 4}`, []));
-    const down = [online('node-24', [], { probe: silent() }), offline('node-25')];
-    const { members } = summaryOf(snapshotOf({ members: [...threeHealthy(), ...more, ...down] }), NOW_MS);
-    expect(members).toHaveLength(12);
-    expect(members?.slice(0, 4)).toEqual([
-      { name: 'node-24', state: 'offline' },
-      { name: 'node-25', state: 'offline' },
-      { name: 'node-1', state: 'online' },
-      { name: 'node-2', state: 'online' },
-    ]);
-  });
-
   it('becomes unknown when the data is stale', () => {
     const one = snapshotOf();
     expect(summaryOf(one, NOW_MS)).toMatchObject({ level: 'ok', statuses: { Online: 3 } });
     expect(summaryOf(one, NOW_MS + TOO_OLD_MS)).toMatchObject({
       level: 'unknown',
       statuses: { Unknown: 3 },
-      members: [{ state: 'unknown' }, { state: 'unknown' }, { state: 'unknown' }],
+      memberGroups: [{ members: [{ state: 'unknown' }, { state: 'unknown' }, { state: 'unknown' }] }],
     });
   });
 

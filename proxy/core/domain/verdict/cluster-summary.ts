@@ -5,7 +5,7 @@ import { spareVotersOf } from '../account/spare-voters.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import { briefingOf } from '../briefing/briefing.ts';
 import { isSnapshotCurrent } from '../freshness.ts';
-import { listedMembers, memberStates, memberGroupsOf } from '../members/listed-members.ts';
+import { memberStates, memberGroupsOf } from '../members/listed-members.ts';
 import { reportedStatusOf } from '../members/member-status.ts';
 import { isStandalone } from '../members/standalone.ts';
 import { situationOf } from '../problems/situation.ts';
@@ -47,7 +47,6 @@ export function summaryOf(snapshot: ClusterSnapshot, nowMs: number, past?: Asses
   const problems = level === 'ok' ? [] : problemsOf(snapshot, nowMs, past);
   const isUnreachable = lookOfCluster({ level, problems }) === 'unreachable';
   const spareVoters = quorum.state === 'holds' ? spareVotersOf(situationOf(snapshot, nowMs)) : undefined;
-  const states = memberStates(snapshot, nowMs, verdict, isUnreachable);
   const statuses: Record<string, number> = {};
   for (const member of members) {
     const { word } = reportedStatusOf(member, snapshot, nowMs);
@@ -67,8 +66,7 @@ export function summaryOf(snapshot: ClusterSnapshot, nowMs: number, past?: Asses
     memberCount: members.length,
     ...(isStandalone(snapshot) && { standalone: true }),
     statuses,
-    members: listedMembers(isUnreachable ? memberStates(snapshot, nowMs, verdict, false) : states),
-    memberGroups: memberGroupsOf(states),
+    memberGroups: memberGroupsOf(memberStates(snapshot, nowMs, verdict, isUnreachable)),
     usage: usageOf(snapshot, nowMs),
     ...(problems.length > 0 && { problems: problems.slice(0, MAX_PROBLEMS) }),
     ...(problems.length > MAX_PROBLEMS && { omittedProblems: problems.length - MAX_PROBLEMS }),

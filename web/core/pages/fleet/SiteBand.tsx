@@ -54,7 +54,9 @@ export function SiteBand({ clusters, look: siteLook, proxyLost, nowMs }: SiteBan
             <Sentence
               text={first.problem.title}
               cluster={first.cluster.key}
-              members={first.cluster.members?.map(({ name }) => name) ?? []}
+              members={
+                first.cluster.memberGroups?.flatMap(({ members }) => members.map(({ name }) => name)) ?? []
+              }
             />
           ) : (
             clustersSentence(clusters, proxyLost)
