@@ -18,8 +18,8 @@ import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
 import type { BenchmarkResults } from './harness/report.ts';
 
-/** The measured ratio of 3.2, with 15% headroom. The simulator's constant memory makes the baseline unusually small. */
-const MAX_RATIO = 3.7;
+/** The usage takes no more space than in the previous release. */
+const MAX_RATIO = 1;
 
 type SamplesOf = (fromMs: number) => UsageSample[];
 

@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
-/** The commit of the previous release, 1.7.0. */
-const PREVIOUS_RELEASE = '97c83fe0';
+/** The commit of the previous release, 1.8.0. */
+const PREVIOUS_RELEASE = '8cd2c220';
 const ROOT = join(import.meta.dirname, '../..');
 
 export const VERSIONS = ['baseline', 'current'] as const;

@@ -124,7 +124,7 @@ export function createOidc({ settings, limits, keys, deadlineMs = DEADLINE_MS, n
 
 /** Hashes the configuration that grants a role, so that changing it invalidates existing sessions. */
 function markOf({ issuer, clientId, nameClaim, rolesClaim, roles }: OidcSettings, role: Role): string {
-  // The different name ends the sessions that earlier versions granted to unverified addresses.
+  // Only a verified address grants a role. Renaming the source would end the current sessions.
   const source = rolesClaim === 'email' ? 'verified email' : rolesClaim;
   const text = JSON.stringify([issuer, clientId, nameClaim, source, role, roles[role].toSorted()]);
   return createHash('sha256').update(text).digest('base64url').slice(0, 16);

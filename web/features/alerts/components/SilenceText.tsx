@@ -5,7 +5,7 @@ import { formatInstant } from '#web/lib/time/instant.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useClusterName } from './useClusterName.ts';
 
-/** Older versions stored any number as a time, including numbers that `Date` cannot represent. */
+/** A later time is shown in words. */
 const MAX_TIME_MS = Date.UTC(9999, 11, 31);
 
 export function SilenceSubject({ of }: { of: Pick<Silence, 'cluster' | 'member' | 'instance'> }) {
