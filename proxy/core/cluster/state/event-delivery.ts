@@ -3,7 +3,7 @@
  * can be lost while another's has arrived.
  */
 
-import { type Comparison, EVENTS_CHECKED, MERGED } from '#core/domain/edits/evidence.ts';
+import { type Comparison, EVENTS_CHECKED } from '#core/domain/edits/evidence.ts';
 
 export type ListeningSocket = {
   /** When the event socket was opened. Null while it is closed. */
@@ -43,7 +43,6 @@ export function createEventDelivery({ listeningSinceMs, ping }: ListeningSocket)
           action: EVENTS_CHECKED,
           atMs: nowMs,
           sinceMs: evidence.atMs,
-          edit: MERGED,
           evidence,
         })),
       ];

@@ -40,6 +40,9 @@ const MAX_STORED = 20;
 export const isEditRecord = <E extends ObservedEvent>(event: E): event is E & EditRecord =>
   event.evidence !== undefined;
 export const isComparison = (record: EditRecord): record is Comparison => record.sinceMs !== undefined;
+/** A check only confirms a reading. Unlike a comparison with differences, it is never listed. */
+export const isCheck = ({ sinceMs, edit }: LifecycleEvent): boolean =>
+  sinceMs !== undefined && edit === undefined;
 export const hasDifferences = ({ edit }: LifecycleEvent): boolean => (edit?.differences.length ?? 0) > 0;
 
 export const byTime = (a: EditRecord, b: EditRecord): number =>
@@ -86,6 +89,6 @@ export function comparisonsOf(
   };
   const edits: Edit[] = [editOf(own), { ...editOf(inherited), inherited: true }];
   const found = edits.filter(({ differences }) => differences.length > 0);
-  if (found.length === 0) return [{ ...common, action: INSTANCE_CHECKED, edit: MERGED }];
+  if (found.length === 0) return [{ ...common, action: INSTANCE_CHECKED }];
   return found.map((edit) => ({ ...common, action: INSTANCE_UPDATED, edit }));
 }

@@ -1,7 +1,8 @@
+import { editChecks } from './edit-checks.ts';
 import { rejectedValues } from './rejected-values.ts';
 import type { ConversionStep } from './step.ts';
 import { usageStreams } from './usage-streams.ts';
 import { userValues } from './user-values.ts';
 
 /** In the order in which they run. */
-export const STEPS: readonly ConversionStep[] = [rejectedValues, userValues, usageStreams];
+export const STEPS: readonly ConversionStep[] = [rejectedValues, userValues, usageStreams, editChecks];

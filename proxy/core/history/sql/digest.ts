@@ -12,7 +12,7 @@ type Condition = RawBuilder<SqlBool>;
 type Part = { rows: OccurrenceRow[]; counts: EventCount[] };
 
 /** Rollcall's own comparisons of readings are stored among the server's events, but do not count as events. */
-const IS_COMPARISON: Condition = sql`(kind = 'lifecycle' and body like '%"sinceMs":%')`;
+const IS_COMPARISON: Condition = sql`(kind = 'check' or (kind = 'lifecycle' and body like '%"sinceMs":%'))`;
 
 /**
  * SQLite and PostgreSQL share no JSON function, so this matches the serialized body. Text from a cluster

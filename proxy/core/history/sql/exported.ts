@@ -43,7 +43,7 @@ export const EXPORTED = {
     cluster: text,
     at_ms: integer,
     since_ms: integerOrNull,
-    kind: z.enum(OCCURRENCE_KINDS),
+    kind: z.enum([...OCCURRENCE_KINDS, 'check']),
     member: textOrNull,
     shown: text,
     body: text,

@@ -1,5 +1,6 @@
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type * as z from 'zod/mini';
+import { isCheck } from '#core/domain/edits/evidence.ts';
 import type { ChangeKind, RecordedChange } from '#core/wire/change.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import type { ListQuery, NewOccurrence, OccurrenceQuery, Page, ParsedRows } from '../store.ts';
@@ -45,9 +46,10 @@ export async function writeOccurrences(
       cluster,
       at_ms: atMs,
       since_ms: occurrence.kind === 'operation' ? occurrence.operation.createdAtMs : null,
-      kind,
+      ...(occurrence.kind === 'lifecycle' && isCheck(occurrence.event)
+        ? { kind: 'check' as const, shown: '' }
+        : { kind, shown: occurrenceSearchText(occurrence) }),
       member,
-      shown: occurrenceSearchText(occurrence),
       body: JSON.stringify(body),
     };
   });
@@ -72,7 +74,9 @@ export async function listChanges(
 
 /** The sum makes SQLite use the index of the time. Text from a cluster cannot imitate a key, because its quotes are escaped. */
 const editRecordsAfter = (id: number | undefined): RawBuilder<SqlBool>[] =>
-  id === undefined ? [] : [sql`id + 0 > ${id} and kind = 'lifecycle' and body like '%"evidence":{%'`];
+  id === undefined
+    ? [sql`kind <> 'check'`]
+    : [sql`id + 0 > ${id} and kind in ('lifecycle', 'check') and body like '%"evidence":{%'`];
 
 export async function listOccurrences(
   db: Sql,
@@ -151,9 +155,10 @@ function pageOf<T extends { atMs: number; id: number }>(rows: T[], limit: number
 
 export type OccurrenceRow = { id: number; at_ms: number; kind: string; member: string | null; body: string };
 
+/** The join takes a check in the form of an event. */
 function withBody({ id, at_ms, kind, member, body }: OccurrenceRow): { id: number; atMs: number } {
   const fields = parseJson(body);
-  const columns = { id, atMs: at_ms, kind, member };
+  const columns = { id, atMs: at_ms, kind: kind === 'check' ? 'lifecycle' : kind, member };
   return { ...(typeof fields === 'object' && fields), ...columns };
 }
 

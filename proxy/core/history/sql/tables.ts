@@ -44,13 +44,16 @@ type Changes = {
   shown: string;
 };
 
-/** `since_ms` is the start time of an operation. `body` is JSON with the fields specific to the kind. */
+/**
+ * `since_ms` is the start time of an operation. `body` is JSON with the fields specific to the kind. A `check` is
+ * evidence for the join of edits, which no list includes.
+ */
 type Occurrences = {
   id: Generated<number>;
   cluster: string;
   at_ms: number;
   since_ms: number | null;
-  kind: StoredOccurrence['kind'];
+  kind: StoredOccurrence['kind'] | 'check';
   member: string | null;
   shown: string;
   body: string;

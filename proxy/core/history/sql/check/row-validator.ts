@@ -60,7 +60,13 @@ function jsonProblem(schema: z.ZodMiniType | undefined, text: unknown): string |
 function occurrenceProblem({ id, at_ms: atMs, kind, member, body }: TableRow): string | undefined {
   const fields = parseJson(String(body));
   if (typeof fields !== 'object') return 'invalid JSON';
-  return schemaProblem(StoredOccurrence, { ...fields, id, atMs, kind, member });
+  return schemaProblem(StoredOccurrence, {
+    ...fields,
+    id,
+    atMs,
+    kind: kind === 'check' ? 'lifecycle' : kind,
+    member,
+  });
 }
 
 function chunkProblem({ step_ms, from_ms, data }: TableRow): string | undefined {
