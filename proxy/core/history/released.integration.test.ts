@@ -14,6 +14,7 @@ import { headerLine } from './sql/exported.ts';
 import { SCHEMA_VERSION } from './sql/migrations.ts';
 import { openSqlite } from './sqlite.ts';
 import type { UnreadableRow } from './stored/read.ts';
+import { inLayoutsOf } from './testing/released-layouts.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
 import { valueOf } from './testing/store-suite.ts';
 import { backUp } from './transfer/backup.ts';
@@ -183,6 +184,7 @@ describe.each(RELEASES)('%s', (release) => {
     const comparable = (exported: string): string[] =>
       exported
         .split('\n')
+        .map(isMigrated ? inLayoutsOf(readReleased('history.jsonl', release)) : (line) => line)
         .slice(isMigrated ? 1 : 0)
         // The migration rewrites the rows that have a secret, so only their IDs count.
         .map((line) =>
@@ -298,7 +300,9 @@ describe('d0e21adf', () => {
   it('migrates the store to format 11 and keeps a copy of format 4', async () => {
     const path = await copyStore('d0e21adf');
     await valueOf(await openSqlite(path)).close();
-    const [header, ...lines] = await exportLines(path);
+    const [header, ...lines] = (await exportLines(path)).map(
+      inLayoutsOf(readReleased('history.jsonl', 'd0e21adf')),
+    );
     expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":11}');
     const released = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
     expect(lines).toEqual(released.slice(1));
