@@ -50,7 +50,7 @@ export type ServerFacts = z.infer<typeof ServerFacts>;
 
 /** Usage in bytes or inodes. Inode counts are 0 if the storage driver does not use inodes. */
 const Usage = z.object({ used: z.number(), total: z.number() });
-export const PoolUsage = z.object({ space: Usage, inodes: z.nullable(Usage) });
+const PoolUsage = z.object({ space: Usage, inodes: z.nullable(Usage) });
 
 /**
  * The response of `GET /1.0/cluster/members/NAME/state` (API extension `cluster_member_state`), requested
