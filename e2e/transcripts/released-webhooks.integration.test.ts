@@ -4,7 +4,7 @@
  */
 
 import { beforeAll, expect, test } from 'vitest';
-import { GIB, silent, vitals } from '#core/domain/testing/snapshots.ts';
+import { GIB, vitals } from '#core/domain/testing/snapshots.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
 import { buildUndeliveredMessage } from '#features/alerts/messages.ts';
@@ -84,10 +84,9 @@ function fullResourceMessages(): AlertMessage[] {
 /** An outage begins as one kind of problem, and continues as another. */
 function changedOutageMessages(): AlertMessage[] {
   const cluster = new ScriptedCluster({ channels: [channel('webhook', { extraKinds: ['acknowledged'] })] });
+  cluster.memberOverrides = { 'node-4': { status: 'Offline' } };
   const messages = cluster.stop('node-4').run(30);
-  cluster.memberOverrides = {
-    'node-4': { status: 'Online', probe: { ...silent(), observedAtMs: cluster.nowMs } },
-  };
+  cluster.memberOverrides = { 'node-4': { status: 'Online' } };
   return [...messages, ...cluster.run(2), ...cluster.acknowledge()];
 }
 
