@@ -1,26 +1,24 @@
-/**
- * Broadcasts the messages from a cluster's event WebSocket to local listeners. Those that an older release relays are
- * neither validated nor redacted.
- */
+/** Redacts the messages from a cluster's event WebSocket, and broadcasts them to local listeners. */
 
 import { randomUUID } from 'node:crypto';
+import { type RedactedFrame, redactFrame } from '../lxd/redact/event.ts';
 
 /**
  * The latest WebSocket messages, shared with proxies that have no event socket of their own. `count` is the
  * total number of messages that the proxy `source` has received.
  */
-export type RecentFrames = { source: string; count: number; frames: readonly unknown[] };
+export type RecentFrames = { source: string; count: number; frames: readonly RedactedFrame[] };
 
 /** This buffer size exceeds the number of messages expected between two reads by another proxy. */
 const MAX_RECENT = 200;
 
 export type EventFrames = {
   /** Returns an unsubscribe function. `onEnd` is called when the cluster is removed. */
-  listen(listener: (frame: unknown) => void, onEnd?: () => void): () => void;
+  listen(listener: (frame: RedactedFrame) => void, onEnd?: () => void): () => void;
 };
 
 export type EventSource = EventFrames & {
-  publish(frame: unknown): void;
+  publish(raw: unknown): void;
   /** Returns the latest messages. The result is the same object until another message arrives. */
   recent(): RecentFrames;
   /** Broadcasts the messages that another proxy received, skipping those that were already broadcast. */
@@ -29,15 +27,17 @@ export type EventSource = EventFrames & {
 };
 
 export function createEventFrames(): EventSource {
-  const listeners = new Map<(frame: unknown) => void, () => void>();
+  const listeners = new Map<(frame: RedactedFrame) => void, () => void>();
   let recent: RecentFrames = { source: randomUUID(), count: 0, frames: [] };
   /** The number of messages already relayed from each source proxy. */
   const relayed = new Map<string, number>();
-  const broadcast = (frame: unknown): void => {
+  const broadcast = (frame: RedactedFrame): void => {
     for (const listener of listeners.keys()) listener(frame);
   };
   return {
-    publish(frame) {
+    publish(raw) {
+      const frame = redactFrame(raw);
+      if (frame === null) return;
       const frames = [...recent.frames.slice(1 - MAX_RECENT), frame];
       recent = { ...recent, count: recent.count + 1, frames };
       broadcast(frame);

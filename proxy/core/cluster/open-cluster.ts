@@ -25,7 +25,6 @@ import type { HistoryStore } from '../history/store.ts';
 import { createLxdClient } from '../lxd/client.ts';
 import { createCostlyRequests } from '../lxd/costly-requests.ts';
 import { NO_ADDRESSES, createEndpoints } from '../lxd/endpoints.ts';
-import { redactFrame } from '../lxd/redact/event.ts';
 import { createUserKeys } from '../lxd/user-keys.ts';
 import { systemClock } from '../util/clock.ts';
 import { withMovedTimes } from '../util/moved-times.ts';
@@ -243,11 +242,7 @@ export async function openCluster(
       withOwnHost: ownHost.apply,
       publish,
       published: baseline,
-      onFrame(raw) {
-        // Other processes get the recent messages through the database, which must not hold their secrets.
-        const frame = redactFrame(raw);
-        if (frame !== null) events.publish(frame);
-      },
+      onFrame: events.publish,
       onCeph: (state) => void (ceph = state),
       warn: (message) => log.warn({ cluster: key }, message),
       onMismatch: logMismatch(key, log),

@@ -7,7 +7,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer } from 'ws';
 import type { EventFrames } from '#core/cluster/event-frames.ts';
-import { type RedactedFrame, redactFrame } from '#core/lxd/redact/event.ts';
+import type { RedactedFrame } from '#core/lxd/redact/event.ts';
 import type { EventFilter } from './allow-list.ts';
 
 export type EventSocketsOptions = {
@@ -76,9 +76,7 @@ export function createEventSockets(options: EventSocketsOptions): EventSockets {
     const present = subscriptions.get(events);
     if (present !== undefined) return present;
     const subscribers = new Set<Client>();
-    const send = (raw: unknown): void => {
-      const frame = redactFrame(raw);
-      if (frame === null) return;
+    const send = (frame: RedactedFrame): void => {
       const text = Buffer.from(JSON.stringify(frame));
       for (const client of subscribers) {
         if (client.socket.readyState !== WebSocket.OPEN || !matchesFilter(frame, client.filter)) continue;
