@@ -15,8 +15,8 @@ import { mergePeriods } from '#core/domain/summary/intervals.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { AffectedInstance } from '#core/wire/review.ts';
-import { readUnrecordedImpact } from '../compat/unrecorded-impact.ts';
 import type { HistoryReader } from '../history.ts';
+import { readListedImpact } from './listed-impact.ts';
 import { type PoolPast, readPoolUsers } from './pool-users.ts';
 import { unwrap } from './store-reads.ts';
 import { type Downtime, type MemberImpact, type Period, type Transitions, impactOf } from './transitions.ts';
@@ -89,7 +89,7 @@ async function readOutageImpact(
   const versions = members.filter((each) => each.member.server_name === member);
   const impact =
     impactOf(downtime, versions, interruptions) ??
-    (await readUnrecordedImpact(past, downtime, related, versions));
+    (await readListedImpact(past, downtime, related, versions));
   const instances = new Map(impact.instances.map((each) => [instanceKey(each), each]));
   // Only a forced removal succeeds while a member is down, and it drops the stopped instances too.
   const lost =

@@ -1,4 +1,7 @@
-/** Derives the impact of an outage from history before store format 6, which has no transitions. */
+/**
+ * Derives the impact of an outage from the lists of instances. This applies if the member's record has no disruption
+ * for that time, as when a member that responds is reported as offline.
+ */
 
 import { instanceKey } from '#core/domain/instances/instance-events.ts';
 import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
@@ -10,8 +13,8 @@ import type { Instance } from '#core/wire/instance.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { AffectedInstance } from '#core/wire/review.ts';
 import type { HistoryReader } from '../history.ts';
-import { unwrap } from '../read/store-reads.ts';
-import type { Downtime, MemberImpact, Transitions } from '../read/transitions.ts';
+import { unwrap } from './store-reads.ts';
+import type { Downtime, MemberImpact, Transitions } from './transitions.ts';
 
 type Past = Pick<HistoryReader, 'instances'>;
 
@@ -19,7 +22,7 @@ type Past = Pick<HistoryReader, 'instances'>;
 const SHUTDOWN_MS = 2 * MINUTE_MS;
 
 /** `related` are the member's `workload-down` and `rebooted` problems. */
-export async function readUnrecordedImpact(
+export async function readListedImpact(
   past: Past,
   downtime: Downtime,
   related: readonly ProblemRecord[],
