@@ -11,7 +11,6 @@ import { jsonEqual } from '#core/domain/members/same-listing.ts';
 import type { Outage } from '#core/wire/disruption.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { ClusterSnapshot, Member, PartState, Probe } from '#core/wire/snapshot.ts';
-import { upgradeMember } from './compat/format-5.ts';
 import type { InstanceStates } from './instance-tracker.ts';
 
 export type DisruptionsDeps = {
@@ -51,7 +50,7 @@ function resume(stored: Member, gapAtMs: number): Tracked {
   const { host, probe } = stored;
   const seenAtMs = failsProbe(probe) ? probe.since.atMs : gapAtMs;
   const known = host && { host, daemonAtMs: seenAtMs, uptimeAtMs: host.bootAtMs === null ? null : seenAtMs };
-  return { output: upgradeMember(stored), seenAtMs, known };
+  return { output: stored, seenAtMs, known };
 }
 
 /** A probe keeps its start across a data gap, unless the host is known to have been away in it. */

@@ -226,7 +226,7 @@ describe('the workload of a member', () => {
     });
   });
 
-  it('is still awaited after an upgrade from store format 4 during the outage', () => {
+  it('is still awaited after a restart without its records during the outage', () => {
     const s = begin();
     powerOff(s);
     s.instances.setRecords([]);

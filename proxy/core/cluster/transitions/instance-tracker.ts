@@ -39,7 +39,6 @@ import type { Instance } from '#core/wire/instance.ts';
 import type { Operation } from '#core/wire/operation.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
-import { upgradeRecords } from './compat/format-5.ts';
 import { type Freezes, trackFreezes } from './freezes.ts';
 import { keepNotes } from './instance-notes.ts';
 import { trackRenames, underNewNames } from './instance-renames.ts';
@@ -97,10 +96,9 @@ const seesOperations = ({ rings: slowPolls }: ClusterSnapshot): boolean =>
 export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   const { first, instances } = deps;
   const saved = instances.resume(first.rings.instances.observedAtMs);
-  const stored = [...upgradeRecords(first, saved), ...(saved?.records ?? [])];
   // A deadline from before the clock was set back must not lie hours ahead.
   const resumedAtMs = deps.now();
-  const records = byId(withMovedTimes(stored, (atMs) => Math.min(atMs, resumedAtMs)));
+  const records = byId(withMovedTimes(saved?.records ?? [], (atMs) => Math.min(atMs, resumedAtMs)));
   const loops = createRestartLoops(first.instanceProblems ?? [], first.watchedSinceMs);
   let readings: Readings = { byId: byId(saved?.list ?? []), readAtMs: () => saved?.readAtMs ?? 0 };
   let compared: readonly Instance[] | null = null;

@@ -71,7 +71,7 @@ export function applyList(
   for (const [id, instance] of current) {
     const { name, status } = instance;
     let old = previous.byId.get(id);
-    // Store format 4 has no record for an instance that was already Unknown.
+    // After a restart, an instance that was already Unknown can lack its record.
     if ((old === instance && status !== UNKNOWN) || isMoveCopy(name)) continue;
     const record = records.get(id);
     if (old !== undefined && isReplaced(old, instance)) {

@@ -1,8 +1,9 @@
 import { editChecks } from './edit-checks.ts';
+import { instanceStates } from './instance-states.ts';
 import { rejectedValues } from './rejected-values.ts';
 import type { ConversionStep } from './step.ts';
 import { usageStreams } from './usage-streams.ts';
 import { userValues } from './user-values.ts';
 
 /** In the order in which they run. */
-export const STEPS: readonly ConversionStep[] = [rejectedValues, userValues, usageStreams, editChecks];
+export const STEPS: readonly ConversionStep[] = [rejectedValues, userValues, usageStreams, editChecks, instanceStates];

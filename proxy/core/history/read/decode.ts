@@ -8,7 +8,7 @@ import { memberOfInstanceKind } from '../facts.ts';
 import type { Fact } from '../store.ts';
 import { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
 import { HardwareFact } from '../stored/hardware.ts';
-import { InstanceProblemFact, AbsenceFact } from '../stored/instance-problem.ts';
+import { InstanceProblemFact } from '../stored/instance-problem.ts';
 import { AddressesFact, InstanceFact } from '../stored/instance.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
@@ -32,7 +32,6 @@ export type DecodedFacts = {
   problems: ProblemRecord[];
   records: InstanceRecord[];
   addresses: AddressesFact[];
-  absences: AbsenceFact[];
   warnings: Warning[];
   /** The records that failed to parse. They are missing from the other fields. */
   unreadable: UnreadableRow[];
@@ -61,7 +60,6 @@ export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
     problems: read('problem', ProblemRecord).map(([, value]) => value),
     records: read('instance-state', InstanceStateFact).map(([, value]) => value),
     addresses: read('addresses', AddressesFact).map(([, value]) => value),
-    absences: read('pending-stop', AbsenceFact).map(([, value]) => value),
     warnings: read('warning', WarningFact).map(([, value]) => value),
     unreadable,
   };

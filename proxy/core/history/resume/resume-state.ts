@@ -23,7 +23,6 @@ const KINDS = [
   'lane',
   'instance-state',
   'addresses',
-  'pending-stop',
   'placement',
   'shutdown',
 ];

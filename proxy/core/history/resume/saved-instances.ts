@@ -2,7 +2,6 @@ import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
 import type { Instance } from '#core/wire/instance.ts';
 import { memberOfInstanceKind } from '../facts.ts';
 import { decodeFacts } from '../read/decode.ts';
-import type { AbsenceFact } from '../stored/instance-problem.ts';
 import type { AddressesFact } from '../stored/instance.ts';
 import type { ResumeState } from './resume-state.ts';
 
@@ -12,15 +11,13 @@ export type SavedInstances = {
   readAtMs: number;
   records: readonly InstanceRecord[];
   addresses?: readonly AddressesFact[];
-  /** What store format 5 had instead of records. */
-  absences?: readonly AbsenceFact[];
 };
 
 /** Returns null if history has no instances. */
 export function savedInstances(resumeState: ResumeState): SavedInstances | null {
   if (resumeState === null) return null;
   const { facts, last } = resumeState;
-  const { instances: list, records, addresses, absences, slowPolls } = decodeFacts(facts);
+  const { instances: list, records, addresses, slowPolls } = decodeFacts(facts);
   if (list.length === 0) return null;
   const writtenAtMs = facts
     .filter(({ kind }) => memberOfInstanceKind(kind) !== null)
@@ -34,6 +31,5 @@ export function savedInstances(resumeState: ResumeState): SavedInstances | null 
     readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs),
     records,
     addresses,
-    absences,
   };
 }

@@ -26,26 +26,6 @@ export const InstanceProblemFact = z.object({
   needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),
 });
 
-/** Stored with kind `pending-stop`, up to store format 5. */
-export const AbsenceFact = z.object({
-  ...instance,
-  cause: z.enum(['exit', 'server', 'unobserved']),
-  noticedAtMs: z.number(),
-  lastRunningAtMs: z.nullable(z.number()),
-  lastUsedAtMs: z.exactOptional(z.nullable(z.number())),
-  outage: z.exactOptional(z.object({ member: z.string(), since })),
-  work: z.exactOptional(
-    z.object({
-      member: z.string(),
-      kind: z.enum(['evacuate', 'restore']),
-      failed: z.exactOptional(z.boolean()),
-      /** The evacuation stopped the instance, which then waited for the restore. */
-      parked: z.exactOptional(z.boolean()),
-    }),
-  ),
-});
-export type AbsenceFact = z.infer<typeof AbsenceFact>;
-
 export const StoredDismissal = z.object({
   cluster: z.string(),
   problem: z.string(),

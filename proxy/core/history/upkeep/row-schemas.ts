@@ -28,7 +28,7 @@ import {
   deliveryKind,
   summaryKind,
 } from '../stored/incident-records.ts';
-import { InstanceProblemFact, AbsenceFact, StoredDismissal } from '../stored/instance-problem.ts';
+import { InstanceProblemFact, StoredDismissal } from '../stored/instance-problem.ts';
 import { AddressesFact, InstanceFact } from '../stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
 import {
@@ -62,7 +62,6 @@ const FACTS = new Map<string, z.ZodMiniType>([
   ['problem', ProblemFact],
   ['instance-state', InstanceStateFact],
   ['addresses', AddressesFact],
-  ['pending-stop', AbsenceFact],
   ['placement', PlacementFact],
   ['warning', WarningFact],
 ]);

@@ -17,7 +17,7 @@ import { LEADER_LANE, VERDICT_LANE, instanceName, memberLane } from '../facts.ts
 import type { Fact, Json, NewOccurrence } from '../store.ts';
 import { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
 import { HardwareFact } from '../stored/hardware.ts';
-import { InstanceProblemFact, AbsenceFact } from '../stored/instance-problem.ts';
+import { InstanceProblemFact } from '../stored/instance-problem.ts';
 import { AddressesFact } from '../stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
@@ -126,7 +126,6 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const intervals = createLedger('problem', ProblemFact, emit);
   const states = createLedger<InstanceRecord>('instance-state', InstanceStateFact, emit);
   const addresses = createLedger('addresses', AddressesFact, emit);
-  const absences = createLedger('pending-stop', AbsenceFact, emit);
   const placement = createLedger('placement', PlacementFact, emit);
   const memberLedgers = [members, hosts, pools, counts, servers, hardware];
   const all = [
@@ -139,7 +138,6 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     intervals,
     states,
     addresses,
-    absences,
     placement,
   ];
   const operations = createOperationTracker();
@@ -292,8 +290,6 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       if (expected && (expected !== writtenAddresses || isFirst))
         replaceEntries(addresses, expected, instanceName, snapshot.observedAtMs);
       writtenAddresses = expected;
-      // The states replace what store format 5 left behind.
-      replaceEntries(absences, [], instanceName, snapshot.observedAtMs);
       isFirst = false;
       return { facts: drainFacts(), occurrences };
     },
