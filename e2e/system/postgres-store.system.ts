@@ -29,6 +29,7 @@ import { POLLING_LEASE } from '#core/history/sql/postgres/peers.ts';
 import { connectPostgres } from '#core/history/sql/postgres/postgres.ts';
 import { openSqlite } from '#core/history/sqlite.ts';
 import type { HistoryStore } from '#core/history/store.ts';
+import { withoutAddedFacts } from '#core/history/testing/added-facts.ts';
 import { DAY_0, DISPLAY, batch, change, fact, lifecycle, sample } from '#core/history/testing/batches.ts';
 import { expectNothingLost } from '#core/history/testing/killed-writers.ts';
 import { periodicQueries } from '#core/history/testing/periodic-queries.ts';
@@ -548,7 +549,15 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         expect(await textOf(place)).toBe(text);
         expect(await importHistory(place, lines())).toMatchObject({ error: { kind: 'conflict' } });
         valueOf(await open().convert(WITHOUT_CONFIGURATION));
-        expect(await textOf(place)).toBe(migrated(text));
+        const withoutFooter = (exported: string): string[] => exported.split('\n').slice(0, -2);
+        expect(withoutFooter(withoutAddedFacts(await textOf(place), text))).toEqual(
+          withoutFooter(migrated(text)),
+        );
+        // The conversion adds the same rows as in SQLite.
+        const copy = scratch.path('imported.db');
+        valueOf(await importHistory(copy, lines()));
+        await valueOf(await openSqlite(copy)).close();
+        expect(await textOf(place)).toBe(await textOf(copy));
       });
     });
   });

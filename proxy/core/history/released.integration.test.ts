@@ -10,10 +10,13 @@ import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import { IncidentsResponse } from '../wire/incident.ts';
 import { ReviewResponse } from '../wire/review.ts';
 import { createHistoryReader } from './read/reader.ts';
+import { readResumeState } from './resume/resume-state.ts';
+import { restoreSnapshot } from './resume/saved-state.ts';
 import { headerLine } from './sql/exported.ts';
 import { SCHEMA_VERSION } from './sql/migrations.ts';
 import { openSqlite } from './sqlite.ts';
 import type { UnreadableRow } from './stored/read.ts';
+import { withoutAddedFacts } from './testing/added-facts.ts';
 import { inLayoutsOf } from './testing/released-layouts.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
 import { valueOf } from './testing/store-suite.ts';
@@ -193,9 +196,9 @@ describe.each(RELEASES)('%s', (release) => {
             : line,
         )
         .filter((line) => !/^\{"(?:rows"|table":"(?:access_endings|displays|records)")/.test(line));
-    expect(comparable(chunks.join(''))).toEqual(
-      comparable(readReleased('history.jsonl', release).toString()),
-    );
+    const released = readReleased('history.jsonl', release).toString();
+    const exported = isMigrated ? withoutAddedFacts(chunks.join(''), released) : chunks.join('');
+    expect(comparable(exported)).toEqual(comparable(released));
   });
 
   it('checks, measures and backs up the store without changing it', async () => {
@@ -297,6 +300,18 @@ describe('d0e21adf', () => {
     await expectResponses(await open('d0e21adf'), responses);
   });
 
+  it.each(SOURCES)('resumes the open outage from the %s with its start', async (_source, open) => {
+    const store = valueOf(await openSqlite(await open('d0e21adf')));
+    const state = valueOf(await readResumeState(store, CLUSTER.key));
+    await store.close();
+    expect(restoreSnapshot(firstSnapshot(CLUSTER, Date.parse('2027-01-01')), state).problems).toContainEqual(
+      expect.objectContaining({
+        key: 'member-down/node-2',
+        since: { atMs: 1_798_353_780_276, witnessed: true },
+      }),
+    );
+  });
+
   it('migrates the store to format 11 and keeps a copy of format 4', async () => {
     const path = await copyStore('d0e21adf');
     await valueOf(await openSqlite(path)).close();
@@ -305,7 +320,9 @@ describe('d0e21adf', () => {
     );
     expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":11}');
     const released = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
-    expect(lines).toEqual(released.slice(1));
+    // The footer counts the added rows too.
+    const kept = withoutAddedFacts(lines.slice(0, -2).join('\n'), released.join('\n'));
+    expect(kept.split('\n')).toEqual(released.slice(1, -2));
     expect(await exportLines(`${path}.format-4`)).toEqual(released);
   });
 });

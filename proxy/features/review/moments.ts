@@ -40,7 +40,7 @@ export async function readIncidentScope(
   // An incident can outlive its history.
   const isRecorded = firstMs !== null && firstMs <= lastMs;
   const settledAtMs = Math.min(nowMs, (endedAtMs ?? nowMs) + RECORDING_LAG_MS);
-  // A range that ends here must include the recovery. Before store format 5, no version says when that was shown.
+  // A range that ends here must include the recovery. Without a stored version, it is unknown when that was shown.
   const afterAtMs = shown.length > 0 ? lastMs + 1 : settledAtMs;
   const moments = {
     beforeAtMs,

@@ -20,7 +20,7 @@ import type { ShownProblem } from '#core/history/read/shown-problems.ts';
 import type { InstanceGroup } from '#core/wire/account.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 
-/** Without stored versions, as before store format 5, each function returns the time of the statement itself. */
+/** Without stored versions, each function returns the time of the statement itself. */
 export type Visibility = {
   openAt(atMs: number): ProblemRecord[];
   /** Prefers the first version that `agrees` with the statement, because a diagnosis can change. */

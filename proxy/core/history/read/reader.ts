@@ -39,8 +39,8 @@ import { readJoinedEvents } from './joined-events.ts';
 import { lastSeenAt } from './last-seen.ts';
 import { readRenames, readFollowedSamples } from './member-names.ts';
 import { reconstructOperations } from './past-operations.ts';
-import { createProblemReader } from './problem-reader.ts';
-import { readingsOf } from './readings.ts';
+import { readProblems } from './problem-reader.ts';
+import { MAX_SAMPLE_AGE_MS, readingsOf } from './readings.ts';
 import { type PastTime, detailAt, hardwareAt, instancesAt, snapshotAt } from './rehydrate.ts';
 import { seriesOf, stepsOf } from './series.ts';
 import { shownProblemsOf } from './shown-problems.ts';
@@ -51,10 +51,6 @@ import { transitionsOf } from './transitions.ts';
 import { capacitiesOf, trendRange, trendsOf } from './trends.ts';
 import { weeklyFacts } from './weekly-facts.ts';
 
-/**
- * Maximum age of a sample that is shown for a given time. It exceeds 15 min, the lowest stored resolution.
- */
-const MAX_SAMPLE_AGE_MS = 20 * 60_000;
 /**
  * The recorder writes at least every 10 s. After this long without a write, the time since then counts as a
  * data gap.
@@ -266,12 +262,6 @@ export function createHistoryReader({
     const lanes = buildStatusHistory({ facts, renamings, dataGaps, firstMs, range, nowMs, unreadable });
     return { ...lanes, ...shortLivedCutoffOf(last) };
   };
-  const readProblems = createProblemReader({
-    store,
-    cluster,
-    lanes: readLanes,
-    snapshotAt: async (atMs) => (await unwrap(view(atMs))).view.snapshot,
-  });
 
   const reportUnreadable = async <T>(
     stored: Promise<Result<T & ParsedRows<unknown>, StoreFailure>>,
@@ -375,10 +365,7 @@ export function createHistoryReader({
     levels: (fromMs, toMs, signal) =>
       read(async (unreadable) => (await readLanes(fromMs, toMs, now(), unreadable, signal)).levels),
     problems: (fromMs, toMs, recordedByMs) =>
-      read(async (unreadable) => {
-        const firstMs = (await unwrap(store.last(cluster)))?.firstMs ?? null;
-        return readProblems({ fromMs, toMs, nowMs: now(), firstMs, recordedByMs }, unreadable);
-      }),
+      read((unreadable) => readProblems(store, { cluster, fromMs, toMs, recordedByMs }, unreadable)),
     shownProblems: (query) =>
       read((unreadable) =>
         shownProblemsOf(
@@ -398,8 +385,9 @@ export function createHistoryReader({
       read(async (unreadable) => {
         const lanes = await readLanes(fromMs, toMs, nowMs, unreadable, signal);
         const stop = lanes.blind.find((gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs);
-        const problems = (await readProblems({ ...lanes, recordedByMs: nowMs, signal }, unreadable)).map(
-          (each) => (stop === undefined ? each : asUnobserved(each, stop.fromMs)),
+        const range = { cluster, fromMs: lanes.fromMs, toMs: lanes.toMs, recordedByMs: nowMs, signal };
+        const problems = (await readProblems(store, range, unreadable)).map((each) =>
+          stop === undefined ? each : asUnobserved(each, stop.fromMs),
         );
         const unreachable = await readConfirmed(totalOutagesIn(problems), { fromMs, toMs }, lanes.blind);
         const statusHistory = { ...lanes, ...(unreachable.length > 0 && { unreachable }) };

@@ -32,3 +32,6 @@ export const roundToStored = (metric: FixedMetric, value: number | null): number
   const { scale } = METRICS[metric];
   return scale > 1 ? Math.round(value * scale) / scale : Math.round(value);
 };
+
+/** Maximum age of a sample that is shown for a given time. It exceeds 15 min, the lowest stored resolution. */
+export const MAX_SAMPLE_AGE_MS = 20 * 60_000;

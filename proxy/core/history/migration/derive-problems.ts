@@ -4,7 +4,7 @@ import { INSTANCE_PROBLEM_PHASES, RESOURCE_PHASES } from '#core/domain/activity/
 import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
 import { identify } from '#core/domain/problems/detect.ts';
 import type { Detected } from '#core/domain/problems/finding.ts';
-import { knownDuration, overlaps } from '#core/domain/problems/interval.ts';
+import { byStart, overlaps } from '#core/domain/problems/interval.ts';
 import { type Timed, endOf } from '#core/domain/problems/record.ts';
 import { CODES } from '#core/domain/problems/registry.ts';
 import { intervalsOf } from '#core/domain/summary/intervals.ts';
@@ -134,11 +134,8 @@ function changedProblems(initial: readonly Detected[], changes: readonly Change[
   return problems;
 }
 
-/** Each diagnosis reads a snapshot, so only the longest periods of a level get one. */
-const MAX_DIAGNOSES = 100;
-
 /** `changes` are those of pools, networks and instance problems, oldest first. */
-export async function unrecordedProblems(
+export async function deriveProblems(
   lanes: StatusHistory,
   changes: readonly Change[],
   detectAt: (atMs: number) => Promise<Detected[]>,
@@ -147,10 +144,10 @@ export async function unrecordedProblems(
   for (const level of ['critical', 'unknown', 'degraded'] as const) {
     const during = (run: Timed): ProblemRecord[] =>
       problems.filter((each) => overlaps(each, run.since.atMs, endOf(run)) && each.level !== 'notice');
-    const runs = runsOf(lanes.levels, lanes, (span) => span.level === level)
-      .filter((run) => level !== 'degraded' || during(run).length === 0)
-      .toSorted((a, b) => knownDuration(b, lanes.toMs) - knownDuration(a, lanes.toMs));
-    for (const run of runs.slice(0, MAX_DIAGNOSES)) {
+    const runs = runsOf(lanes.levels, lanes, (span) => span.level === level).filter(
+      (run) => level !== 'degraded' || during(run).length === 0,
+    );
+    for (const run of runs) {
       for (const found of await detectAt(run.since.atMs)) {
         if (found.level !== level || found.code === 'waiting') continue;
         const known = during(run).find(({ key }) => key === found.key);
@@ -159,5 +156,5 @@ export async function unrecordedProblems(
       }
     }
   }
-  return problems;
+  return problems.toSorted(byStart);
 }
