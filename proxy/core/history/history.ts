@@ -114,9 +114,9 @@ export type HistoryReader = InstanceReader & {
   changes(
     query: RangeQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): ReadResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;
-  /** Lifecycle events, finished operations, and the start and end of warnings. `withEdits` completes older edits. */
+  /** Lifecycle events, finished operations, and the start and end of warnings. */
   occurrences(
-    query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined; withEdits?: boolean },
+    query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined },
   ): ReadResult<Page<Occurrence> & ParsedRows<Occurrence>>;
   digestOccurrences(query: Omit<DigestQuery, 'cluster'>): ReadResult<OccurrenceDigest>;
   /** Returns the finest steps, from `wanted` up, in which `samples` still has the range. */

@@ -126,6 +126,16 @@ async function exportLines(path: string): Promise<string[]> {
   return chunks.join('').split('\n');
 }
 
+/** The conversion adds this to the only edit of a limit that a release before 1.7 has stored. */
+const ADDED_DIFFERENCE = { key: 'limits.memory', kind: 'changed', before: '2GiB', after: '4GiB' };
+
+function withoutAddedEdit(exported: string, release: Release): string {
+  if (release !== '7e40f418') return exported;
+  const { key, before, after } = ADDED_DIFFERENCE;
+  const field = JSON.stringify(`,"edit":${JSON.stringify({ differences: [ADDED_DIFFERENCE] })}`).slice(1, -1);
+  return exported.replace(field, '').replace(` ${key} ${before} → ${after}`.toLowerCase(), '');
+}
+
 /** Requests the URLs with the clock set to the end of the recording. Fails if any stored row is unreadable. */
 async function responsesFrom(path: string, urls: readonly string[]): Promise<Record<string, unknown>> {
   const store = valueOf(await openSqlite(path));
@@ -197,7 +207,9 @@ describe.each(RELEASES)('%s', (release) => {
         )
         .filter((line) => !/^\{"(?:rows"|table":"(?:access_endings|displays|records)")/.test(line));
     const released = readReleased('history.jsonl', release).toString();
-    const exported = isMigrated ? withoutAddedFacts(chunks.join(''), released) : chunks.join('');
+    const exported = isMigrated
+      ? withoutAddedFacts(withoutAddedEdit(chunks.join(''), release), released)
+      : chunks.join('');
     expect(comparable(exported)).toEqual(comparable(released));
   });
 
@@ -605,6 +617,13 @@ describe('7e40f418', () => {
       await expectResponses(await open('7e40f418'), responses);
     },
   );
+
+  it.each(SOURCES)('reads the changed limit of an edit from the %s', async (_source, open) => {
+    const event = expect.objectContaining({ edit: { differences: [ADDED_DIFFERENCE] } });
+    await expectResponses(await open('7e40f418'), {
+      [`${API}/events?${RANGES['7e40f418']}&limit=1000`]: { events: including([{ id: 28, event }]) },
+    });
+  });
 
   it.each(SOURCES)('reads the upgrade that left a member behind from the %s', async (_source, open) => {
     const responses: Responses = {};

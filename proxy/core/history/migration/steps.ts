@@ -1,4 +1,5 @@
 import { editChecks } from './edit-checks.ts';
+import { editedLimits } from './edited-limits.ts';
 import { instanceStates } from './instance-states.ts';
 import { problemRecords } from './problem-records.ts';
 import { rejectedValues } from './rejected-values.ts';
@@ -7,4 +8,4 @@ import { usageStreams } from './usage-streams.ts';
 import { userValues } from './user-values.ts';
 
 /** In the order in which they run. */
-export const STEPS: readonly ConversionStep[] = [rejectedValues, userValues, usageStreams, editChecks, instanceStates, problemRecords];
+export const STEPS: readonly ConversionStep[] = [rejectedValues, userValues, usageStreams, editChecks, instanceStates, problemRecords, editedLimits];

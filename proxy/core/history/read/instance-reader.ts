@@ -27,7 +27,6 @@ import { readProfileEdits } from './profile-edits.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
 import { stopIfAborted, unwrap } from './store-reads.ts';
-import { readStoredEdits } from './stored-edits.ts';
 import { type Interruption, interruptionsOf, transitionsOf } from './transitions.ts';
 import { type LimitedUsagePoint, withLimits } from './usage-limits.ts';
 import { weeklyFacts } from './weekly-facts.ts';
@@ -126,8 +125,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       if (cursor === undefined || found.length > 2 * MAX_INSTANCE_EVENTS) break;
     }
     // Fold oldest first, so that events with the same timestamp keep the order in which they arrived.
-    const folded = foldMoves(found.toReversed()).toReversed();
-    const events = folded.map(await readStoredEdits(store, cluster, folded));
+    const events = foldMoves(found.toReversed()).toReversed();
     return {
       events: events.slice(0, MAX_INSTANCE_EVENTS),
       hasMoreEvents: cursor !== undefined || events.length > MAX_INSTANCE_EVENTS,

@@ -46,7 +46,6 @@ import { seriesOf, stepsOf } from './series.ts';
 import { shownProblemsOf } from './shown-problems.ts';
 import { dataGapsOf, buildStatusHistory } from './status-history.ts';
 import { catchStoreErrors, unwrap } from './store-reads.ts';
-import { readStoredEdits } from './stored-edits.ts';
 import { transitionsOf } from './transitions.ts';
 import { capacitiesOf, trendRange, trendsOf } from './trends.ts';
 import { weeklyFacts } from './weekly-facts.ts';
@@ -147,8 +146,7 @@ export function createHistoryReader({
       itemsOf(store.changes({ ...query, limit: MAX_CHANGES }), unreadable),
       itemsOf(joinedEvents({ ...query, kinds: ['lifecycle'], limit: MAX_EVENTS }), unreadable),
     ]);
-    const listed = events.flatMap(eventOf);
-    return { changes, events: listed.map(await readStoredEdits(store, cluster, listed)) };
+    return { changes, events: events.flatMap(eventOf) };
   };
   const operationsAt = async (atMs: number, unreadable: UnreadableRow[]): Promise<Operation[]> => {
     const ended = { cluster, kinds: ['operation'] as const, fromMs: atMs - ENDED_WITHIN_MS, toMs: atMs + 1 };
@@ -274,18 +272,7 @@ export function createHistoryReader({
   return {
     ...createInstanceReader({ store, cluster, read, trailingGap, now }),
     changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
-    async occurrences({ withEdits = false, ...query }) {
-      const page = await reportUnreadable(joinedEvents({ cluster, ...query }));
-      if (!page.ok || !withEdits) return page;
-      return catchStoreErrors(async () => {
-        const events = page.value.items.flatMap((each) => (each.kind === 'lifecycle' ? each.event : []));
-        const withEdit = await readStoredEdits(store, cluster, events);
-        const items = page.value.items.map((each) =>
-          each.kind === 'lifecycle' ? { ...each, event: withEdit(each.event) } : each,
-        );
-        return { ...page.value, items };
-      });
-    },
+    occurrences: (query) => reportUnreadable(joinedEvents({ cluster, ...query })),
     digestOccurrences: (query) => reportUnreadable(store.digestOccurrences({ cluster, ...query })),
     sampleSteps: (wanted) => store.sampleSteps(wanted),
     samples: ({ namedAtMs, ...query }) =>

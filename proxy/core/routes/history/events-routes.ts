@@ -30,7 +30,7 @@ export function registerEvents(app: FastifyInstance, deps: HistoryRoutesDeps): v
     (request, reply) =>
       sendHistoryList(request, reply, deps, {
         kinds: OCCURRENCE_KINDS,
-        read: (past, query) => past.occurrences({ ...query, withEdits: true }),
+        read: (past, query) => past.occurrences(query),
         json: (events, page): EventsResponse => ({ ...page, events }),
         csv: csvOfEvents,
       }),

@@ -59,7 +59,7 @@ async function readEvents(
   let cursor: string | undefined;
   for (let pages = 0; pages < PAGES.max; pages += 1) {
     const { items, next } = await unwrap(
-      history.occurrences({ fromMs, toMs, kinds: ['lifecycle'], limit: PAGES.size, cursor, withEdits: true }),
+      history.occurrences({ fromMs, toMs, kinds: ['lifecycle'], limit: PAGES.size, cursor }),
     );
     events.push(...items.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])).filter(isWanted));
     if (next === null) break;

@@ -57,9 +57,7 @@ async function readPages(
 /** Reads the edits of everything in the cluster, and the operations that name their authors. */
 export async function readEdits(history: HistoryReader, range: Range): Promise<OccurrenceList> {
   const found = await Promise.all(
-    EDIT_STEMS.map((text) =>
-      readPages(history, { ...range, kinds: ['lifecycle', 'operation'], text, withEdits: true }),
-    ),
+    EDIT_STEMS.map((text) => readPages(history, { ...range, kinds: ['lifecycle', 'operation'], text })),
   );
   const { items, isCut } = mergeLists(found);
   // The search also matches names, such as that of an instance `updater`.
@@ -71,7 +69,7 @@ export async function readEdits(history: HistoryReader, range: Range): Promise<O
 /** If the range has too many events, only the edits are read from its older part. */
 export async function readAllEvents(history: HistoryReader, range: Range): Promise<OccurrenceList> {
   const [events, ...operations] = await Promise.all([
-    readPages(history, { ...range, kinds: ['lifecycle'], withEdits: true }),
+    readPages(history, { ...range, kinds: ['lifecycle'] }),
     ...TELLING_OPERATIONS.map((text) => readPages(history, { ...range, kinds: ['operation'], text }, 1)),
   ]);
   const oldest = events.isCut ? events.items.at(-1) : undefined;

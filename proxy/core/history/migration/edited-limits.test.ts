@@ -1,11 +1,12 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { actorOf } from '#core/domain/activity/operator.ts';
 import { describeEdit } from '#core/domain/edits/differences.ts';
 import { withoutEchoes } from '#core/domain/edits/echoes.ts';
 import { NOW_MS, SECOND, instance, lifecycle } from '#core/domain/testing/snapshots.ts';
-import { batch, fact } from '../testing/batches.ts';
-import { openMemory } from '../testing/memory-store.ts';
-import { readStoredEdits } from './stored-edits.ts';
+import { unwrap } from '../read/store-reads.ts';
+import { fact } from '../testing/batches.ts';
+import { converted } from '../testing/converted.ts';
+import { editedLimits } from './edited-limits.ts';
 
 const at = (seconds: number): number => NOW_MS + seconds * SECOND;
 const edit = (seconds: number, username: string | null, profile?: string) =>
@@ -34,8 +35,6 @@ it.each([
   ],
   ['an edit of another key', [edit(-300, 'ben')], ['ben: ']],
 ])('completes %s from the stored limits', async (_name, events, lines) => {
-  const store = openMemory();
-  onTestFinished(() => store.close());
   const facts = (
     [
       [-900, '1GiB'],
@@ -50,7 +49,16 @@ it.each([
       'instance@node-1',
     ),
   );
-  await store.write(batch(1, NOW_MS, { facts }));
-  const completed = withoutEchoes(events.map(await readStoredEdits(store, 'prod', events)));
+  const occurrences = events.map((event) => ({
+    kind: 'lifecycle' as const,
+    atMs: event.atMs,
+    member: event.location,
+    event,
+  }));
+  const store = await converted(editedLimits, NOW_MS, { facts, occurrences });
+  const { items } = await unwrap(store.occurrences({ cluster: 'prod', fromMs: 0, toMs: NOW_MS, limit: 10 }));
+  const completed = withoutEchoes(
+    items.toReversed().flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])),
+  );
   expect(completed.map((each) => `${actorOf(each)}: ${describeEdit(each.edit)}`)).toEqual(lines);
 });

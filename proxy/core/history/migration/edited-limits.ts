@@ -7,19 +7,23 @@ import { joinEdits } from '#core/domain/edits/join.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { SECOND_MS } from '#core/domain/time.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
 import { instanceKind, instanceName } from '../facts.ts';
+import { unwrap } from '../read/store-reads.ts';
+import { readOccurrenceRows } from '../sql/lists.ts';
+import { occurrenceSearchText } from '../sql/search-text.ts';
 import type { HistoryStore } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';
-import { unwrap } from './store-reads.ts';
+import type { ConversionContext, ConversionStep } from './step.ts';
 
 /** An instance is read within this time after its event. */
 const READ_WITHIN_MS = 10 * SECOND_MS;
-/** Each instance costs a query, so only the newest edits of a list get one. */
-const MAX_QUERIES = 40;
+
+type EventRow = Extract<Occurrence, { kind: 'lifecycle' }>;
 
 /** Splits events, oldest first, where no reading can belong to both sides. */
-function burstsOf(events: readonly LifecycleEvent[]): LifecycleEvent[][] {
-  const bursts: LifecycleEvent[][] = [];
+function burstsOf(events: readonly EventRow[]): EventRow[][] {
+  const bursts: EventRow[][] = [];
   for (const event of events) {
     const burst = bursts.at(-1);
     if (burst && event.atMs - (burst.at(-1)?.atMs ?? 0) <= READ_WITHIN_MS) burst.push(event);
@@ -63,34 +67,57 @@ async function readComparisons(
   });
 }
 
-/** Returns a function that completes each of `events`. */
-export async function readStoredEdits(
-  store: HistoryStore,
+async function convertBurst(
+  { db, store }: ConversionContext,
   cluster: string,
-  events: readonly LifecycleEvent[],
-): Promise<<E extends LifecycleEvent>(event: E) => E> {
-  const edits = new Map<LifecycleEvent, LifecycleEvent['edit']>();
-  const bursts = burstsOf(events.filter(isEdit).toSorted((a, b) => a.atMs - b.atMs));
-  let queries = 0;
-  for (const burst of bursts.toReversed()) {
-    // The differences of a recorded edit must not be given to its neighbor as well.
-    if (burst.some(({ edit }) => edit !== undefined)) continue;
-    const profiles = burst.filter(({ action }) => action === PROFILE_UPDATED);
-    const byInstance = Map.groupBy(
-      burst.filter((event) => !profiles.includes(event)),
-      subjectIdOf,
-    );
-    const wanted = [...byInstance.values()].slice(0, MAX_QUERIES - queries);
-    queries += wanted.length;
-    const comparisons = await Promise.all(
-      wanted.map((own) => readComparisons(store, cluster, own, profiles)),
-    );
-    const records = new Map(burst.map((event) => [event, { ...event, evidence: evidenceAt(event.atMs) }]));
-    const joined = joinEdits([...records.values(), ...comparisons.flat()]);
-    for (const [event, record] of records) edits.set(event, joined.shown(record)?.edit);
-  }
-  return (event) => {
-    const edit = edits.get(event);
-    return edit === undefined ? event : { ...event, edit };
-  };
+  burst: readonly EventRow[],
+): Promise<void> {
+  const events = burst.map(({ event }) => event);
+  // The differences of a recorded edit must not be given to its neighbor as well.
+  if (events.some(({ edit }) => edit !== undefined)) return;
+  const { profiles = [], instances = [] } = Object.groupBy(events, ({ action }) =>
+    action === PROFILE_UPDATED ? 'profiles' : 'instances',
+  );
+  const comparisons: Comparison[] = [];
+  for (const own of Map.groupBy(instances, subjectIdOf).values())
+    comparisons.push(...(await readComparisons(store, cluster, own, profiles)));
+  if (comparisons.length === 0) return;
+  const records = new Map(burst.map((row) => [row, { ...row.event, evidence: evidenceAt(row.event.atMs) }]));
+  const joined = joinEdits([...records.values(), ...comparisons]);
+  await db.transaction().execute(async (trx) => {
+    for (const [row, record] of records) {
+      const edit = joined.shown(record)?.edit;
+      if (edit === undefined) continue;
+      const event = { ...row.event, edit };
+      await trx
+        .updateTable('occurrences')
+        .set({ body: JSON.stringify({ event }), shown: occurrenceSearchText({ ...row, event }) })
+        .where('id', '=', row.id)
+        .execute();
+    }
+  });
 }
+
+export const editedLimits: ConversionStep = {
+  subject: 'edits of limits',
+  async run(context) {
+    const rows = await context.db
+      .selectFrom('occurrences')
+      .select(['id', 'cluster', 'at_ms', 'kind', 'member', 'body'])
+      .where('kind', '=', 'lifecycle')
+      .where((eb) => eb.or([eb('body', 'like', '%-updated"%'), eb('body', 'like', '%-restored"%')]))
+      .where('body', 'not like', '%"evidence":{%')
+      .orderBy('at_ms')
+      .orderBy('id')
+      .execute();
+    const bursts = [...Map.groupBy(rows, ({ cluster }) => cluster)].flatMap(([cluster, own]) => {
+      const { items } = readOccurrenceRows(own);
+      const edits = items.flatMap((each) => (each.kind === 'lifecycle' && isEdit(each.event) ? each : []));
+      return burstsOf(edits).map((burst) => ({ cluster, burst }));
+    });
+    for (const [index, { cluster, burst }] of bursts.entries()) {
+      await convertBurst(context, cluster, burst);
+      context.onProgress((index + 1) / bursts.length);
+    }
+  },
+};
