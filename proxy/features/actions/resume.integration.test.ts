@@ -28,10 +28,10 @@ useHarness(TOLERANT_POLLING);
 
 const REMOVE: Action = { kind: 'remove-member', member: 'node-3', force: false };
 
-/** Writes a record in the format that has `fated` and no `plan`. */
+/** Writes a record without the optional fields. */
 async function storeReleasedRun(
   run: Partial<ActionRun> & { action: Action },
-  legacyPlan: StoredRecord['body'] = [],
+  plan: StoredRecord['body'] = [],
 ): Promise<string> {
   const { id = randomUUID(), endedAtMs = null } = run;
   const startedAtMs = Date.now() - 1000;
@@ -47,7 +47,7 @@ async function storeReleasedRun(
     cluster: 'prod',
     run: { ...empty, id, by: 'ana', startedAtMs, endedAtMs, state: 'running', ...run },
     asker: { name: 'ana', by: 'open', address: '192.0.2.7' },
-    fated: legacyPlan,
+    plan,
   };
   const store = await openStore();
   const written = await store.putRecords(
@@ -75,9 +75,9 @@ it('finishes an evacuation that the previous release started', async () => {
   const clock = holdableClock();
   await start({ speed: 10, instances: 0, clock });
   const instances = [
-    { name: 'web', status: 'Running', mode: 'migrate', fate: 'restarts' },
-    { name: 'archive', status: 'Stopped', mode: 'migrate', fate: 'moves' },
-    { name: 'db', status: 'Running', mode: 'stop', fate: 'stops' },
+    { name: 'web', status: 'Running', mode: 'migrate', outcome: 'restarts', moves: true },
+    { name: 'archive', status: 'Stopped', mode: 'migrate', outcome: 'moves-stopped', moves: true },
+    { name: 'db', status: 'Running', mode: 'stop', outcome: 'stops', moves: false },
   ] as const;
   for (const { name, status, mode } of instances)
     await sim.control.createInstance({
@@ -91,10 +91,7 @@ it('finishes an evacuation that the previous release started', async () => {
   await service.close();
   await storeReleasedRun(
     { id, action: EVACUATE, operation, progress: { done: 0, total: 3 } },
-    instances.map(({ name, status, fate: outcome }) => ({
-      fate: outcome,
-      instance: { project: 'default', name, location: 'node-2', status },
-    })),
+    instances.map(({ mode: _mode, ...planned }) => ({ ...planned, project: 'default', location: 'node-2' })),
   );
   await serve();
   expect((await listActions()).runs).toMatchObject([{ id, state: 'running', by: 'ana' }]);

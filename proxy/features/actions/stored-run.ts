@@ -31,28 +31,19 @@ export type StoredRun = {
 export function toRecord({ requester, ...stored }: StoredRun): StoredRecord {
   const { id, startedAtMs, endedAtMs } = stored.run;
   const untilMs = endedAtMs === null ? null : endedAtMs + RETENTION_MS;
-  const body = { ...stored, asker: requester } satisfies Omit<StoredActionRun, 'fated'>;
+  const body = { ...stored, asker: requester } satisfies StoredActionRun;
   return { kind: RECORD_KIND, id, atMs: startedAtMs, untilMs, body };
 }
 
 export function fromRecord(body: StoredActionRun): StoredRun {
-  const { cluster, run, asker: requester, plan, fated: legacyPlan, stepsLeft, memberStatus } = body;
+  const { cluster, run, asker: requester, plan = [], stepsLeft, memberStatus } = body;
   return {
     cluster,
     run,
     requester,
-    plan: plan ?? legacyPlan.map(fromLegacyPlan),
+    plan,
     stepsLeft: stepsLeft ?? stepsLeftByProgress(run),
     memberStatus,
-  };
-}
-
-function fromLegacyPlan({ fate: outcome, instance }: StoredActionRun['fated'][number]): TrackedInstance {
-  if (outcome !== 'moves') return { ...instance, outcome, moves: outcome === 'restarts' };
-  return {
-    ...instance,
-    outcome: instance.status === 'Stopped' ? 'moves-stopped' : 'live-migrates',
-    moves: true,
   };
 }
 

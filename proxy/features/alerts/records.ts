@@ -15,7 +15,6 @@ import {
   StoredSilence,
 } from '#core/history/stored/alert-records.ts';
 import { ALIAS_KIND, type StoredDelivery, deliveryKind } from '#core/history/stored/incident-records.ts';
-import { MAX_TIMESTAMP_MS } from '#core/http/request/timestamp.ts';
 import { ok } from '#core/util/result.ts';
 import type { Alert, Silence } from '#core/wire/alerts.ts';
 import { DELETED } from './record-buffer.ts';
@@ -79,8 +78,6 @@ export type CurrentRecords = {
 
 type Records = Pick<HistoryStore, 'records'>;
 
-const clampTime = (ms: number): number => Math.min(Math.max(ms, 0), MAX_TIMESTAMP_MS);
-
 const KINDS = [
   'alert',
   'silence',
@@ -108,15 +105,10 @@ export async function loadRecords(
   return ok({
     states: parse(StoredClusterState, states.value),
     alerts: parse(StoredAlert, of('alert')),
-    // Earlier versions accepted times that a Date cannot represent.
     silences: [
       ...parse(StoredSilence, of('silence')),
       ...parse(StoredRecurringSilence, of(RECURRING_SILENCE_KIND)),
-    ].map((silence) => ({
-      ...silence,
-      fromMs: clampTime(silence.fromMs),
-      toMs: clampTime(silence.toMs),
-    })),
+    ],
     acknowledgments: parse(StoredAcknowledgment, of('acknowledgment')),
     messages: parse(StoredMessage, of('message')),
     firing: parse(StoredMessage, of('firing')),

@@ -92,11 +92,6 @@ export const StoredActionRun = z.object({
   /** Who requested the action. */
   asker: z.object({ name: textOrNull, by: StoredAuthMethod, address: text }),
   plan: z.optional(z.array(z.extend(InstanceState, { outcome: StoredInstanceOutcome, moves: z.boolean() }))),
-  /** Earlier Rollcall versions stored this field instead of `plan`. `fate` is the predicted outcome. */
-  fated: z._default(
-    z.array(z.object({ fate: z.enum(['moves', 'restarts', 'stops', 'starts']), instance: InstanceState })),
-    [],
-  ),
   stepsLeft: z.optional(z.number()),
   memberStatus: z._default(textOrNull, null),
 });

@@ -26,20 +26,10 @@ const StoredOperation = z.object({
   requestorName: z.exactOptional(text),
 });
 
-/** Release 1.7 stored a restore that kept the configuration with an empty edit, which reads as no change. */
-function withoutEmptyRestore(event: z.infer<typeof StoredEvent>): z.infer<typeof StoredEvent> {
-  const { edit, ...rest } = event;
-  return event.action === 'instance-restored' && edit?.differences.length === 0 ? rest : event;
-}
-
 const common = { id: z.number(), atMs: z.number(), member: textOrNull };
 
 export const StoredOccurrence = z.discriminatedUnion('kind', [
-  z.object({
-    ...common,
-    kind: z.literal('lifecycle'),
-    event: StoredEvent.check(z.overwrite(withoutEmptyRestore)),
-  }),
+  z.object({ ...common, kind: z.literal('lifecycle'), event: StoredEvent }),
   z.object({ ...common, kind: z.literal('operation'), operation: StoredOperation }),
   z.object({
     ...common,
