@@ -23,7 +23,7 @@ export const hidesGuestReboots = (server: Server): boolean =>
 
 type HealingServer = Server & Pick<ClusterSnapshot['cluster'], 'hasHealing'>;
 
-/** The API extension decides. The version stands in for it only in the history of Rollcall 1.4 and earlier. */
+/** The API extension decides. The version stands in for it where it was not recorded. */
 export const canHeal = (server: HealingServer): boolean =>
   server.hasHealing ??
   (server.product !== 'lxd' || (isFrom(server, 'lxd', 5, 21) && !isFrom(server, 'lxd', 6, 10)));

@@ -73,7 +73,7 @@ export type UsageSample = InstanceRef &
     cpuCores: number | null;
     memoryBytes: number | null;
     memoryTotalBytes: number | null;
-    /** Omitted if the step has only one reading, or if a version up to 1.6 has summarized it. Use `peakOf` to read it. */
+    /** Omitted if the step has only one reading, or if only its mean was kept. Use `peakOf` to read it. */
     memoryPeak?: MemoryPeak;
   };
 

@@ -48,7 +48,7 @@ export const AlertMessage = z.object({
   /** The incident's page. Set only for webhooks. */
   incidentLink: z.exactOptional(z.string()),
   alert: z.nullable(Alert),
-  /** The incident after the change. Omitted if `alert` is null, and in messages of older versions. */
+  /** The incident after the change. Omitted if `alert` is null, and optional in a stored message. */
   incident: z.exactOptional(IncidentSummary),
   /** Set only for webhooks, together with `incident`. Each of its lists has at most 100 entries. */
   account: z.exactOptional(Account),

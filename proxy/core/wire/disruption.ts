@@ -66,7 +66,7 @@ export const Disruption = z.object({
   quietAtMs: z.nullable(z.number()),
   /** Whether the cluster evacuated the member. Unlike `cause`, it lasts through a restore that fails. */
   healed: z.boolean(),
-  /** The latest evacuation or restore. `result` is omitted while it runs, and in history from before version 1.2.0. */
+  /** The latest evacuation or restore. `result` is omitted while it runs, and if it was not recorded. */
   work: z.exactOptional(
     z.object({
       startedAtMs: z.number(),

@@ -28,7 +28,7 @@ export const Problem = z.object({
   severity: Severity,
   /** The state without any time or final period, such as `lxd-2 is offline`. */
   text: z.string(),
-  /** The same in the past tense. Incidents of older versions lack it. */
+  /** The same in the past tense. */
   pastText: z.exactOptional(z.string()),
   /** The key of the problem that caused this one. */
   causedBy: z.exactOptional(z.string()),
@@ -69,7 +69,7 @@ export const IncidentSummary = z.object({
   cluster: z.string(),
   /** The current outage, without the cluster's name. For a resolved incident, the worst problem. */
   title: z.string(),
-  /** The outage and its duration, for a resolved incident. Absent if an older version stored the incident. */
+  /** The outage and its duration, for a resolved incident. */
   pastTitle: z.exactOptional(z.string()),
   /** The highest severity that the incident reached. */
   severity: Severity,

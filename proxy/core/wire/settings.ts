@@ -126,7 +126,7 @@ const ProgramSettings = z.object({
   startedAtMs: z.number(),
   rollCallIntervalMs: z.number(),
   probeIntervalMs: z.number(),
-  /** The time zone of notifications and reports. Older versions omit it. */
+  /** The time zone of notifications and reports. */
   timeZone: z.exactOptional(z.string()),
   /** An absolute path. Null if there is no configuration file. */
   configFile: z.nullable(z.string()),

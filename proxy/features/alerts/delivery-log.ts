@@ -27,7 +27,7 @@ export function deliveryOf(
 export function createDeliveryLog(buffer: RecordBuffer, now: () => number): DeliveryLog {
   const aliases = new Map<string, string>();
   const recordsOf = (queued: StoredMessage, result: DeliveryState) => {
-    // An incident that was created from an older version's alert has the ID of that alert.
+    // An incident that was created from an adopted alert has the ID of that alert.
     const id = queued.incident ?? queued.message.alert?.id;
     return id === undefined ? [] : [deliveryRecord(aliases.get(id) ?? id, deliveryOf(queued, result))];
   };

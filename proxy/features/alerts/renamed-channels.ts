@@ -9,7 +9,7 @@ import { destinationOf } from '#core/outbound/destination.ts';
 /** Covers everything that identifies a channel except its name and its secrets. */
 export function fingerprintOf(channel: AlertChannel): string {
   const { type, clusters, members, levels, projects } = channel;
-  // Fingerprints are stored, so an unused filter must not change those that older versions computed.
+  // Fingerprints are stored, so an unused filter must not change them.
   const filters = [clusters, members, levels, ...(projects === null ? [] : [projects])];
   const identity = JSON.stringify([type, destinationOf(channel), ...filters]);
   return createHash('sha256').update(identity).digest('base64url');

@@ -28,7 +28,7 @@ const createViewerGroup = (group: string): string =>
 
 export const VIEWERS_GROUP = createViewerGroup('viewers');
 
-/** Gives an existing identity read access. Records from older releases do not have its name. */
+/** Gives an existing identity read access. */
 export function joinViewersCommand({ identity = 'NAME', groups }: Grant): string {
   // A `viewers` group that grants too little is not edited, because that would affect its other identities.
   const group = groups.includes('viewers') ? 'rollcall-viewers' : 'viewers';

@@ -10,7 +10,7 @@ export type Reportable = Pick<ReviewLogEntry, 'atMs' | 'level' | 'problems'> & {
 
 /**
  * A message can report several changes, and belongs to the last of them. Returns undefined for a reminder, and
- * for a delivery of an older version. `entries` are sorted oldest first.
+ * for a delivery that names no change. `entries` are sorted oldest first.
  */
 export function entryReportedBy<T extends Reportable>(
   { atMs, kind, problems = [] }: Delivery,

@@ -172,7 +172,7 @@ const STATE_BY_RESULT: Readonly<Record<NonNullable<AffectedInstance['effect' | '
 };
 
 /**
- * Adds what only the history shows: the instances of an outage from before store format 5, the stopped ones that
+ * Adds what only the history shows: the instances of an outage without a workload, the stopped ones that
  * were removed with their member, and those that depend on a pool or network. `counted` are the outages that count
  * their instances themselves.
  */

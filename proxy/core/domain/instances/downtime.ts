@@ -58,7 +58,7 @@ export function downtimeParams(list: string, records: readonly InstanceRecord[])
   );
 }
 
-/** Returns null for a problem that an older version has recorded. */
+/** Returns null if the problem has no times for the list. */
 export function downtimeIn(
   { params }: { params: Params },
   list: string,

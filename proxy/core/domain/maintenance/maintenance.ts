@@ -9,7 +9,6 @@ import { type RunState, unplannedDowntime } from './maintenance-run.ts';
 
 export function runningMaintenance({ maintenance, status }: Member): MaintenanceKind | null {
   if (maintenance?.state === 'running') return maintenance.kind;
-  // Fall back to the status, because history recorded by older Rollcall versions has no `maintenance` field.
   return status === 'Evacuating' ? 'evacuate' : status === 'Restoring' ? 'restore' : null;
 }
 
@@ -49,7 +48,6 @@ export function isDownForMaintenance(member: Member, runs: RunState, nowMs: numb
   if (status !== 'Evacuated' || !isAbsent || evacuatedBy !== undefined) return false;
   if (maintenance?.state === 'running' || isEvacuationIncomplete(member)) return false;
   if (unplannedDowntime(member, runs, nowMs) !== null) return false;
-  // History from before store format 6 has no disruptions.
   const { disruption } = member;
   return disruption
     ? disruption.cause === 'evacuation' && !disruption.work?.failed

@@ -45,7 +45,7 @@ function causeOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): Unre
   if (probeStatusOf(probe, snapshot, nowMs).state !== 'silent') return 'undetermined';
   if (isStarting(member.disruption?.outage, probe.failure)) return 'daemon-starting';
   if (probe.failure?.kind !== 'refused') return isSilence(probe.failure) ? 'no-response' : 'undetermined';
-  // The disruption is outdated until the first poll has ended. History from before store format 6 has none.
+  // The disruption is outdated until the first poll has ended.
   const contact =
     snapshot.parts.members.status === 'pending'
       ? 'unknown'

@@ -112,7 +112,6 @@ export const afterCause = (cause: string, member: string, hasFailed: boolean): s
     : `after the ${hasFailed ? 'failed ' : ''}${cause === 'evacuate' ? 'evacuation' : cause} of ${member}`;
 
 export function percentRange({ problems }: { problems: readonly Pick<ProblemRecord, 'params'>[] }): string {
-  // Up to version 1.3.0, the problem of an instance has only the threshold that it reached.
   const percents = problems.map(({ params }) => Number(params.percent ?? params.threshold));
   const [min, max] = [Math.min(...percents), Math.max(...percents)];
   return min === max ? `${max}%` : `${min}% to ${max}%`;

@@ -25,7 +25,7 @@ export function allowedCoresOf(allowance: string): number | null {
   return quotaMs === undefined ? null : Number(quotaMs) / Number(periodMs);
 }
 
-/** Versions up to 1.7 did not record the allowance. */
+/** Without `hasAllLimits`, a missing allowance does not mean that there is none. */
 export const isAllowanceUnknown = ({ type, cpuAllowance, hasAllLimits }: Configured): boolean =>
   type === 'container' && cpuAllowance === undefined && hasAllLimits !== true;
 

@@ -15,7 +15,7 @@ export type IncidentImpact = {
   instances: Record<string, string[]>;
   /** The subject of the only problem, which the title already names. */
   titled: { kind: string; name: string } | null;
-  /** Store format 4 has the title of a resolved incident only in the present tense. */
+  /** For a resolved incident that has its own title only in the present tense. */
   pastTitle: string | null;
   row: IncidentRow | null;
 };

@@ -8,7 +8,7 @@ import { SECOND_MS } from '../time.ts';
 /** `maxMs` is null if the start has no lower bound. */
 export type Length = { minMs: number; maxMs: number | null };
 
-/** A summary of an incident omits `witnessed` if it is true. One from an older version has it in its first problem. */
+/** A summary of an incident omits `witnessed` if it is true. A whole incident can have it in its first problem instead. */
 export type IncidentSpan = Omit<Span, 'witnessed'> & { witnessed?: boolean; problems?: readonly Span[] };
 
 type Format = (ms: number) => string;

@@ -5,7 +5,7 @@ import { countOf } from '../instances/instance-lists.ts';
 import { overlaps } from '../problems/interval.ts';
 import { endOf, isMemberOutage } from '../problems/record.ts';
 
-/** Returns each removal. Without a count of its own, as in older releases, that of the member's workload applies. */
+/** Returns each removal. Without a count of its own, that of the member's workload applies. */
 export const lossesIn = (problems: readonly ProblemRecord[]): { atMs: number; count: number }[] =>
   problems
     .filter((each) => each.end?.outcome === 'removed' && isMemberOutage(each))

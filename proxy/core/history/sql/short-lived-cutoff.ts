@@ -1,4 +1,4 @@
-/** Stores the time up to which the size limit has deleted short-lived instances. Older releases ignore the record. */
+/** Stores the time up to which the size limit has deleted short-lived instances. */
 
 import type { RecordedRange } from '../store.ts';
 import type { Sql } from './tables.ts';

@@ -93,15 +93,12 @@ export const StoredMessage = z.object({
   incident: z.exactOptional(text),
   /** The keys of the problems that the message is sent for. */
   problems: z.exactOptional(z.array(text)),
-  /**
-   * The recipients that have the message, and the last error of the others. Older releases ignore both, and send it
-   * to every recipient again.
-   */
+  /** The recipients that have the message, and the last error of the others. */
   deliveredTo: z.exactOptional(z.array(z.object({ recipient: text, atMs: z.number() }))),
   failures: z.exactOptional(z.array(z.object(failedAttempt))),
   /** The recipients that got it before an earlier message, and get it again after that one. */
   repeatTo: z.exactOptional(z.array(text)),
-  /** Those of `repeatTo` for whom the repeat is due now. Older releases repeat it after the earlier message. */
+  /** Those of `repeatTo` for whom the repeat is due now. */
   repeatDueTo: z.exactOptional(z.array(text)),
   message: z.object({
     id: text,

@@ -71,10 +71,7 @@ export const PastIncident = z.extend(StoredIncidentSummary, {
 });
 export type PastIncident = z.infer<typeof PastIncident>;
 
-/**
- * What a resolved incident affected. It is derived from the history, so exports omit it. Older releases ignore it,
- * and delete it with its incident.
- */
+/** What a resolved incident affected. It is derived from the history, so exports omit it. */
 export const StoredImpact = z.object({
   /** That of the rules which derived it. */
   version: z._default(z.number(), 1),

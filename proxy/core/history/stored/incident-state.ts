@@ -12,7 +12,7 @@ const TrackedProblem = z.object({
   startedAtMs: z.number(),
   witnessed: z.boolean(),
   startedAfterMs: z.exactOptional(z.number()),
-  /** Copied from the record, which may be gone when the end is reported. Empty before store format 5. */
+  /** Copied from the record, which may be gone when the end is reported. Empty if the kind is unknown. */
   code: z._default(z.string(), ''),
   params: z._default(ProblemFact.shape.params, {}),
   causedBy: ProblemFact.shape.causedBy,
@@ -59,7 +59,7 @@ const OpenAlert = z.object({
   /** The keys of its problems that are still open. */
   keys: z.array(z.string()),
   endedKeys: z._default(z.array(z.string()), []),
-  /** The channels that were notified of this alert. Null for an alert of an older version until it is matched. */
+  /** The channels that were notified of this alert. Null for an adopted alert until it is matched. */
   channels: z.nullable(z.array(z.string())),
   /** The latest end among its problems that have ended. */
   lastEndMs: z.number(),
@@ -85,7 +85,6 @@ export const IncidentState = z.object({
   /** The problems of the open incident that have ended, for its account. */
   ended: z._default(z.array(z.extend(TrackedProblem, { endedAtMs: z.number() })), []),
   alerts: z.array(OpenAlert),
-  /** Empty before store format 6. */
   lastSent: z._default(z.array(LastSent), []),
   /** The channels that received a `began` message for the open incident. */
   introducedTo: z.array(z.string()),

@@ -2,7 +2,6 @@ import * as z from 'zod/mini';
 
 const by = z.nullable(z.string());
 
-/** From store format 7. */
 export const StoredReason = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('requested'), by, atMs: z.number(), assumed: z.exactOptional(z.literal(true)) }),
   z.object({ kind: z.literal('operation'), id: z.string(), description: z.string() }),

@@ -64,7 +64,7 @@ export const InstanceFact = z.object({
     }),
   ),
   cpuAllowance: optionalText,
-  /** Versions up to 1.7 omit it, together with `cpuAllowance` and `limits.processes`. */
+  /** Without it, `cpuAllowance` and `limits.processes` are unknown. */
   hasAllLimits: z.exactOptional(z.literal(true)),
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),

@@ -82,7 +82,7 @@ export const StoredMaintenanceRun = z.object({
     z.nullable(z.object({ requester: Requester, atMs: z.number(), rules: textOrNull })),
     null,
   ),
-  /** When a proxy last drove the run, to within a minute. Null for a run of an earlier version. */
+  /** When a proxy last drove the run, to within a minute. Null if unknown. */
   drivenAtMs: z._default(numberOrNull, null),
   waitFor: z.enum(['reboot', 'continue']),
   startedAtMs: z.number(),

@@ -1,4 +1,4 @@
-/** The stored forms of disruptions and instance states, from store format 6. */
+/** The stored forms of disruptions and instance states. */
 
 import * as z from 'zod/mini';
 import { InstanceProblemFact } from './instance-problem.ts';

@@ -23,6 +23,6 @@ export function endpointOf(base: string, path: string): URL {
   return url;
 }
 
-/** The identity of a message's incident. Messages queued by older versions have only an alert. */
+/** The identity of a message's incident. */
 export const incidentIdOf = ({ id, alert, incident }: AlertMessage): string =>
   incident?.id ?? alert?.id ?? id;

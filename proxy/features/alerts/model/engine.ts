@@ -354,7 +354,7 @@ export function closeIncident(before: IncidentState, context: Context): Incident
   return apply(before, { ...state, problems: [] }, { changed: [], ended }, null, context);
 }
 
-/** Converts the open alerts of an older version, so that they end normally and are not sent again. */
+/** Builds a state for open alerts that have no readable one, so that they end normally and are not sent again. */
 export function adoptAlerts(cluster: string, alerts: readonly LegacyAlert[], nowMs: number): IncidentState {
   const state = { ...initialState(cluster), ...placeholdersOf(alerts, nowMs), remindFromMs: nowMs };
   const incident = updateRecord(state, state.problems, { changed: [], ended: [] }, null, nowMs)?.incident;

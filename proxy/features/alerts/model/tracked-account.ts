@@ -25,7 +25,7 @@ export const spanOf = (
   ...(endedAtMs !== null && clearAfterMs !== null && { endedAfterMs: Math.min(clearAfterMs, endedAtMs) }),
 });
 
-/** Returns nothing for an alert of an older version that matches no kind. */
+/** Returns nothing for an adopted alert that matches no kind. */
 export function toAccountProblem(problem: Tracked): AccountProblem[] {
   if (!hasKind(problem)) return [];
   const { key, code, subject, params, severity, causedBy, status, outcome, isFlapping } = problem;
