@@ -91,13 +91,13 @@ describe('from a file', () => {
   );
 });
 
-it('reads a password file in UTF-16, as PowerShell writes it', async () => {
-  const stdin = Readable.from([Buffer.from('\ufeffgrüne Wiese 12\r\n', 'utf16le')]);
-  await expectHashOf(await passwdCommand({ stdin, prompt: new PassThrough(), hash }), 'grüne Wiese 12');
+it('reads a password file with a BOM and CRLF', async () => {
+  await expectHashOf(await piped('\ufeffgrüne Wiese 12\r\n'), 'grüne Wiese 12');
 });
 
 it.each([
   ['UTF-8', Buffer.from('grüne Wiese 12\r\n', 'latin1')],
+  ['UTF-16', Buffer.from('\ufeffcorrect horse\r\n', 'utf16le')],
   ['too large', Buffer.alloc(2 ** 21, 'x')],
 ])('rejects input with an error that says %s', async (what, bytes) => {
   const output = await passwdCommand({ stdin: Readable.from([bytes]), prompt: new PassThrough(), hash });

@@ -1,7 +1,6 @@
 import type { Readable, Writable } from 'node:stream';
 import { MAX_PASSWORD } from '../auth/account.ts';
 import { hashPassword } from '../auth/password-hash.ts';
-import { UNREADABLE } from '../config/files.ts';
 import { type Parsed, invalid } from '../config/values.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
@@ -35,11 +34,9 @@ export async function readPasswordHash({
 }
 
 export function parsePassword(password: string): Parsed<string> {
-  if (password.includes(UNREADABLE))
-    return invalid(
-      'the encoding of the password is not UTF-8',
-      'save its file as UTF-8, or set the terminal to UTF-8',
-    );
+  // A terminal in another encoding sends bytes that are read as the replacement character.
+  if (password.includes('\ufffd'))
+    return invalid('the encoding of the password is not UTF-8', 'set the terminal to UTF-8');
   const length = Array.from(password).length;
   if (length < MIN_PASSWORD_LENGTH)
     return invalid(`the password has ${length} characters`, `choose one of at least ${MIN_PASSWORD_LENGTH}`);

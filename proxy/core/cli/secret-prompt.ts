@@ -1,5 +1,5 @@
 import type { Readable, Writable } from 'node:stream';
-import { MAX_FILE_BYTES, TOO_LARGE, decodeText, withoutFinalLines } from '../config/files.ts';
+import { MAX_FILE_BYTES, NOT_UTF8, TOO_LARGE, decodeText, withoutFinalLines } from '../config/files.ts';
 import { type Result, err, ok } from '../util/result.ts';
 
 export type Terminal = Readable & { setRawMode(raw: boolean): unknown };
@@ -16,7 +16,11 @@ export async function readPiped(input: AsyncIterable<Buffer | string>): Promise<
     if (total > MAX_FILE_BYTES) return err(`cannot read standard input: ${TOO_LARGE}; pass only the secret`);
     chunks.push(Buffer.from(chunk));
   }
-  return ok(withoutFinalLines(decodeText(Buffer.concat(chunks))));
+  try {
+    return ok(withoutFinalLines(decodeText(Buffer.concat(chunks))));
+  } catch {
+    return err(`cannot read standard input: ${NOT_UTF8}`);
+  }
 }
 
 const ENTER = /^[\r\n]$/;

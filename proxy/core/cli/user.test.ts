@@ -116,10 +116,10 @@ it('keeps the link, mode, owner, byte order mark and line endings of the file', 
   expect(accounts()).toHaveLength(1);
 });
 
-it('keeps a comment in another encoding', async () => {
+it('does not change a file in another encoding', async () => {
   writeFileSync(file, '# Büro\n', 'latin1');
-  expect((await user('add ana')).exitCode).toBe(0);
-  expect(readFileSync(file, 'latin1')).toContain('# Büro\naccess:\n');
+  expect((await user('add ana')).stderr).toContain('save it as UTF-8');
+  expect(readFileSync(file, 'latin1')).toBe('# Büro\n');
 });
 
 it('reports other problems that keep the change from taking effect', async () => {

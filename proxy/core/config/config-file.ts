@@ -13,7 +13,6 @@ import {
   YAMLParseError,
 } from 'yaml';
 import type { Environment } from './environment.ts';
-import { UNREADABLE } from './files.ts';
 import { findLookAlike } from './look-alikes.ts';
 import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { ConfigOrigin, SettingPath } from './section.ts';
@@ -64,6 +63,12 @@ export function parseConfigFile(
   { name, directory, env }: { name: string; directory: string; env: Environment },
   findings: ConfigDiagnostics,
 ): ConfigFile | null {
+  // The parser does not end a line at a lone CR, so a comment would hide the rest of the file.
+  if (/\r[^\r\n]/.test(text) || text.includes('\0')) {
+    const what = 'has CR line endings or is UTF-16';
+    findings.problem({ where: name, key: '' }, what, 'save it as UTF-8, with LF or CRLF line endings');
+    return null;
+  }
   const odd = findLookAlike(text);
   if (odd !== null) {
     const what = `has a ${odd.name} instead of a ${odd.plain}, probably copied from a web page`;
@@ -81,11 +86,6 @@ export function parseConfigFile(
     const what = 'has too many values to be a configuration of Rollcall';
     findings.problem({ where: name, key: '' }, what, 'check that this is the right file');
     return null;
-  }
-  const unread = text.split('\n').findIndex((line) => line.includes(UNREADABLE));
-  if (unread >= 0) {
-    const what = `contains a character that is not valid UTF-8, shown as ${UNREADABLE}`;
-    findings.warning({ where: `${name}:${unread + 1}`, key: '' }, what, 'save the file as UTF-8');
   }
   const lines = new LineCounter();
   const document = parseYaml(text, lines);

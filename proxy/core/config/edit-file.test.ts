@@ -42,20 +42,14 @@ it.each(['a: &x {b: c}\nd: *x\n', 'd: &x {b: c}\na: *x\n', 'a: text\n', 'a: [x]\
   (text) => expect(editConfigText(text, [set('z', 'a', 'b')]).ok).toBe(false),
 );
 
-it.each<[string, (text: string) => Buffer]>([
-  ['UTF-8 with a byte order mark', (text) => Buffer.from(`\ufeff${text}`)],
-  ['UTF-16LE', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
-  ['UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16()],
-  ['Latin-1', (text) => Buffer.from(text, 'latin1')],
-  ['CR line endings', (text) => Buffer.from(text.replaceAll('\n', '\r'))],
-])('preserves %s and a symbolic link', (_, encode) => {
+it('preserves a BOM, CRLF and a symbolic link', () => {
   const dir = mkdtempSync(join(tmpdir(), 'rollcall-edit-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const link = join(dir, 'rollcall.yaml');
   symlinkSync('real.yaml', link);
-  writeFileSync(link, encode('# ü\na: x\n# ö\n'));
+  writeFileSync(link, '\ufeff# ü\r\na: x\r\n# ö\r\n');
   expect(editConfigFile(link, [set('y', 'a')])).toEqual({ ok: true, value: true });
-  expect(readFileSync(link)).toEqual(encode('# ü\na: y\n# ö\n'));
+  expect(readFileSync(link, 'utf8')).toBe('\ufeff# ü\r\na: y\r\n# ö\r\n');
   expect(lstatSync(link).isSymbolicLink()).toBe(true);
 });
 

@@ -9,7 +9,6 @@ import { stringify } from 'yaml';
 import { type Result, err, ok } from '../util/result.ts';
 import { followLinks, replaceFile } from '../util/write-file.ts';
 import { ALIAS_LIMIT, parseYaml, withoutTemplates } from './config-file.ts';
-import { encodeLike } from './encoding.ts';
 import { readText, systemFiles } from './files.ts';
 import { expandVariables, unexpand } from './variables.ts';
 import { type KeyPath, spliceRemove, spliceSet } from './yaml-splice.ts';
@@ -32,13 +31,11 @@ export function editConfigFile(path: string, edits: readonly ConfigEdit[]): Resu
   return edited.value === text ? ok(false) : saveConfigText(path, edited.value);
 }
 
-/** Saves the result of `editConfigText`, preserving symbolic links and the file's mode, owner and encoding. */
+/** Saves the result of `editConfigText`, preserving symbolic links and the file's mode, owner and BOM. */
 export function saveConfigText(path: string, text: string): Result<true, string> {
   try {
-    const target = followLinks(path);
-    const bytes = encodeLike(existsSync(target) ? readFileSync(target) : Buffer.alloc(0), text);
-    if (bytes === null) return err(`${path} is not valid UTF-8; save it as UTF-8 first`);
-    replaceFile(target, bytes);
+    const hasBom = existsSync(path) && readFileSync(path, 'utf8').startsWith('\ufeff');
+    replaceFile(followLinks(path), hasBom ? `\ufeff${text}` : text);
     return ok(true);
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type Files, MAX_FILE_BYTES, systemFiles, withoutFinalLines } from './files.ts';
 import { parseConfig } from './parse-config.ts';
-import { client, fileWith, NOW_MS, server } from './testing/settings.ts';
+import { client, fileWith, NOW_MS, problemsOf, server } from './testing/settings.ts';
 
 let dir = '';
 beforeEach(async () => {
@@ -34,33 +34,20 @@ async function expectRead(savePem: Save, saveSettings: Save = savePem): Promise<
 
 it.each<[string, Save]>([
   ['UTF-8 with a BOM', (text) => `\ufeff${text}`],
-  ['UTF-16, as PowerShell writes it', utf16],
-  ['UTF-16BE with a BOM', (text) => utf16(text).swap16()],
-  ['UTF-16LE without a BOM', (text) => utf16(text).subarray(2)],
-  ['UTF-16BE without a BOM', (text) => utf16(text).swap16().subarray(2)],
   ['CRLF line endings', (text) => text.replaceAll('\n', '\r\n')],
-  ['CR line endings', (text) => text.replaceAll('\n', '\r')],
 ])('reads %s', async (_how, save) => {
   await expectRead(save);
 });
 
-it('loads a file with invalid UTF-8, with a warning', async () => {
-  const text = fileWith({ name: 'name: Büro' });
-  await writeFile(join(dir, 'rollcall.yaml'), Buffer.from(text, 'latin1'));
-  const pems = { 'client.crt': client.cert, 'client.key': client.key, 'cluster.crt': server.cert };
-  for (const [name, pem] of Object.entries(pems)) await writeFile(join(dir, name), pem, { mode: 0o600 });
+it.each<[string, Save]>([
+  ['UTF-16, as PowerShell writes it', utf16],
+  ['UTF-16 without a BOM', () => Buffer.from('listen: 127.0.0.1:1\n', 'utf16le')],
+  ['CR line endings', (text) => `# Comment\n${text}`.replaceAll('\n', '\r')],
+  ['ANSI', (text) => Buffer.from(text, 'latin1')],
+])('rejects a configuration in %s, and names the cause', async (_how, save) => {
+  await writeFile(join(dir, 'rollcall.yaml'), save(fileWith({ name: 'name: Büro' })));
   const result = parseConfig({ env: {}, flags: {}, cwd: dir, files: systemFiles, nowMs: NOW_MS });
-  const line = text.split('\n').findIndex((each) => each.includes('Büro')) + 1;
-  expect(result).toMatchObject({
-    ok: true,
-    warnings: [
-      {
-        where: `rollcall.yaml:${line}`,
-        what: 'contains a character that is not valid UTF-8, shown as \ufffd',
-        remedy: 'save the file as UTF-8',
-      },
-    ],
-  });
+  expect(problemsOf(result)).toEqual([expect.stringContaining('save it as UTF-8')]);
 });
 
 it('reads certificates and keys copied from a page, with its Markdown fence and non-breaking spaces', async () => {
@@ -103,7 +90,7 @@ it('accepts a key file that is deleted right after it is read', async () => {
 });
 
 it.each(['rollcall.yml', 'rollcall.yaml.txt'])('warns that %s is ignored', async (name) => {
-  await writeFile(join(dir, name), fileWith());
+  await writeFile(join(dir, name), utf16(fileWith()));
   const result = parseConfig({ env: {}, flags: {}, cwd: dir, files: systemFiles, nowMs: NOW_MS });
   expect(result).toMatchObject({
     ok: true,

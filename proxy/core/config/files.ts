@@ -49,28 +49,11 @@ function readLimited(path: string): Buffer {
   }
 }
 
-/** The replacement character, which decoders insert for invalid bytes, such as umlauts in a Windows code page. */
-export const UNREADABLE = '\ufffd';
+export const NOT_UTF8 = 'it is not valid UTF-8; save it as UTF-8, not as UTF-16 or ANSI';
 
-/**
- * Decodes UTF-8 with or without a BOM and UTF-16 (written by PowerShell's `>`), and converts classic Mac line
- * endings.
- */
-export function decodeText(bytes: Uint8Array): string {
-  // TextDecoder strips the BOM.
-  const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
-  return text.includes('\n') ? text : text.replaceAll('\r', '\n');
-}
-
-/**
- * Without a BOM, a zero byte in the first character indicates UTF-16, because configuration and PEM files
- * start with ASCII.
- */
-export function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
-  return 'utf-8';
-}
+/** Strips a byte order mark. Throws an error with a `code` if the bytes are not UTF-8. */
+export const decodeText = (bytes: Uint8Array): string =>
+  new TextDecoder('utf-8', { fatal: true }).decode(bytes);
 
 export function readText(
   files: Files,
@@ -92,14 +75,6 @@ export function withoutFinalLines(text: string): string {
   return content + text.slice(content.length).replace(/[\r\n].*/s, '');
 }
 
-/** Like `readText`, but rejects other encodings: nothing shows which code page a secret was saved in. */
-export function readSecretText(files: Files, path: string, displayPath: string): ReturnType<typeof readText> {
-  const file = readText(files, path, displayPath);
-  if (!file.ok || !file.text.includes(UNREADABLE)) return file;
-  const what = `cannot read ${quote(displayPath)}: its encoding is not UTF-8, so save it as UTF-8`;
-  return { ok: false, what, missing: false };
-}
-
 /** Matches `~` and variables that are still in a path, because it was quoted or read from a file. */
 const SHELL_EXPANSION = /^~|\$\{?\w|%\w+%/;
 
@@ -113,6 +88,7 @@ const REASONS: Record<string, string> = {
   EACCES: 'permission denied',
   EPERM: 'permission denied',
   EFBIG: TOO_LARGE,
+  ERR_ENCODING_INVALID_ENCODED_DATA: NOT_UTF8,
   EISDIR: 'it is a directory',
   ENOTDIR: 'a part of the path is not a directory',
   ENAMETOOLONG: 'the path is too long',
@@ -154,7 +130,7 @@ export function readSecretFile(
   findings: ConfigDiagnostics,
 ): string | null {
   const { path, directory, spot } = configured;
-  const file = readSecretText(files, resolve(directory, path), path);
+  const file = readText(files, resolve(directory, path), path);
   if (file.ok) {
     warnIfKeyExposed(configured, OWNER_AND_GROUP, files, findings, 'secret');
     return file.text;

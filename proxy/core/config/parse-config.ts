@@ -169,7 +169,10 @@ function readSource({ env, flags, cwd, files }: ConfigSources, findings: ConfigD
 const OTHER_NAMES = ['rollcall.yml', 'rollcall.yaml.txt'];
 
 function warnIfMisnamed(cwd: string, files: Files, findings: ConfigDiagnostics): void {
-  const found = OTHER_NAMES.find((name) => readText(files, resolve(cwd, name), name).ok);
+  const found = OTHER_NAMES.find((name) => {
+    const file = readText(files, resolve(cwd, name), name);
+    return file.ok || !file.missing;
+  });
   if (found === undefined) return;
   const what = `is ignored: the configuration is read from ${DEFAULT_FILE}`;
   findings.warning(

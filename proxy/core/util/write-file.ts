@@ -45,7 +45,7 @@ function isRunning(pid: number): boolean {
 }
 
 /** Replaces or creates a file atomically, preserving its mode and, as root, its owner. */
-export function replaceFile(path: string, text: string | Buffer): void {
+export function replaceFile(path: string, text: string): void {
   const tempPath = `${path}.${process.pid}.tmp`;
   const old = statSync(path, { throwIfNoEntry: false });
   removeLeftovers(path);
@@ -77,7 +77,7 @@ function shareLike(file: number, models: readonly string[]): void {
 }
 
 /** Creates a file, and removes it again if it cannot be completed. */
-function write(path: string, text: string | Buffer, setAccess: (file: number) => void): void {
+function write(path: string, text: string, setAccess: (file: number) => void): void {
   const file = openSync(path, 'wx', OWNER_ONLY);
   try {
     setAccess(file);

@@ -20,8 +20,8 @@ test.each([
 
 test.each([
   ['line 2: longer than 32 MiB', `a\n${'x'.repeat(33 * 2 ** 20)}`],
-  ['line 2: invalid UTF-8', Buffer.from('a\né\n', 'latin1')],
-  ['line 1: encoded as UTF-16', Buffer.from('\uFEFFa\n', 'utf16le')],
+  ['line 2: it is not valid UTF-8', Buffer.from('a\né\n', 'latin1')],
+  ['line 1: it is not valid UTF-8', Buffer.from('\uFEFFa\n', 'utf16le')],
   ['this is a backup, not an export', readReleased('rollcall.db')],
   ['the file is compressed', gzipSync('a\n')],
 ])('rejects %s', async (message, content) => {

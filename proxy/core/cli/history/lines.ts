@@ -1,9 +1,8 @@
-import { isUtf8 } from 'node:buffer';
 import { createReadStream } from 'node:fs';
+import { NOT_UTF8, decodeText } from '#core/config/files.ts';
 
 const MAX_LINE_MIB = 32;
 const LINE_FEED = 0x0a;
-const UTF16_BOMS = ['fffe', 'feff'];
 /** Files that are easily mistaken for an export, by their first bytes. */
 const OTHER_FORMATS: readonly [signature: string, problem: string][] = [
   [
@@ -50,10 +49,9 @@ function decode(bytes: Buffer, lineNumber: number): string {
   if (lineNumber === 1)
     for (const [signature, problem] of OTHER_FORMATS)
       if (bytes.toString('latin1', 0, signature.length) === signature) throw new Error(problem);
-  if (!isUtf8(bytes)) {
-    const problem = UTF16_BOMS.includes(bytes.toString('hex', 0, 2)) ? 'encoded as UTF-16' : 'invalid UTF-8';
-    throw new Error(`line ${lineNumber}: ${problem}; convert the file to UTF-8, or export it again`);
+  try {
+    return decodeText(bytes).replace(/\r$/, '');
+  } catch {
+    throw new Error(`line ${lineNumber}: ${NOT_UTF8}`);
   }
-  const line = bytes.toString('utf8').replace(/\r$/, '');
-  return lineNumber === 1 ? line.replace(/^\uFEFF/, '') : line;
 }

@@ -6,7 +6,7 @@ import type { ValueName } from '#core/cli/commands.ts';
 import type { Config } from '#core/config/config.ts';
 import { type ConfigEdit, editConfigFile, editConfigText } from '#core/config/edit-file.ts';
 import type { Environment } from '#core/config/environment.ts';
-import { readSecretText, readText, systemFiles, withoutFinalLines } from '#core/config/files.ts';
+import { readText, systemFiles, withoutFinalLines } from '#core/config/files.ts';
 import { type ConfigResult, parseConfig } from '#core/config/parse-config.ts';
 import type { Problem } from '#core/config/problems.ts';
 import { reasonOf } from '../enroll/failure.ts';
@@ -85,7 +85,7 @@ export function readOptionFile(
   const path = given.values[option];
   if (path === undefined) return undefined;
   // The error omits the path, which may be the secret itself by mistake.
-  const file = readSecretText(systemFiles, resolve(cwd, path), 'the file');
+  const file = readText(systemFiles, resolve(cwd, path), 'the file');
   if (!file.ok) throw usageError(`--${option}: ${file.what}`, 'pass the path of a readable file');
   if (file.text.trim() === '') throw usageError(`--${option}: the file is empty`, 'put only the value in it');
   return withoutFinalLines(file.text);
