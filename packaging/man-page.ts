@@ -1,14 +1,12 @@
 /** Generates rollcall(1) from the command definitions. */
 
 import { COMMANDS, type CommandInfo } from '../proxy/core/cli/commands.ts';
-import {
-  ENVIRONMENT,
-  type HelpRow,
-  describeOption,
-  detailsOf,
-  generalOptions,
-  usageOf,
-} from '../proxy/core/cli/help.ts';
+import { ENVIRONMENT, type HelpRow, describeOption, detailsOf, syntaxOf } from '../proxy/core/cli/help.ts';
+
+const GENERAL_OPTIONS: readonly HelpRow[] = [
+  ['--help', 'show this help; use rollcall help COMMAND for a single command'],
+  ['--version', 'print the version'],
+];
 
 const FILES: readonly HelpRow[] = [
   ['/etc/rollcall/rollcall.yaml', 'configuration of the service'],
@@ -24,7 +22,7 @@ const formatRows = (rows: readonly HelpRow[]): string[] =>
   rows.flatMap(([term, text]) => ['.TP', `\\fB${escapeRoff(term)}\\fR`, escapeRoff(text)]);
 
 const formatCommand = (command: CommandInfo): string[] => [
-  `.SS ${escapeRoff(usageOf(command, 'rollcall'))}`,
+  `.SS ${escapeRoff(`rollcall ${command.name} ${syntaxOf(command)}`)}`,
   escapeRoff(detailsOf(command, 'rollcall')),
   ...formatRows(command.options.map(describeOption)),
 ];
@@ -40,7 +38,7 @@ export function formatManPage(release: string, date: Date): string {
     '.SH SYNOPSIS',
     '\\fBrollcall\\fR COMMAND [OPTION...]',
     '.SH OPTIONS',
-    ...formatRows(generalOptions('rollcall')),
+    ...formatRows(GENERAL_OPTIONS),
     '.SH COMMANDS',
     ...COMMANDS.flatMap(formatCommand),
     '.SH ENVIRONMENT',

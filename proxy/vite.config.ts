@@ -13,7 +13,7 @@ export default defineConfig({
   publicDir: false,
   plugins: [workerUrls()],
   // Bundling drops the unused parts of these packages, which saves several megabytes of memory.
-  ssr: { noExternal: ['zod', 'kysely', 'fastify-type-provider-zod'] },
+  ssr: { noExternal: ['zod', 'kysely', 'commander', 'fastify-type-provider-zod'] },
   build: {
     ssr: true,
     outDir: 'compiled',

@@ -16,8 +16,10 @@ function installAs(command: string): void {
 it('names every command in its help as the installation runs it', async () => {
   installAs('./rollcall.mjs');
   const { COMMANDS } = await import('./commands.ts');
-  const { commandHelp, generalHelp } = await import('./help.ts');
-  const help = [generalHelp(), ...COMMANDS.map(commandHelp)].join('\n');
+  const installed = await import('./command-line.ts');
+  const help = JSON.stringify(
+    COMMANDS.map(({ name }) => installed.parseCommandLine(['help', ...name.split(' ')], '1.0.0')),
+  );
   for (const { name } of COMMANDS) {
     expect(help).toContain(`./rollcall.mjs ${name} `);
     expect(help).not.toContain(`rollcall ${name}`);

@@ -10,6 +10,7 @@ test.each([
   [['start', '--config', 'a.yaml'], 'start', { values: { config: 'a.yaml' } }],
   [['check', '--config=a.yaml'], 'check', { values: { config: 'a.yaml' } }],
   [['enroll', '--name', 'prod', 'abc='], 'enroll', { values: { name: 'prod' }, operand: 'abc=' }],
+  [['unenroll', '--no-revoke'], 'unenroll', { switches: ['no-revoke'] }],
   [['enroll', '-'], 'enroll', { operand: '-' }],
   [['history', '--size', '--json'], 'history', { switches: ['size', 'json'] }],
   [['history', 'export'], 'history export', {}],
@@ -25,36 +26,52 @@ test.each([
 });
 
 test.each([
-  [['strat'], 'unknown command strat; did you mean start?'],
-  [
-    ['evacuate'],
-    'unknown command evacuate; use setup, start, check, doctor, health, enroll, unenroll, passwd or history, or see rollcall --help',
-  ],
-  [
-    ['service'],
-    'unknown command service; use service install, service status or service remove, or see rollcall --help',
-  ],
-  [['histroy', 'export'], 'unknown command histroy; did you mean history?'],
-  [['history', 'exprt'], 'unknown command history exprt; did you mean history export?'],
-  [
-    ['help', 'history', 'evacuate'],
-    'unknown command history evacuate; use history export, history import, history backup, history move or history check, or see rollcall --help',
-  ],
+  [['strat'], 'unknown command strat (Did you mean start?); see rollcall --help'],
+  [['evacuate', '--help'], 'unknown command evacuate; see rollcall --help'],
+  [['histroy', 'export'], 'unknown command histroy (Did you mean history?); see rollcall --help'],
+  [['history', 'exprt'], 'unknown command history exprt (Did you mean history export?); see rollcall --help'],
   [['history', 'import'], 'rollcall history import needs a FILE; see rollcall help history import'],
   [['enroll'], 'rollcall enroll needs a TOKEN; see rollcall help enroll'],
   [['history', 'backup', 'a', 'b'], 'unexpected argument b; see rollcall help history backup'],
   [['history', 'check', '--fix'], 'unknown option --fix; see rollcall help history check'],
-  [['help', 'chekc'], 'unknown command chekc; did you mean check?'],
-  [['start', '--confg', 'a.yaml'], 'unknown option --confg; did you mean --config?'],
+  [
+    ['start', '--confg', 'a.yaml'],
+    'unknown option --confg (Did you mean --config?); see rollcall help start',
+  ],
   [['start', '-x'], 'unknown option -x; see rollcall help start'],
-  [['start', '--config'], '--config needs a FILE; see rollcall help start'],
-  [['start', '--config='], '--config needs a FILE; see rollcall help start'],
-  [['start', '--insecure-listen=no'], '--insecure-listen does not take a value; see rollcall help start'],
+  [['start', '--config'], "option '--config <FILE>' argument missing; see rollcall help start"],
+  [['start', '--config='], 'option --config needs a value; see rollcall help start'],
+  [
+    ['start', '--insecure-listen=no'],
+    'unknown option --insecure-listen=... (Did you mean --insecure-listen?); see rollcall help start',
+  ],
   [['check', 'rollcall.yaml'], 'unexpected argument rollcall.yaml; see rollcall help check'],
 ])('%j is refused in one line with a hint', (args, line) => {
   expect(parseCommandLine(args, '1.2.3')).toEqual({
     kind: 'print',
     output: { exitCode: 2, stdout: '', stderr: `rollcall: ${line}\n` },
+  });
+});
+
+const KEY = 'SECRET'.repeat(10);
+
+test.each([
+  [[KEY]],
+  [['token', KEY]],
+  [['start', KEY]],
+  [['start', '--token=SECRET']],
+  [['start', '-pSECRET']],
+  [['enroll', 'SECRET', 'extra']],
+  [['enroll', `-----BEGIN PRIVATE KEY-----\n${KEY}`]],
+])('the error for %j hides the secret', (args) => {
+  expect(parseCommandLine(args, '1.2.3')).toMatchObject({
+    output: { exitCode: 2, stderr: expect.not.stringContaining('SECRET') },
+  });
+});
+
+test.each([[['service']], [['help', 'chekc']]])('%j prints the usage as an error', (args) => {
+  expect(parseCommandLine(args, '1.2.3')).toMatchObject({
+    output: { exitCode: 2, stdout: '', stderr: expect.stringMatching(/^Usage: rollcall /) },
   });
 });
 

@@ -1,6 +1,5 @@
-import { parseArgs } from 'node:util';
+import { Command, CommanderError } from 'commander';
 import { isLikeKeyMaterial } from '../config/problems.ts';
-import { suggest } from '../domain/text/suggest.ts';
 import { INVOCATION } from '../util/invocation.ts';
 import {
   COMMANDS,
@@ -8,11 +7,10 @@ import {
   type CommandName,
   hasValue,
   type SwitchName,
-  VALUES,
   type ValueName,
 } from './commands.ts';
-import { commandHelp, generalHelp, groupHelp } from './help.ts';
-import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
+import { ENVIRONMENT_HELP, describeOption, detailsOf, syntaxOf } from './help.ts';
+import { EXIT, type Output, errorOutput } from './output.ts';
 
 export type CommandArgs = {
   values: Partial<Record<ValueName, string>>;
@@ -26,118 +24,108 @@ export type CommandLine =
   | { kind: 'run'; command: CommandName; given: CommandArgs }
   | { kind: 'print'; output: Output };
 
-const isHelpOption = (arg: string): boolean => arg === '--help' || arg === '-h';
+/** The first words of two-word commands, such as `token`. */
+const GROUPS = new Set(COMMANDS.flatMap(({ name }) => (name.includes(' ') ? name.split(' ', 1) : [])));
 
-export function parseCommandLine(args: readonly string[], version: string): CommandLine {
-  const [first, ...rest] = args;
-  if (first === undefined) return print({ exitCode: EXIT.wrongSettings, stdout: '', stderr: generalHelp() });
-  if (isHelpOption(first)) return printSuccess(generalHelp());
-  if (first === '--version' || first === '-V') return printSuccess(`${version}\n`);
-  if (first === 'help') return help(rest);
-  const { command, words } = findCommand(args);
-  if (command !== undefined) return parseOptions(command, args.slice(words));
-  return rest.some(isHelpOption) ? help(args) : unknownCommand(args);
+export function parseCommandLine(typed: readonly string[], version: string): CommandLine {
+  const args = joinCommandName(typed);
+  const output: Output = { exitCode: EXIT.ok, stdout: '', stderr: '' };
+  let line: CommandLine = { kind: 'print', output };
+  const program = createProgram(version).configureOutput({
+    writeOut: (text) => (output.stdout += text),
+    writeErr: (text) => (output.stderr += text),
+    outputError: (text, write) => write(errorOutput(describeError(text, args)).stderr),
+  });
+  for (const info of COMMANDS)
+    addCommand(program, info, (given) => (line = { kind: 'run', command: info.name, given }));
+  for (const name of GROUPS) {
+    if (COMMANDS.some((info) => info.name === name)) continue;
+    const group = program.command(name, { hidden: true }).usage('COMMAND [OPTION...]');
+    group.action(() => group.help({ error: true }));
+  }
+  try {
+    program.parse(args, { from: 'user' });
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    if (error.exitCode !== 0) output.exitCode = EXIT.wrongSettings;
+  }
+  return line;
 }
 
-/**
- * Finds the command at the start of the arguments. `words` is the length of its name: 2 for a subcommand such
- * as `token list`.
- */
-function findCommand(args: readonly string[]): { command?: (typeof COMMANDS)[number]; words: number } {
-  const words = nameIn(args).split(' ').length;
-  const command = COMMANDS.find(({ name }) => name === nameIn(args));
-  return command === undefined ? { words } : { command, words };
+/** Makes `token list` one argument. The commands are not nested, so that help and suggestions cover all of them. */
+function joinCommandName(args: readonly string[]): string[] {
+  const [first = '', second = '-', ...rest] = args;
+  if (first === 'help') return [first, ...joinCommandName(args.slice(1))];
+  return GROUPS.has(first) && !second.startsWith('-') ? [`${first} ${second}`, ...rest] : [...args];
 }
 
-function nameIn([first = '', second]: readonly string[]): string {
-  const hasMore = COMMANDS.some(({ name }) => name.startsWith(`${first} `));
-  return hasMore && second !== undefined && !second.startsWith('-') ? `${first} ${second}` : first;
+function createProgram(version: string): Command {
+  const program = new Command(INVOCATION.command);
+  const prefixOf = (parent: Command): string => (parent === program ? '' : `${parent.name()} `);
+  return program
+    .description('Rollcall: a live dashboard for LXD and Incus clusters.')
+    .usage('COMMAND [OPTION...]')
+    .version(version, '-V, --version', 'print the version')
+    .helpOption('-h, --help', 'show this help')
+    .addHelpText('after', ENVIRONMENT_HELP)
+    .configureHelp({
+      // The descriptions have their own line breaks.
+      helpWidth: Infinity,
+      subcommandTerm: (command) => command.name(),
+      visibleCommands: (parent) =>
+        program.commands.filter((each) => each.summary() !== '' && each.name().startsWith(prefixOf(parent))),
+    })
+    .passThroughOptions()
+    .enablePositionalOptions()
+    .exitOverride();
 }
 
-function parseOptions(command: (typeof COMMANDS)[number], args: string[]): CommandLine {
-  const info: CommandInfo = command;
-  const types = info.options.map((name) => [name, { type: hasValue(name) ? 'string' : 'boolean' }] as const);
-  const options = { ...Object.fromEntries(types), help: { type: 'boolean', short: 'h' } } as const;
-  const { tokens } = parseArgs({ args, options, strict: false, allowPositionals: true, tokens: true });
+function addCommand(program: Command, info: CommandInfo, onRun: (given: CommandArgs) => void): void {
+  const command = new Command(info.name)
+    .copyInheritedSettings(program)
+    .summary(info.summary)
+    .description(detailsOf(info, INVOCATION.command))
+    .usage(syntaxOf(info))
+    // Commander's own error would also show the expected argument, which can be a token.
+    .allowExcessArguments();
   const values: CommandArgs['values'] = {};
   const switches = new Set<SwitchName>();
-  let operand: string | null = null;
-  for (const token of tokens) {
-    if (token.kind === 'positional') {
-      if (info.operand === undefined || operand !== null)
-        return usageError(`unexpected argument ${displayArgument(token.value)}`, info);
-      operand = token.value;
-    }
-    if (token.kind !== 'option') continue;
-    if (token.name === 'help' || token.name === 'h') return printSuccess(commandHelp(info));
-    const known = info.options.find((name) => name === token.name);
-    if (known === undefined) return unknownOption(token.rawName, info);
-    if (!hasValue(known)) {
-      if (token.value !== undefined) return usageError(`${token.rawName} does not take a value`, info);
-      switches.add(known);
-    } else if (token.value === undefined || token.value === '') {
-      return usageError(`${token.rawName} needs a ${VALUES[known].placeholder}`, info);
-    } else {
-      values[known] = token.value;
-    }
-  }
-  const isOptional =
-    info.operand?.unless?.some((name) => (hasValue(name) ? name in values : switches.has(name))) === true;
-  if (info.operand?.required === true && operand === null && !isOptional)
-    return usageError(`${INVOCATION.command} ${info.name} needs a ${info.operand.name}`, info);
-  return { kind: 'run', command: command.name, given: { values, switches, operand } };
+  for (const name of info.options)
+    command.option(...describeOption(name), (value: string) => {
+      if (!hasValue(name)) switches.add(name);
+      else if (value === '') command.error(`option --${name} needs a value`);
+      else values[name] = value;
+    });
+  command.action(() => {
+    const extra = command.args[info.operand === undefined ? 0 : 1];
+    if (extra !== undefined) command.error(`unexpected argument '${extra}'`);
+    const [operand = null] = command.args;
+    const isWaived = info.operand?.unless?.some((name) =>
+      hasValue(name) ? name in values : switches.has(name),
+    );
+    if (info.operand?.required === true && operand === null && isWaived !== true)
+      command.error(`${INVOCATION.command} ${info.name} needs a ${info.operand.name}`);
+    onRun({ values, switches, operand });
+  });
+  program.addCommand(command);
 }
 
-function help(names: readonly string[]): CommandLine {
-  if (names.every((name) => name === 'help' || isHelpOption(name))) return printSuccess(generalHelp());
-  const { command } = findCommand(names);
-  const text = command === undefined ? groupHelp(nameIn(names)) : commandHelp(command);
-  return text === null ? unknownCommand(names) : printSuccess(text);
-}
-
-function unknownCommand(args: readonly string[]): CommandLine {
-  const typedName = nameIn(args);
-  const names: string[] = COMMANDS.map(({ name }) => name);
-  const suggestion = suggest(typedName, names);
-  const alike = names.filter((name) => name.startsWith(`${args[0]} `));
-  const near = alike.length > 0 ? alike : names.filter((name) => !name.includes(' '));
-  const hint =
-    suggestion === undefined
-      ? `use ${oneOf(near)}, or see ${INVOCATION.command} --help`
-      : `did you mean ${suggestion}?`;
-  return fail(`unknown command ${displayArgument(typedName)}; ${hint}`);
-}
-
-function oneOf(names: readonly string[]): string {
-  return `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
-}
-
-function unknownOption(rawName: string, command: CommandInfo): CommandLine {
-  const suggestion = suggest(rawName.replace(/^-+/, ''), command.options);
-  if (suggestion === undefined) return usageError(`unknown option ${displayArgument(rawName)}`, command);
-  return fail(`unknown option ${displayArgument(rawName)}; did you mean --${suggestion}?`);
-}
-
-function usageError(what: string, { name }: CommandInfo): CommandLine {
-  return fail(`${what}; see ${INVOCATION.command} help ${name}`);
-}
-
-function fail(line: string): CommandLine {
-  return print(errorOutput(line));
-}
-
-function printSuccess(stdout: string): CommandLine {
-  return print(successOutput(stdout));
-}
-
-function print(output: Output): CommandLine {
-  return { kind: 'print', output };
+/** Puts Commander's message on one line, and hides the secrets in the argument that it quotes. */
+function describeError(text: string, args: readonly string[]): string {
+  const safe = args.reduce((rest, arg) => rest.replace(`'${arg}'`, () => displayArgument(arg)), text);
+  const message = safe
+    .replace(/^error: /, '')
+    .trim()
+    .replaceAll('\n', ' ');
+  const command = COMMANDS.find(({ name }) => name === args[0]);
+  return `${message}; see ${INVOCATION.command} ${command === undefined ? '--help' : `help ${command.name}`}`;
 }
 
 const MAX_ARGUMENT_LENGTH = 60;
 
-/** Shortens an argument for an error message. Possible key material is hidden, to keep it out of logs. */
+/** Shortens an argument. Possible key material and the value of an option are hidden, to keep them out of logs. */
 function displayArgument(argument: string): string {
-  if (isLikeKeyMaterial(argument)) return '(not shown)';
-  return argument.length > MAX_ARGUMENT_LENGTH ? `${argument.slice(0, MAX_ARGUMENT_LENGTH)}...` : argument;
+  const shown = argument.replace(/^(--[^=]*=|-[^-]).+/s, '$1...');
+  if (shown.split(' ').some(isLikeKeyMaterial)) return '(not shown)';
+  return shown.length > MAX_ARGUMENT_LENGTH ? `${shown.slice(0, MAX_ARGUMENT_LENGTH)}...` : shown;
 }

@@ -3,9 +3,9 @@ import type { Writable } from 'node:stream';
 import type { Config } from '#core/config/config.ts';
 import { type StoreLocation, historyFile } from '#core/history/location/location.ts';
 import { clustersForConversion } from '#core/history/migration/convert.ts';
-import type { CommandArgs } from '../command-line.ts';
-import { type CommandName, COMMANDS } from '../commands.ts';
-import { commandHelp } from '../help.ts';
+import { VERSION } from '#core/util/version.ts';
+import { type CommandArgs, parseCommandLine } from '../command-line.ts';
+import type { CommandName } from '../commands.ts';
 import { withActiveHistory } from '../history-location.ts';
 import { EXIT, type Output, noHistory } from '../output.ts';
 import { backupTo } from './backup.ts';
@@ -69,6 +69,10 @@ async function runOn(
 
 /** Prints help as a usage error, like `rollcall` without a command. */
 function usageOutput(): Output {
-  const help = COMMANDS.filter(({ name }) => name === 'history').map(commandHelp);
-  return { exitCode: EXIT.wrongSettings, stdout: '', stderr: help.join('') };
+  const help = parseCommandLine(['help', 'history'], VERSION);
+  return {
+    exitCode: EXIT.wrongSettings,
+    stdout: '',
+    stderr: help.kind === 'print' ? help.output.stdout : '',
+  };
 }
