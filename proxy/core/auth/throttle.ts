@@ -3,6 +3,7 @@
  * short, because an attacker who knows a user name could otherwise lock that user out.
  */
 
+import { boundedMap } from '../domain/bounded-map.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import { clientNetworkOf } from './client-address.ts';
 
@@ -39,11 +40,14 @@ export type Throttle = {
 };
 
 export function createThrottle(now: () => number): Throttle {
-  const bucketsByKind: Record<Kind, Map<string, Bucket>> = { address: new Map(), account: new Map() };
+  const bucketsByKind = {
+    address: boundedMap<Bucket>(MAX_BUCKETS),
+    account: boundedMap<Bucket>(MAX_BUCKETS),
+  };
 
   const bucketOf = (kind: Kind, key: string): Bucket => {
     const buckets = bucketsByKind[kind];
-    const existing = buckets.get(key);
+    const existing = buckets.peek(key);
     // Clamp to now, so that a clock that was set back does not extend the delay.
     if (existing !== undefined) existing.lastAtMs = Math.min(existing.lastAtMs, now());
     const isStale = existing === undefined || now() - existing.lastAtMs > RESET_AFTER_MS;
@@ -55,13 +59,8 @@ export function createThrottle(now: () => number): Throttle {
     return Math.max(0, lastAtMs + wait - now());
   };
   const put = (kind: Kind, key: string, bucket: Bucket): void => {
-    const buckets = bucketsByKind[kind];
-    // A Map preserves insertion order, so reinserting keeps the least recently used entry first.
-    buckets.delete(key);
-    if (bucket.failures > 0) buckets.set(key, bucket);
-    if (buckets.size <= MAX_BUCKETS) return;
-    const [oldest] = buckets.keys();
-    if (oldest !== undefined) buckets.delete(oldest);
+    if (bucket.failures > 0) bucketsByKind[kind].set(key, bucket);
+    else bucketsByKind[kind].delete(key);
   };
   const count = (kind: Kind, key: string, name: string): void => {
     const { failures, byName } = bucketOf(kind, key);

@@ -1,5 +1,6 @@
 /** Interprets the servers' schedules: lists of cron expressions and aliases. */
 
+import { boundedMap } from './bounded-map.ts';
 import { type CronParser, type CronRuns, longestCronGapMs, nextCronRunMs, parseCron } from './cron.ts';
 import { type Server, isIncusFrom } from './server-behavior.ts';
 import { DAY_MS, HOUR_MS } from './time.ts';
@@ -30,7 +31,7 @@ const ALIAS_GAPS_MS: ReadonlyMap<string, number> = new Map([
 ]);
 
 const MAX_CACHED = 2000;
-const cache = new Map<string, Schedule | null>();
+const cache = boundedMap<{ schedule: Schedule | null }>(MAX_CACHED);
 
 /** Incus changed its parser in 6.0.5 and 6.12, without an API extension. Null if the server is unknown. */
 export function cronParserOf(server: Server): CronParser | null {
@@ -85,12 +86,11 @@ const snapshotEntriesOf = (text: string): string[] =>
 export function parseSnapshotSchedule(text: string, parser: CronParser | null): Schedule | null {
   const key = `${parser} ${text}`;
   const known = cache.get(key);
-  if (known !== undefined) return known;
+  if (known !== undefined) return known.schedule;
   const entries = snapshotEntriesOf(text.toLowerCase());
   let schedule = combine(entries, parser ?? 'robfig');
   if (parser === null && schedule?.longestGapMs !== combine(entries, 'gronx')?.longestGapMs) schedule = null;
-  if (cache.size >= MAX_CACHED) cache.clear();
-  cache.set(key, schedule);
+  cache.set(key, { schedule });
   return schedule;
 }
 

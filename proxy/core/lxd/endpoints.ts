@@ -1,6 +1,7 @@
 /** Tracks the endpoints of a cluster, the order in which to try them, and the address of each member. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { boundedMap } from '../domain/bounded-map.ts';
 import type { Member } from '../wire/snapshot.ts';
 
 /** This limit exceeds any cluster's size, and bounds memory use when members are replaced often. */
@@ -63,17 +64,15 @@ export type Endpoints = {
 const WILDCARDS: ReadonlySet<string> = new Set(['0.0.0.0', '[::]']);
 
 /** Cache by URL, because each probe resolves its member's origin several times. */
-const origins = new Map<string, string | null>();
-const MAX_ORIGINS = 10_000;
+const origins = boundedMap<{ origin: string | null }>(10_000);
 
 /** Returns the origin of a member URL, or null if it is not HTTPS or has a wildcard host. */
 export function originOf(url: string): string | null {
   const known = origins.get(url);
-  if (known !== undefined) return known;
+  if (known !== undefined) return known.origin;
   const parsed = URL.parse(url);
   const origin = parsed?.protocol === 'https:' && !WILDCARDS.has(parsed.hostname) ? parsed.origin : null;
-  if (origins.size >= MAX_ORIGINS) origins.clear();
-  origins.set(url, origin);
+  origins.set(url, { origin });
   return origin;
 }
 

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { randomNonce, randomPKCECodeVerifier, randomState } from 'openid-client';
 import * as z from 'zod/mini';
+import { boundedMap } from '#core/domain/bounded-map.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import type { Role } from '#core/wire/session.ts';
 import { unseal, seal } from '../seal.ts';
@@ -70,7 +71,7 @@ type Pending = z.infer<typeof Pending>;
 
 export function createOidc({ settings, limits, keys, deadlineMs = DEADLINE_MS, now }: OidcDeps): Oidc {
   const provider = createProvider({ settings, deadlineMs, now });
-  const used = new Map<string, number>();
+  const used = boundedMap<true>(MAX_USED_STATES);
   let inFlight = 0;
 
   const readPending = (sealed: string | null): Pending | null => {
@@ -78,10 +79,9 @@ export function createOidc({ settings, limits, keys, deadlineMs = DEADLINE_MS, n
     return parsed.success && now() < parsed.data.untilMs ? parsed.data : null;
   };
   /** Marks the state as used. Returns false on a replay. */
-  const markUsed = ({ state, untilMs }: Pending): boolean => {
-    for (const [each, endsMs] of used) if (endsMs <= now() || used.size >= MAX_USED_STATES) used.delete(each);
+  const markUsed = ({ state }: Pending): boolean => {
     if (used.has(state)) return false;
-    used.set(state, untilMs);
+    used.set(state, true);
     return true;
   };
   const reject = (failure: OidcFailure, name: string | null = null) => err({ ...failure, name });

@@ -1,6 +1,7 @@
 /** Remembers the names of the users behind events and operations. Detection never waits for a lookup. */
 
 import { isBearerId, isFingerprint } from '#core/domain/activity/operator.ts';
+import { boundedMap } from '#core/domain/bounded-map.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import { type Clock, isWithin } from '#core/util/clock.ts';
 import type { Result } from '#core/util/result.ts';
@@ -32,10 +33,9 @@ export type UserNames = {
 };
 
 export function createUserNames({ fetch, onNamed, clock }: UserNamesDeps): UserNames {
-  const lookups = new Map<string, Lookup>();
+  const lookups = boundedMap<Lookup>(MAX_USERS);
 
   const lookUp = async (id: string): Promise<void> => {
-    if (lookups.size >= MAX_USERS) lookups.clear();
     lookups.set(id, { state: 'pending' });
     const result = await fetch(id);
     lookups.set(

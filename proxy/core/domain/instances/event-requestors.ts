@@ -3,6 +3,7 @@
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Operation } from '#core/wire/operation.ts';
 import { isFinal } from '../activity/operation.ts';
+import { boundedMap } from '../bounded-map.ts';
 import { SECOND_MS } from '../time.ts';
 import { MIGRATED, instanceOf } from './instance-events.ts';
 import { type OperationsOf, hasRequestor, hasSucceeded } from './instance-requests.ts';
@@ -20,7 +21,7 @@ export type RequestorFinder = (event: LifecycleEvent, operationsOf: OperationsOf
 
 /** Pass the events oldest first. An operation explains only one, because a PATCH or a profile sends an event without any. */
 export function createRequestorFinder(): RequestorFinder {
-  const used = new Set<string>();
+  const used = boundedMap<true>(MAX_REMEMBERED);
   return (event, operationsOf) => {
     const [instance, description] = [instanceOf(event), OPERATION_BEHIND.get(event.action)];
     if (!instance || !description || event.maintenanceOf !== undefined) return event;
@@ -38,9 +39,7 @@ export function createRequestorFinder(): RequestorFinder {
       .filter(fits)
       .toSorted((a, b) => (a.createdAtMs ?? 0) - (b.createdAtMs ?? 0));
     if (operation === undefined) return event;
-    used.add(operation.id);
-    const [oldest = ''] = used;
-    if (used.size > MAX_REMEMBERED) used.delete(oldest);
+    used.set(operation.id, true);
     const { requestor: username, requestorName } = operation;
     // Of a move's operations, the user's is the oldest. The members start the others for each other.
     const isClear = isMove || others.every(({ requestor }) => requestor === username);

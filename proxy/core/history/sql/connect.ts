@@ -2,6 +2,7 @@ import { renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
+import { boundedMap } from '#core/domain/bounded-map.ts';
 import { makeDirectory } from '#core/util/ownership.ts';
 import { createPrivateFile } from '../location/create-file.ts';
 import { openCopy, verifyCopy } from './check/check-file.ts';
@@ -129,7 +130,7 @@ function prepare(database: Database.Database): void {
  * transaction takes the write lock immediately.
  */
 function forKysely(database: Database.Database): SqliteDatabase {
-  const prepared = new Map<string, SqliteStatement>();
+  const prepared = boundedMap<SqliteStatement>(STATEMENT_CACHE_SIZE);
   return {
     close: () => {
       database.close();
@@ -139,10 +140,7 @@ function forKysely(database: Database.Database): SqliteDatabase {
       // SQLite itself has already rolled back after some errors, such as a full disk.
       if (sql === 'rollback' && !database.inTransaction) return database.prepare('SELECT 1 WHERE 0');
       const statement = prepared.get(sql) ?? database.prepare(sql);
-      prepared.delete(sql);
       prepared.set(sql, statement);
-      const [oldest] = prepared.keys();
-      if (prepared.size > STATEMENT_CACHE_SIZE && oldest !== undefined) prepared.delete(oldest);
       return statement;
     },
   };

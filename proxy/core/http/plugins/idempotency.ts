@@ -5,6 +5,7 @@
 
 import { hash } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
+import { boundedMap } from '#core/domain/bounded-map.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 
 const RETENTION_MS = 10 * MINUTE_MS;
@@ -13,7 +14,7 @@ const MAX_RESPONSES = 1000;
 type SentResponse = { status: number; payload: unknown };
 
 export function registerIdempotency(app: FastifyInstance): void {
-  const responses = new Map<string, Promise<SentResponse>>();
+  const responses = boundedMap<Promise<SentResponse>>(MAX_RESPONSES);
   const pending = new WeakMap<FastifyRequest, { id: string; resolve(response: SentResponse): void }>();
 
   app.addHook('preHandler', async (request, reply) => {
@@ -27,8 +28,6 @@ export function registerIdempotency(app: FastifyInstance): void {
       const { status, payload } = await earlier;
       return reply.code(status).type('application/json').header('cache-control', 'no-store').send(payload);
     }
-    const [oldest] = responses.keys();
-    if (oldest !== undefined && responses.size >= MAX_RESPONSES) responses.delete(oldest);
     responses.set(id, new Promise((resolve) => pending.set(request, { id, resolve })));
     return undefined;
   });

@@ -1,6 +1,7 @@
 /** The endpoints used by the member list poll. Each schema covers only the fields that Rollcall uses. */
 
 import { z } from 'zod';
+import { boundedMap } from '#core/domain/bounded-map.ts';
 import { err, ok } from '#core/util/result.ts';
 import type { ServerFacts } from '#core/wire/detail.ts';
 import type { ClusterGroup, LxdMember } from '#core/wire/snapshot.ts';
@@ -49,18 +50,12 @@ const Environment = z.object({
 
 /**
  * Deduplicates the API extension lists in memory. They contain hundreds of names and are the same on all
- * members.
+ * members. A small cache is enough, because a cluster runs at most two versions at a time.
  */
-const extensionLists = new Map<string, { list: string[]; set: ReadonlySet<string> }>();
-/**
- * A small cache is enough, because a cluster runs at most two versions at a time. The remaining entries cover
- * earlier versions.
- */
-const MAX_EXTENSION_LISTS = 8;
+const extensionLists = boundedMap<{ list: string[]; set: ReadonlySet<string> }>(8);
 function internExtensions(list: string[]): { list: string[]; set: ReadonlySet<string> } {
   const names = list.join();
   const same = extensionLists.get(names) ?? { list, set: new Set(list) };
-  if (extensionLists.size >= MAX_EXTENSION_LISTS) extensionLists.clear();
   extensionLists.set(names, same);
   return same;
 }

@@ -6,6 +6,7 @@
 import { posix } from 'node:path';
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
+import { boundedMap } from '#core/domain/bounded-map.ts';
 import type { Settings } from '#core/domain/edits/differences.ts';
 import { boundIgnore } from '#core/domain/instances/instance-ignore.ts';
 import { frozenInTests } from '#core/util/freeze.ts';
@@ -67,12 +68,11 @@ const distinctNames = (names: string[]): string[] => [...new Set(names)].filter(
 const MAX_INTERNED = 1000;
 
 /** Returns one shared object for equal values, because thousands of instances have the same few settings. */
-function createInterner<T>(): (value: T) => T {
-  const known = new Map<string, T>();
+function createInterner<T extends object>(): (value: T) => T {
+  const known = boundedMap<T>(MAX_INTERNED);
   return (value) => {
     const key = JSON.stringify(value);
     const shared = known.get(key) ?? value;
-    if (known.size >= MAX_INTERNED) known.clear();
     known.set(key, shared);
     return shared;
   };

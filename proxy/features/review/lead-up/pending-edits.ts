@@ -1,6 +1,8 @@
 /** Many edits take effect only at an instance's next start, so a start can fail long after the edit. */
 
+import type { LRUCache } from 'lru-cache';
 import { hasNoEffect } from '#core/domain/activity/format-event.ts';
+import { boundedMap } from '#core/domain/bounded-map.ts';
 import { PROFILE_UPDATED, usesProfile } from '#core/domain/edits/edit-events.ts';
 import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { instanceRefOf } from '#core/domain/problems/kind.ts';
@@ -20,7 +22,7 @@ const MAX_EDITS = 20;
 const MAX_CACHED = 50;
 
 /** The search reads every event of its range, and an open incident's page repeats its request. */
-const caches = new WeakMap<HistoryReader, Map<string, OccurrenceList>>();
+const caches = new WeakMap<HistoryReader, LRUCache<string, OccurrenceList>>();
 
 /** An operation, or the outage or maintenance of its member, left the instance stopped. */
 const lacksStart = ({ code, params }: AccountProblem): boolean =>
@@ -52,13 +54,11 @@ export async function readPendingEdits(
 }
 
 async function readCached(history: HistoryReader, instance: Instance, range: Range): Promise<OccurrenceList> {
-  const cache = caches.get(history) ?? new Map<string, OccurrenceList>();
+  const cache = caches.get(history) ?? boundedMap<OccurrenceList>(MAX_CACHED);
   caches.set(history, cache);
   const key = `${instanceKey(instance)} ${range.fromMs} ${range.toMs}`;
   const found = cache.get(key) ?? (await readEditsOf(history, instance, range));
   cache.set(key, found);
-  const [oldest = ''] = cache.keys();
-  if (cache.size > MAX_CACHED) cache.delete(oldest);
   return found;
 }
 
