@@ -1,5 +1,6 @@
 /** Builds `lxc` and `incus` commands that are safe to paste into a POSIX shell, with any resource name. */
 
+import { isAtLeast } from '~domain/is-at-least.ts';
 import { startedAfterReturn } from '~domain/placement/started-after-return.ts';
 import { clientOf, commandWithName, joinArgs } from '~domain/text/shell.ts';
 import type { Action } from '~wire/action.ts';
@@ -17,15 +18,12 @@ const locationFilter = (member: string): string =>
   `location=${member.replaceAll(/[[\](){}+*?^$|\\]/g, String.raw`\$&`).replaceAll(/[\s,]/g, '.')}`;
 
 /** `lxc operation list` supports `--all-projects` since LXD 5.21. */
-function isSince521(version: string | null): boolean {
-  const [major = 0, minor = 0] = (version ?? '').split('.').map(Number);
-  return major > 5 || (major === 5 && minor >= 21);
-}
+const isSince521 = (version: string | null): boolean => isAtLeast(version ?? '', '5.21');
 
 /** Incus keeps the console output of VMs since 6.0.3 and 6.6. No API extension announces it, and LXD does not. */
 function hasVmConsoleLog(product: Product, version: string | null): boolean {
-  const [major = 0, minor = 0, patch = 0] = (version ?? '').split('.').map(Number);
-  return product === 'incus' && (major > 6 || (major === 6 && (minor >= 6 || (minor === 0 && patch >= 3))));
+  if (product !== 'incus' || version === null) return false;
+  return isAtLeast(version, '6.6') || (isAtLeast(version, '6.0.3') && !isAtLeast(version, '6.1'));
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Reads the editable settings of a member or cluster group, with their ETag. */
 
 import { z } from 'zod';
+import { isAtLeast } from '#core/domain/is-at-least.ts';
 import { stringMap, strings, text } from '#core/lxd/read/read.ts';
 import { type Result, ok } from '#core/util/result.ts';
 import type { Action, CurrentSettings } from '#core/wire/action.ts';
@@ -43,13 +44,12 @@ export async function readCurrentSettings(
 
 /** The roles that an operator can assign. The cluster assigns the database roles itself. */
 export function assignableRoles({ product, version, apiExtensions }: ServerVersion): string[] {
-  const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => Number.parseInt(part, 10));
-  const isAtLeast6 = (release: number): boolean => major > 6 || (major === 6 && minor >= release);
   if (product === 'lxd') {
-    const hasControlPlane = apiExtensions.has('clustering_control_plane') || isAtLeast6(8);
+    const hasControlPlane = apiExtensions.has('clustering_control_plane') || isAtLeast(version, '6.8');
     return [hasControlPlane ? 'control-plane' : 'event-hub', 'ovn-chassis'];
   }
   // Incus added the `database-client` role in 6.18 and backported it to 6.0.6.
-  const hasDatabaseClient = isAtLeast6(18) || (major === 6 && minor === 0 && patch >= 6);
+  const hasDatabaseClient =
+    isAtLeast(version, '6.18') || (isAtLeast(version, '6.0.6') && !isAtLeast(version, '6.1'));
   return [...(hasDatabaseClient ? ['database-client'] : []), 'event-hub', 'ovn-chassis'];
 }

@@ -3,6 +3,7 @@
  * extensions.
  */
 
+import { isAtLeast } from '../is-at-least.ts';
 import type { ServerVersion } from './types.ts';
 
 export type PlacementRules = {
@@ -175,7 +176,7 @@ const INCUS_7_4: PlacementRules = { ...INCUS_7_0_1, hasRefreshMigration: true, w
 
 const INCUS_7_5: PlacementRules = { ...INCUS_7_4, readyOrFrozenInRestore: 'restart' };
 
-type Release = readonly [major: number, minor: number, patch: number, rules: PlacementRules];
+type Release = readonly [version: string, rules: PlacementRules];
 
 /**
  * The rules for each release, highest version first. A server uses the first entry that is not above its own
@@ -185,36 +186,33 @@ const RELEASES: Record<ServerVersion['product'], { oldest: PlacementRules; later
   lxd: {
     oldest: LXD_5_0,
     later: [
-      [6, 10, 0, LXD_6_10],
-      [6, 9, 0, LXD_6_9],
-      [6, 8, 0, LXD_6_8],
-      [6, 4, 0, LXD_6_4],
-      [6, 0, 0, LXD_6_0],
-      [5, 21, 4, LXD_5_21_4],
-      [5, 21, 0, LXD_5_21],
+      ['6.10', LXD_6_10],
+      ['6.9', LXD_6_9],
+      ['6.8', LXD_6_8],
+      ['6.4', LXD_6_4],
+      ['6', LXD_6_0],
+      ['5.21.4', LXD_5_21_4],
+      ['5.21', LXD_5_21],
     ],
   },
   incus: {
     oldest: INCUS_6,
     later: [
-      [7, 5, 0, INCUS_7_5],
-      [7, 4, 0, INCUS_7_4],
-      [7, 2, 0, INCUS_7_0_1],
-      [7, 1, 0, INCUS_7],
-      [7, 0, 2, INCUS_7_0_2],
-      [7, 0, 1, INCUS_7_0_1],
-      [7, 0, 0, INCUS_7],
-      [6, 23, 0, INCUS_6_0_6],
-      [6, 1, 0, INCUS_6],
-      [6, 0, 6, INCUS_6_0_6],
+      ['7.5', INCUS_7_5],
+      ['7.4', INCUS_7_4],
+      ['7.2', INCUS_7_0_1],
+      ['7.1', INCUS_7],
+      ['7.0.2', INCUS_7_0_2],
+      ['7.0.1', INCUS_7_0_1],
+      ['7', INCUS_7],
+      ['6.23', INCUS_6_0_6],
+      ['6.1', INCUS_6],
+      ['6.0.6', INCUS_6_0_6],
     ],
   },
 };
 
 export function rulesFor({ product, version }: ServerVersion): PlacementRules {
-  const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => Number.parseInt(part, 10) || 0);
   const { oldest, later } = RELEASES[product];
-  const applies = ([fromMajor, fromMinor, fromPatch]: Release): boolean =>
-    (major - fromMajor || minor - fromMinor || patch - fromPatch) >= 0;
-  return later.find(applies)?.[3] ?? oldest;
+  return later.find(([since]) => isAtLeast(version, since))?.[1] ?? oldest;
 }
