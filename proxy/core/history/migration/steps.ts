@@ -9,4 +9,13 @@ import { usageStreams } from './usage-streams.ts';
 import { userValues } from './user-values.ts';
 
 /** In the order in which they run. */
-export const STEPS: readonly ConversionStep[] = [rejectedValues, userValues, usageStreams, editChecks, instanceStates, problemRecords, editedLimits, oldFields];
+export const STEPS: readonly ConversionStep[] = [
+  rejectedValues,
+  userValues,
+  usageStreams,
+  editChecks,
+  instanceStates,
+  problemRecords,
+  editedLimits,
+  oldFields,
+];
