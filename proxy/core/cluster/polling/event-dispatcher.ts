@@ -3,6 +3,7 @@
 import { isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
 import { shapeOf } from '#core/domain/members/member-status.ts';
 import { withLocation } from '#core/domain/members/standalone.ts';
+import { waitsUnprobed } from '#core/domain/members/upgrade.ts';
 import type { LxdClient } from '#core/lxd/client.ts';
 import type { ListedMember } from '#core/lxd/endpoints.ts';
 import { toEvent } from '#core/lxd/read/events.ts';
@@ -28,6 +29,10 @@ const DEFAULT_PROJECT_ONLY: Failure = {
   kind: 'forbidden',
   message: 'the server allows a subscription only to the default project',
 };
+
+/** A list would hang without the database, or if a load balancer passes it to a member that waits for an upgrade. */
+const canServe = ({ parts, members }: ClusterSnapshot): boolean =>
+  parts.members.status !== 'failed' && !members.some(waitsUnprobed);
 
 export type EventDispatcherDeps = {
   client: LxdClient;
@@ -88,7 +93,7 @@ export function startEventDispatcher(
   const projectPoll = startProjectPoll({
     ...deps,
     pickOrigin,
-    isNeeded: isFiltered,
+    isNeeded: () => isFiltered() && canServe(snapshot()),
     onList(names) {
       // A restricted certificate gains a project through its grant.
       if (!events.cover(names)) trustWatch.refreshGrant();
