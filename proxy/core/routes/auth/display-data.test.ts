@@ -121,9 +121,9 @@ it.each(['/', '/clusters/lab', '/clusters/lab?at=2026-11-23T03:00:00Z', '/incide
 it('has no field that was not reviewed for displays in domain/access/audience.ts', () => {
   expect([ClusterSnapshot, Member].map(({ shape }) => Object.keys(shape).toSorted().join(' ')))
     .toMatchInlineSnapshot(`
-    [
-      "actions began certificates cluster endedMaintenanceRun groups incident instanceProblems lastRunning leadership maintenanceRun members observedAtMs operations parked parts pools probeIntervalMs problems recording rings rollCallIntervalMs silences thresholds trust upgrade warnings watchedSinceMs",
-      "architecture awaitsCheck config database description disruption evacuatedAtShutdown evacuatedBy failure_domain groups host leftRunning maintenance message pendingReboot probe roles server_name status statusSince unavailable upgrade url vitals",
-    ]
-  `);
+      [
+        "actions certificates cluster endedMaintenanceRun groups incident instanceProblems lastRunning leadership maintenanceRun members observedAtMs operations parked parts pools probeIntervalMs problems recording rings rollCallIntervalMs silences thresholds trust upgrade warnings watchedSinceMs",
+        "architecture awaitsCheck config database description disruption evacuatedAtShutdown evacuatedBy failure_domain groups host leftRunning maintenance message pendingReboot probe roles server_name status statusSince unavailable upgrade url vitals",
+      ]
+    `);
 });
