@@ -1,6 +1,5 @@
 import { PassThrough, Readable } from 'node:stream';
-import { setImmediate } from 'node:timers/promises';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createVerifier, parsePasswordHash } from '../auth/password-hash.ts';
 import type { Output } from './output.ts';
 import { passwdCommand } from './passwd.ts';
@@ -26,11 +25,7 @@ function terminal() {
 async function typed(...keys: string[]): Promise<Output & { shown: string; raw: boolean[] }> {
   const { stdin, prompt, shown } = terminal();
   const ended = passwdCommand({ stdin, prompt, hash });
-  for (const key of keys) {
-    await vi.waitUntil(() => stdin.raw.at(-1) === true);
-    stdin.write(key);
-    await setImmediate();
-  }
+  for (const key of keys) stdin.write(key);
   const output = await ended;
   return { ...output, shown: shown(), raw: stdin.raw };
 }
@@ -55,13 +50,12 @@ describe('at a terminal', () => {
   it('prompts twice without echoing input', async () => {
     const output = await typed('correct horse\r', 'correct horse\r');
     await expectHashOf(output, 'correct horse');
-    expect(output.shown).toMatch(/Password[^]*Repeat password/);
-    expect(output.shown).not.toContain('horse');
-    expect(output.raw.at(-1)).toBe(false);
+    expect(output.shown).toBe('Password: \nRepeat password: \n');
+    expect(output.raw).toEqual([true, false, true, false]);
   });
 
   it('accepts typed or pasted input and handles corrections', async () => {
-    await expectHashOf(await typed('wrong\u0015correct horsf\u007fe\r', 'correct horse\r'), 'correct horse');
+    await expectHashOf(await typed('wrong\u0015correct horsf\u007fe\ncorrect horse\n'), 'correct horse');
     await expectHashOf(
       await typed(...Array.from('correct 🐎 horse\rcorrect 🐎 horse\r')),
       'correct 🐎 horse',

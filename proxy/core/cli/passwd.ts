@@ -4,7 +4,7 @@ import { hashPassword } from '../auth/password-hash.ts';
 import { type Parsed, invalid } from '../config/values.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
-import { readPiped } from './read-piped.ts';
+import { type Terminal, promptHidden, isTerminal, readPiped } from './secret-prompt.ts';
 
 const MIN_PASSWORD_LENGTH = 10;
 
@@ -27,8 +27,7 @@ export async function readPasswordHash({
   prompt,
   hash = hashPassword,
 }: PasswordInput): Promise<Result<string, string>> {
-  const isTerminal = 'isTTY' in stdin && stdin.isTTY === true;
-  const input = isTerminal ? await promptTwice(stdin, prompt) : await readPiped(stdin);
+  const input = isTerminal(stdin) ? await promptTwice(stdin, prompt) : await readPiped(stdin);
   if (!input.ok) return input;
   const password = parsePassword(input.value);
   return password.ok ? ok(await hash(password.value)) : err(`${password.what}; ${password.remedy}`);
@@ -48,13 +47,10 @@ export function parsePassword(password: string): Parsed<string> {
     : { ok: true, value: password };
 }
 
-async function promptTwice(input: Readable, output: Writable): Promise<Result<string, string>> {
-  const { password, updateSettings } = await import('@clack/prompts');
-  // Ctrl-D would otherwise end the input without ending the prompt.
-  updateSettings({ aliases: { '\u0004': 'cancel' } });
-  const first = await password({ message: 'Password', input, output });
-  if (typeof first !== 'string') return err('no password was entered');
-  const second = await password({ message: 'Repeat password', input, output });
-  if (typeof second !== 'string') return err('no password was entered');
+async function promptTwice(terminal: Terminal, prompt: Writable): Promise<Result<string, string>> {
+  const first = await promptHidden(terminal, prompt, 'Password: ');
+  if (first === null) return err('no password was entered');
+  const second = await promptHidden(terminal, prompt, 'Repeat password: ');
+  if (second === null) return err('no password was entered');
   return first === second ? ok(first) : err('the passwords do not match; try again');
 }

@@ -2,7 +2,7 @@ import { join, relative, resolve } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { CommandArgs } from '#core/cli/command-line.ts';
 import { EXIT, type Output, errorOutput } from '#core/cli/output.ts';
-import { readPiped } from '#core/cli/read-piped.ts';
+import { readPiped } from '#core/cli/secret-prompt.ts';
 import * as environment from '#core/config/environment.ts';
 import { systemFiles } from '#core/config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '#core/config/parse-config.ts';
