@@ -3,15 +3,14 @@
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import Negotiator from 'negotiator';
 
 const gzipped = promisify(gzip);
 
 /** A smaller body fits in one packet anyway. */
 const MIN_BYTES = 1024;
 
-export const acceptsGzip = (request: FastifyRequest): boolean =>
-  new Negotiator(request).encoding(['gzip']) === 'gzip';
+export const acceptsGzip = ({ headers }: FastifyRequest): boolean =>
+  /\bgzip\b(?!\s*;\s*q=0(?!\.0*[1-9]))/.test(headers['accept-encoding'] ?? '');
 
 /**
  * An `onSend` hook for a route that uses `sendWithEtag`. Never add it to a route whose response can contain a secret:

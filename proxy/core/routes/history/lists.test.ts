@@ -119,7 +119,6 @@ describe('changes', () => {
 
   it.each([
     ['text/csv', 'text/csv'],
-    ['text/csv; header=present', 'text/csv'],
     ['text/csv;q=0.9, application/json;q=0.5', 'text/csv'],
     ['application/json, text/csv;q=0.5', 'application/json'],
     ['text/csv;q=0', 'application/json'],

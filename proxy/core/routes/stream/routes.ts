@@ -10,7 +10,6 @@ import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '#core/http/plugins/errors.ts';
 import { SECURITY_HEADERS } from '#core/http/plugins/headers.ts';
 import type { Quota } from '#core/http/quota.ts';
-import { acceptsGzip } from '#core/http/request/compress.ts';
 import { ApiError } from '#core/wire/api.ts';
 import { compressInto } from './compress.ts';
 import type { Hub } from './hub.ts';
@@ -111,7 +110,7 @@ export function registerStream(
       }
       reply.hijack();
       const renewed = reply.getHeader('set-cookie');
-      const useGzip = compress !== undefined && acceptsGzip(request);
+      const useGzip = compress !== undefined && /\bgzip\b/.test(String(request.headers['accept-encoding']));
       reply.raw.writeHead(200, {
         ...HEADERS,
         ...(renewed !== undefined && { 'set-cookie': String(renewed) }),
