@@ -3,7 +3,7 @@
  * the idle connection and avoids scanning all members for due queries.
  */
 
-import pLimit from 'p-limit';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
 import { type Clock, isWithin, sleep } from '#core/util/clock.ts';
 
 const RETRY_MS = 5000;
@@ -49,7 +49,7 @@ export function createPollEach<T extends { url: string }>(deps: PollEachDeps<T>)
   const { queries, answering, probeIntervalMs, clock, random, signal } = deps;
   const cooldowns = new Map<string, Map<MemberQuery<T>, Cooldown>>();
   const inFlight = new Set<string>();
-  const limit = pLimit(MAX_CONCURRENT_MEMBERS);
+  const semaphore = createSemaphore(MAX_CONCURRENT_MEMBERS);
   /** A query may run this much early, so that it follows the probe closest to its due time. */
   const earlyMs = Math.min(probeIntervalMs, CHECK_INTERVAL_MS) / 2;
 
@@ -60,7 +60,11 @@ export function createPollEach<T extends { url: string }>(deps: PollEachDeps<T>)
     return !isCoolingDown && query.isSupported(target);
   };
 
-  const runDueQueries = async (target: T, own: Map<MemberQuery<T>, Cooldown>): Promise<void> => {
+  const runDueQueries = async (target: T): Promise<void> => {
+    const own = cooldowns.get(target.url) ?? new Map<MemberQuery<T>, Cooldown>();
+    cooldowns.set(target.url, own);
+    inFlight.add(target.url);
+    await semaphore.acquire();
     for (const query of queries) {
       if (!isDue(target, query)) continue;
       if (signal.aborted || cooldowns.get(target.url) !== own) break;
@@ -69,15 +73,13 @@ export function createPollEach<T extends { url: string }>(deps: PollEachDeps<T>)
       // Jitter spreads out members that were first queried at the same time.
       own.set(query, { fromMs: clock.nowMs(), pauseMs: pauseMs * (1 + JITTER * (2 * random() - 1)) });
     }
+    semaphore.release();
     inFlight.delete(target.url);
   };
 
   const onProbeResponse = (target: T): void => {
-    if (inFlight.has(target.url) || !queries.some((query) => isDue(target, query))) return;
-    const own = cooldowns.get(target.url) ?? new Map<MemberQuery<T>, Cooldown>();
-    cooldowns.set(target.url, own);
-    inFlight.add(target.url);
-    void limit(runDueQueries, target, own);
+    if (!inFlight.has(target.url) && queries.some((query) => isDue(target, query)))
+      void runDueQueries(target);
   };
 
   const checkBetweenProbes = async (): Promise<void> => {

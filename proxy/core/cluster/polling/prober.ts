@@ -3,12 +3,12 @@
  * flight.
  */
 
-import pLimit from 'p-limit';
 import type { LxdClient } from '#core/lxd/client.ts';
 import type { Endpoints } from '#core/lxd/endpoints.ts';
 import type { ServerInfo } from '#core/lxd/read/cluster.ts';
 import { fetchServerWithLiveness } from '#core/lxd/read/liveness.ts';
 import type { ReadResult } from '#core/lxd/read/read.ts';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
 import { type Clock, sleep } from '#core/util/clock.ts';
 import type { Member } from '#core/wire/snapshot.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
@@ -78,7 +78,7 @@ export type ProberDeps = {
 
 export function createProber(deps: ProberDeps): Prober {
   const { client, endpoints, onFinding, spacing, clock, signal } = deps;
-  const limit = pLimit(MAX_PROBES);
+  const semaphore = createSemaphore(MAX_PROBES);
   const states = new Map<string, TargetState>();
   const stateFor = ({ url }: ProbeTarget): TargetState => {
     const state = states.get(url) ?? { isPending: false, isConnected: false, sent: null };
@@ -101,7 +101,7 @@ export function createProber(deps: ProberDeps): Prober {
     const pending = fetchServerWithLiveness(client, origin, {
       deadlineMs: PROBE_DEADLINE_MS,
       clock,
-      limit,
+      semaphore,
       mayBeSlow: state.mayBeSlow ?? false,
       // Stagger the anonymous liveness requests, which would all start at once after a one-second stall.
       // Probes of unconnected members are already staggered.
@@ -132,12 +132,13 @@ export function createProber(deps: ProberDeps): Prober {
     onFinding(member, classifyResponse(member, info, ms, deps), { origin, info, date, ms });
   };
 
-  const probeWithLimit = (member: ProbeTarget): Promise<void> =>
-    limit(async () => {
-      const state = stateFor(member);
-      await probeOne(member, state);
-      state.isPending = false;
-    });
+  const probeWithLimit = async (member: ProbeTarget): Promise<void> => {
+    if (!semaphore.tryAcquire()) await semaphore.acquire();
+    const state = stateFor(member);
+    await probeOne(member, state);
+    semaphore.release();
+    state.isPending = false;
+  };
 
   const probeConnected = async (members: readonly ProbeTarget[]): Promise<void> => {
     const batchSize = Math.max(MIN_BATCH_SIZE, Math.ceil((members.length * GAP_MS) / SPREAD_MS));

@@ -4,7 +4,7 @@
  * the rate also drops when the process is overloaded.
  */
 
-import pLimit from 'p-limit';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
 import type { Clock } from '#core/util/clock.ts';
 
 const GAP_MS = 4;
@@ -16,10 +16,9 @@ const GAP_MS = 4;
 export type Spacing = () => Promise<void>;
 
 export function createSpacing(clock: Clock): Spacing {
-  const limit = pLimit(1);
-  return () => {
-    const turn = limit(() => {});
-    void limit(() => new Promise<void>((resolve) => clock.setTimeout(resolve, GAP_MS)));
-    return turn;
+  const semaphore = createSemaphore(1);
+  return async () => {
+    await semaphore.acquire();
+    clock.setTimeout(semaphore.release, GAP_MS);
   };
 }

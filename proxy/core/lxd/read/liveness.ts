@@ -1,13 +1,13 @@
 /** Checks whether a server that blocks authenticated requests is still running. */
 
 import { once } from 'node:events';
-import type { LimitFunction } from 'p-limit';
 import { z } from 'zod';
 import type { Clock } from '#core/util/clock.ts';
 import { err } from '#core/util/result.ts';
 import type { Failure } from '#core/wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { atDeadline } from '../deadline.ts';
+import type { Semaphore } from '../semaphore.ts';
 import { type ServerInfo, fetchServer } from './cluster.ts';
 import { type ReadResult, read } from './read.ts';
 
@@ -27,7 +27,7 @@ export type LivenessOptions = GetOptions & {
    * Limits concurrent requests. If no slot is free, the anonymous request waits for the authenticated one to
    * end and uses its slot.
    */
-  limit?: LimitFunction;
+  semaphore?: Semaphore;
   /** Resolves when the anonymous request, which needs its own connection, may start. */
   spacing?: (() => Promise<void>) | undefined;
   /**
@@ -74,7 +74,7 @@ async function checkLiveness(
   options: LivenessOptions,
   pending: ReadResult<ServerInfo>,
 ): ReadResult<ServerInfo> {
-  const { limit, spacing, onAlive } = options;
+  const { semaphore, spacing, onAlive } = options;
   const settled = new AbortController();
   const { signal } = settled;
   // An exiting daemon responds with errors for a moment, and its successor holds requests while it starts.
@@ -95,13 +95,10 @@ async function checkLiveness(
     return mayBeRestarting && !result.ok && result.error.kind === 'refused' ? result.error : null;
   };
 
-  const requestInTurn = async (): Promise<Failure | null> => {
-    if (!signal.aborted) await Promise.race([spacing?.(), once(signal, 'abort')]);
-    return signal.aborted ? null : requestAnonymously();
-  };
-
-  const hasFreeSlot = limit !== undefined && limit.activeCount < limit.concurrency;
-  if (limit !== undefined && !hasFreeSlot) await pending;
-  const refusal = await (hasFreeSlot ? limit(requestInTurn) : requestInTurn());
+  const hasOwnSlot = semaphore?.tryAcquire() ?? false;
+  if (semaphore !== undefined && !hasOwnSlot) await pending;
+  if (!signal.aborted) await Promise.race([spacing?.(), once(signal, 'abort')]);
+  const refusal = signal.aborted ? null : await requestAnonymously();
+  if (hasOwnSlot) semaphore?.release();
   return refusal === null ? pending : err(refusal);
 }

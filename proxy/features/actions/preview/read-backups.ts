@@ -1,9 +1,9 @@
 /** Fetches stored backups. The instance list includes them only together with the state of every instance. */
 
-import pLimit from 'p-limit';
 import { z } from 'zod';
 import type { PlacementInstance } from '#core/domain/placement/types.ts';
 import { responseListOf } from '#core/lxd/read/read.ts';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
 import type { Action } from '#core/wire/action.ts';
 import type { Acting } from '../acting.ts';
 import { at } from '../requests.ts';
@@ -18,16 +18,17 @@ export async function readBackups<T extends Pick<PlacementInstance, 'project' | 
   acting: Acting,
   instances: readonly T[],
 ): Promise<Map<T, string[] | 'unreadable'>> {
+  const turns = createSemaphore(MAX_CONCURRENT_READS);
   const readOne = async (instance: T): Promise<[T, string[] | 'unreadable']> => {
-    const response = await acting.read(
-      at`instances/${instance.name}/backups?recursion=1&project=${instance.project}`,
-      Backups,
-    );
+    await turns.acquire();
+    const response = await acting
+      .read(at`instances/${instance.name}/backups?recursion=1&project=${instance.project}`, Backups)
+      .finally(() => turns.release());
     if (response.ok) return [instance, response.value.map(({ name }) => name)];
     // The instance may have been deleted since it was listed.
     return [instance, response.error.kind === 'not-found' ? [] : 'unreadable'];
   };
-  return new Map(await pLimit(MAX_CONCURRENT_READS).map(instances, readOne));
+  return new Map(await Promise.all(instances.map(readOne)));
 }
 
 function mayMove(action: Action, { location }: PlacementInstance): boolean {

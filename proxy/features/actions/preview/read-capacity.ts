@@ -1,6 +1,5 @@
 /** Fetches the capacity data for a preview, which takes one request per member or instance. */
 
-import pLimit from 'p-limit';
 import { z } from 'zod';
 import { isReadingFresh } from '#core/domain/freshness.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
@@ -10,6 +9,7 @@ import { memoryNeededBy, placementMemoryOf } from '#core/domain/placement/memory
 import type { PlacementInstance, PlacementMember } from '#core/domain/placement/types.ts';
 import { memberMemoryOf } from '#core/domain/resources/member-memory.ts';
 import { listOf } from '#core/lxd/read/read.ts';
+import { createSemaphore } from '#core/lxd/semaphore.ts';
 import type { Action } from '#core/wire/action.ts';
 import type { InstanceUsage } from '#core/wire/instance-usage.ts';
 import type { Member } from '#core/wire/snapshot.ts';
@@ -41,8 +41,11 @@ const HostState = z.object({
 const InstanceState = z.object({ memory: z.object({ usage: z.number().positive() }) });
 
 function limitConcurrency(read: Read): Read {
-  const limit = pLimit(MAX_CONCURRENT_READS);
-  return (path, schema) => limit(() => read(path, schema));
+  const turns = createSemaphore(MAX_CONCURRENT_READS);
+  return async (path, schema) => {
+    await turns.acquire();
+    return read(path, schema).finally(() => turns.release());
+  };
 }
 
 export function readMembers(
