@@ -28,6 +28,8 @@ test.each([
 test.each([
   [['strat'], 'unknown command strat (Did you mean start?); see rollcall --help'],
   [['evacuate', '--help'], 'unknown command evacuate; see rollcall --help'],
+  [['help', 'chekc'], 'unknown command chekc (Did you mean check?); see rollcall --help'],
+  [['enroll', `--${'eyJj'.repeat(30)}==`], 'unknown option (not shown); see rollcall help enroll'],
   [['histroy', 'export'], 'unknown command histroy (Did you mean history?); see rollcall --help'],
   [['history', 'exprt'], 'unknown command history exprt (Did you mean history export?); see rollcall --help'],
   [['history', 'import'], 'rollcall history import needs a FILE; see rollcall help history import'],
@@ -69,7 +71,7 @@ test.each([
   });
 });
 
-test.each([[['service']], [['help', 'chekc']]])('%j prints the usage as an error', (args) => {
+test.each([[['service']]])('%j prints the usage as an error', (args) => {
   expect(parseCommandLine(args, '1.2.3')).toMatchObject({
     output: { exitCode: 2, stdout: '', stderr: expect.stringMatching(/^Usage: rollcall /) },
   });
@@ -87,13 +89,16 @@ test('--version prints the version alone', () => {
   });
 });
 
-test.each([[['--help']], [['-h']], [['help']]])('%j lists every command', (args) => {
-  const parsed = parseCommandLine(args, '1.2.3');
-  const output = parsed.kind === 'print' ? parsed.output : undefined;
-  expect(output?.exitCode).toBe(0);
-  for (const { name, summary } of COMMANDS)
-    expect(output?.stdout).toMatch(new RegExp(`^ +${name} +${summary}$`, 'm'));
-});
+test.each([[['--help']], [['-h']], [['help']], [['help', 'help']], [['help', '-h']]])(
+  '%j lists every command',
+  (args) => {
+    const parsed = parseCommandLine(args, '1.2.3');
+    const output = parsed.kind === 'print' ? parsed.output : undefined;
+    expect(output?.exitCode).toBe(0);
+    for (const { name, summary } of COMMANDS)
+      expect(output?.stdout).toMatch(new RegExp(`^ +${name} +${summary}$`, 'm'));
+  },
+);
 
 test.each([[['help', 'start']], [['start', '--help']], [['start', '--insecure-listen', '-h']]])(
   '%j explains the command',

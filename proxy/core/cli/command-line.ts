@@ -55,7 +55,11 @@ export function parseCommandLine(typed: readonly string[], version: string): Com
 /** Makes `token list` one argument. The commands are not nested, so that help and suggestions cover all of them. */
 function joinCommandName(args: readonly string[]): string[] {
   const [first = '', second = '-', ...rest] = args;
-  if (first === 'help') return [first, ...joinCommandName(args.slice(1))];
+  // Unlike its `help` command, Commander's option reports an unknown command.
+  if (first === 'help')
+    return second === 'help' || second.startsWith('-')
+      ? ['--help']
+      : [...joinCommandName(args.slice(1)), '--help'];
   return GROUPS.has(first) && !second.startsWith('-') ? [`${first} ${second}`, ...rest] : [...args];
 }
 
@@ -126,6 +130,8 @@ const MAX_ARGUMENT_LENGTH = 60;
 /** Shortens an argument. Possible key material and the value of an option are hidden, to keep them out of logs. */
 function displayArgument(argument: string): string {
   const shown = argument.replace(/^(--[^=]*=|-[^-]).+/s, '$1...');
-  if (shown.split(' ').some(isLikeKeyMaterial)) return '(not shown)';
+  // The padding of a token looks like the start of a value.
+  const isSecret = (word: string): boolean => isLikeKeyMaterial(word.replace(/\.{3}$/, ''));
+  if (shown.split(' ').some(isSecret)) return '(not shown)';
   return shown.length > MAX_ARGUMENT_LENGTH ? `${shown.slice(0, MAX_ARGUMENT_LENGTH)}...` : shown;
 }
