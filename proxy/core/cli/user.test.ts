@@ -173,3 +173,16 @@ describe('removing an account with tokens', () => {
     expect(stdout).toMatch(/"unmarked".* stays valid/);
   });
 });
+
+it.each(['list', 'add bob'])(
+  'user %s rejects a file with CR line endings, and leaves it as it is',
+  async (args) => {
+    const text = '# accounts\raccess:\r  accounts: []\r';
+    writeFileSync(file, text);
+    expect(await user(args)).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringContaining('CR line endings'),
+    });
+    expect(readFileSync(file, 'utf8')).toBe(text);
+  },
+);

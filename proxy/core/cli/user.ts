@@ -1,6 +1,7 @@
 /** The `rollcall user` commands edit `access.accounts` in the configuration file, which a running server reloads. */
 
 import { resolve } from 'node:path';
+import { UNREADABLE_LINES, hasUnreadableLines } from '../config/config-file.ts';
 import {
   type ListedAccount,
   accountsIn,
@@ -77,6 +78,7 @@ function readConfig(path: string, mayBeMissing: boolean): Result<ConfigText, str
   if (!file.ok && !(file.missing && mayBeMissing))
     return err(`${file.what}; check --config, or run the command as the file's owner or with sudo`);
   const text = file.ok ? file.text : '';
+  if (hasUnreadableLines(text)) return err(`${path} ${UNREADABLE_LINES.what}; ${UNREADABLE_LINES.remedy}`);
   const accounts = accountsIn(text);
   return accounts.ok
     ? ok({ path, text, accounts: accounts.value })

@@ -63,10 +63,8 @@ export function parseConfigFile(
   { name, directory, env }: { name: string; directory: string; env: Environment },
   findings: ConfigDiagnostics,
 ): ConfigFile | null {
-  // The parser does not end a line at a lone CR, so a comment would hide the rest of the file.
-  if (/\r[^\r\n]/.test(text) || text.includes('\0')) {
-    const what = 'has CR line endings or is UTF-16';
-    findings.problem({ where: name, key: '' }, what, 'save it as UTF-8, with LF or CRLF line endings');
+  if (hasUnreadableLines(text)) {
+    findings.problem({ where: name, key: '' }, UNREADABLE_LINES.what, UNREADABLE_LINES.remedy);
     return null;
   }
   const odd = findLookAlike(text);
@@ -273,3 +271,11 @@ const YAML_ERROR_MESSAGES: Record<ErrorCode, string> = {
   TAG_RESOLVE_FAILED: 'an unknown tag (!); quote the value',
   UNEXPECTED_TOKEN: 'an unexpected token (is a value with brackets or braces unquoted?)',
 };
+
+/** The parser does not end a line at a lone CR, so a comment would hide the rest of the file. */
+export const hasUnreadableLines = (text: string): boolean => /\r[^\r\n]/.test(text) || text.includes('\0');
+
+export const UNREADABLE_LINES = {
+  what: 'has CR line endings or is UTF-16',
+  remedy: 'save it as UTF-8, with LF or CRLF line endings',
+} as const;

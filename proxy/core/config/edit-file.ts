@@ -8,7 +8,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
 import { type Result, err, ok } from '../util/result.ts';
 import { followLinks, replaceFile } from '../util/write-file.ts';
-import { ALIAS_LIMIT, parseYaml, withoutTemplates } from './config-file.ts';
+import {
+  ALIAS_LIMIT,
+  UNREADABLE_LINES,
+  hasUnreadableLines,
+  parseYaml,
+  withoutTemplates,
+} from './config-file.ts';
 import { readText, systemFiles } from './files.ts';
 import { expandVariables, unexpand } from './variables.ts';
 import { type KeyPath, spliceRemove, spliceSet } from './yaml-splice.ts';
@@ -33,6 +39,7 @@ export function editConfigFile(path: string, edits: readonly ConfigEdit[]): Resu
 
 /** Saves the result of `editConfigText`, preserving symbolic links and the file's mode, owner and BOM. */
 export function saveConfigText(path: string, text: string): Result<true, string> {
+  if (hasUnreadableLines(text)) return err(`${path} ${UNREADABLE_LINES.what}; ${UNREADABLE_LINES.remedy}`);
   try {
     const hasBom = existsSync(path) && readFileSync(path, 'utf8').startsWith('\ufeff');
     replaceFile(followLinks(path), hasBom ? `\ufeff${text}` : text);
