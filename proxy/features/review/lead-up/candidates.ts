@@ -13,7 +13,7 @@ import type { ActionEvent } from '../actions.ts';
 import { type Candidate, lineOf } from './change-line.ts';
 import { createRanking } from './change-ranks.ts';
 import { type Concerns, namesInstance } from './concerns.ts';
-import { groupEvents, withoutSideEffects } from './event-groups.ts';
+import { groupEvents, isBareProfileEdit, withoutSideEffects } from './event-groups.ts';
 import { partsOfGroup } from './event-text.ts';
 import { memberCandidates } from './member-changes.ts';
 
@@ -56,6 +56,7 @@ export function candidatesOf(
         line: { ...line, visibleAtMs: visibleAt(last, events, times) },
         member: last.location,
         rank: rankOf(group),
+        isProfileAuthor: isBareProfileEdit(last),
         count: group.length,
       };
     }),

@@ -23,6 +23,8 @@ export type Candidate = {
   /** Set if the line states a recorded change of a member. */
   changeId?: number;
   rank: Rank;
+  /** Set if the line only says who edited a profile. It is always listed: without it, a reader would blame another author. */
+  isProfileAuthor?: boolean;
   /** The number of changes that the line stands for. */
   count: number;
 };

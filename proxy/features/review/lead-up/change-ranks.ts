@@ -27,17 +27,13 @@ export function createRanking(
   const created = new Set(
     events.flatMap((event) => (event.action === 'instance-created' ? entityOf(event) : [])),
   );
-  const newest = new Map(events.map((event) => [entityOf(event), event]));
   return (group) => {
     const [event] = group;
     // A job that is still running has been configured as well, and setup's defaults watch it.
     const isSetup = group.every((each) => created.has(entityOf(each)) && !concerns.isSubject(each));
     const hasImportant = !isSetup && group.some(concerns.isImportant);
     if (EDIT_EVENT.test(event.action) && !hasNoEffect(event) && !isSetup) {
-      // A profile's last edit is listed for its author. Earlier ones must not displace the lines with the differences.
-      const isBare = event.action.startsWith('profile-') && event.edit === undefined;
-      const isMinor = isBare && newest.get(entityOf(event)) !== event;
-      if (group.some(concerns.isSubject)) return isMinor ? 'resource-edit' : 'subject-edit';
+      if (group.some(concerns.isSubject)) return 'subject-edit';
       if (group.some(concerns.isResource)) return 'resource-edit';
       return hasImportant ? 'edit' : 'other-edit';
     }
@@ -45,16 +41,17 @@ export function createRanking(
   };
 }
 
-/** Within a rank, the newest are chosen. They are returned oldest first. `commands` take no edit's place. */
+/** Within a rank, the newest are chosen. They are returned oldest first. `commands` and the authors of profiles take no edit's place. */
 export function chooseChanges(
   candidates: readonly Candidate[],
   commands: readonly Candidate[],
   max: number,
 ): { chosen: Candidate[]; omitted: Candidate[] } {
-  const ranked = candidates.toSorted(
-    (a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank) || b.line.atMs - a.line.atMs,
-  );
-  const chosen = [...ranked.slice(0, max), ...commands.slice(0, MAX_COMMANDS)];
+  const authors = candidates.filter((each) => each.isProfileAuthor);
+  const ranked = candidates
+    .filter((each) => !each.isProfileAuthor)
+    .toSorted((a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank) || b.line.atMs - a.line.atMs);
+  const chosen = [...authors, ...ranked.slice(0, max), ...commands.slice(0, MAX_COMMANDS)];
   return {
     chosen: chosen.toSorted((a, b) => a.line.atMs - b.line.atMs),
     omitted: [...ranked.slice(max), ...commands.slice(MAX_COMMANDS)],

@@ -28,6 +28,10 @@ const COMPOUND_EVENTS: ReadonlySet<string> = new Set([
 
 export const entityOf = ({ project, source }: LifecycleEvent): string => `${project ?? 'default'} ${source}`;
 
+/** The differences of such an edit are in the events of the instances. */
+export const isBareProfileEdit = ({ action, edit }: LifecycleEvent): boolean =>
+  action === PROFILE_UPDATED && edit === undefined;
+
 /** A rebuild sends no event, so its operation stands in for one. */
 export function rebuildsOf(operations: readonly Operation[]): LifecycleEvent[] {
   return operations.flatMap((operation) => {
@@ -107,7 +111,7 @@ export function withoutSideEffects(all: readonly LifecycleEvent[]): LifecycleEve
   return events.filter((event) => !omitted.has(event));
 }
 
-/** Joins what one user did to several instances at once, or to the same ones repeatedly. Edits are not repetitions. */
+/** Joins what one user did to several instances at once, or to the same ones repeatedly. Of edits, only those of a profile are repetitions. */
 export function groupEvents(events: readonly LifecycleEvent[]): EventGroup[] {
   const alike = Map.groupBy(events.filter((event) => !isInherited(event)).toReversed(), (event) =>
     JSON.stringify([event.action, actorOf(event), event.movedTo, event.edit, event.sinceMs]),
@@ -119,8 +123,9 @@ export function groupEvents(events: readonly LifecycleEvent[]): EventGroup[] {
       const later = own[index - 1];
       const command =
         later && later.atMs - event.atMs <= SAME_COMMAND_MS ? groups.get(entityOf(later)) : undefined;
-      const repeated =
-        event.action.endsWith('-updated') && !hasNoEffect(event) ? undefined : groups.get(entityOf(event));
+      const isDistinct =
+        event.action.endsWith('-updated') && !hasNoEffect(event) && !isBareProfileEdit(event);
+      const repeated = isDistinct ? undefined : groups.get(entityOf(event));
       const joined = repeated ?? (groups.get(entityOf(event)) === command ? undefined : command);
       joined?.push(event);
       const group = joined ?? [event];

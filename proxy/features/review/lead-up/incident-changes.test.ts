@@ -151,13 +151,17 @@ it('has one line for the instances that got the same differences through a profi
   ]);
 });
 
-it('names who edited a profile last, although its differences could fill the list', async () => {
+it('names everyone who edited a profile, although its differences could fill the list', async () => {
   const occurrences = [1, 2, 3, 4, 5, 6].flatMap((index) => [
     inherited(-10 * index, `key${index}`),
-    event(1 - 10 * index, 'profile-updated', 'ana', 'profiles/base'),
+    event(1 - 10 * index, 'profile-updated', index === 6 ? 'ben' : 'ana', 'profiles/base'),
   ]);
   const { earlier } = await changesOf(occurrences, CRASH);
-  expect(earlier.filter((line) => !line.endsWith('through a profile'))).toEqual(['ana edited profile base']);
+  expect(earlier.filter((line) => !line.endsWith('through a profile'))).toEqual([
+    'ben edited profile base',
+    'ana edited profile base 5 times',
+  ]);
+  expect(earlier).toHaveLength(7);
 });
 
 it("prefers a failed instance's differences to events of its profile that have none", async () => {
