@@ -27,6 +27,16 @@ export const usesProfile = (
   event: LifecycleEvent,
 ): boolean => profiles.includes(event.subject) && [project, 'default'].includes(event.project ?? 'default');
 
+/** An edit of a profile in the instance's project shows that it does not use the profiles of `default`. */
+export function profileEditsOf<E extends LifecycleEvent>(
+  instance: Pick<Instance, 'project' | 'profiles'>,
+  events: readonly E[],
+): E[] {
+  const edits = events.filter(({ action }) => action === PROFILE_UPDATED);
+  const own = edits.filter(({ project }) => (project ?? 'default') === instance.project);
+  return (own.length > 0 ? own : edits).filter((each) => usesProfile(instance, each));
+}
+
 /** Whether the instance got differences from a profile, or an echo, at about the time of the profile's event. */
 export const coincidesWith = (
   { edit, atMs, sinceMs = atMs }: LifecycleEvent,

@@ -11,22 +11,24 @@ it("finds the edits of an instance's profiles next to what it got through them",
   onTestFinished(() => store.close());
   const occurrences = (
     [
-      [-400, 'web'],
-      [-399, 'unused'],
-      [-100, 'web'],
+      [-400, 'web', 'shop'],
+      [-399, 'web', 'default'],
+      [-399, 'unused', 'shop'],
+      [-100, 'web', 'shop'],
     ] as const
-  ).map(([seconds, subject]) => {
+  ).map(([seconds, subject, project]) => {
     const atMs = at(seconds);
     const sent = lifecycle(1, {
       atMs,
       action: 'profile-updated',
       source: `/1.0/profiles/${subject}`,
       subject,
+      project,
     });
     return { kind: 'lifecycle', atMs, member: null, event: { ...sent, evidence: { atMs } } } as const;
   });
   await store.write(batch(1, NOW_MS, { occurrences }));
-  const facts = [fact('default/db', at(-900), instance('db', 'node-1', { profiles: ['web'] }))];
+  const facts = [fact('shop/db', at(-900), instance('db', 'node-1', { project: 'shop', profiles: ['web'] }))];
   const events = [
     lifecycle(2, { atMs: at(-100), edit: { differences: [{ key: 'own', kind: 'added' }] } }),
     lifecycle(1, { atMs: at(-401), edit: { differences: [{ key: 'a', kind: 'added' }], inherited: true } }),

@@ -1,6 +1,6 @@
 /** Reads who edited an instance's profiles, for the page that lists what the instance got through them. */
 
-import { PROFILE_EDIT_MS, coincidesWith, usesProfile } from '#core/domain/edits/edit-events.ts';
+import { PROFILE_EDIT_MS, coincidesWith, profileEditsOf } from '#core/domain/edits/edit-events.ts';
 import type { ObservedEvent } from '#core/domain/edits/evidence.ts';
 import type { RecordedEvent } from '#core/wire/event.ts';
 import type { Fact, HistoryStore } from '../store.ts';
@@ -22,12 +22,11 @@ export async function readProfileEdits(
   const query = { cluster, fromMs, toMs: atMs + 1, text: 'profile updated /1.0/profiles/', limit: MAX_READ };
   const { items } = await unwrap(store.occurrences(query));
   const readings = facts.flatMap(({ value }) => InstanceFact.safeParse(value).data ?? []);
-  return items.flatMap((item) => {
+  const edits = items.flatMap((item) => {
     if (item.kind !== 'lifecycle') return [];
     const { evidence: _evidence, edit: _edit, ...event }: ObservedEvent = item.event;
-    const isRelated =
-      readings.some((each) => usesProfile(each, event)) &&
-      inherited.some((each) => coincidesWith(each, event));
-    return isRelated ? { ...event, id: item.id } : [];
+    return { ...event, id: item.id };
   });
+  const used = new Set(readings.flatMap((each) => profileEditsOf(each, edits)));
+  return edits.filter((edit) => used.has(edit) && inherited.some((each) => coincidesWith(each, edit)));
 }

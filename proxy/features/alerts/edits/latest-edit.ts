@@ -5,7 +5,7 @@ import {
   PROFILE_UPDATED,
   coincidesWith,
   isEdit,
-  usesProfile,
+  profileEditsOf,
 } from '#core/domain/edits/edit-events.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
@@ -59,6 +59,21 @@ function inServiceFromMs(
   return Math.max(named?.atMs ?? 0, createdAtMs, startedAtMs);
 }
 
+/**
+ * A profile's event follows those of its instances, and waits for slow members. So the first one after the failure
+ * counts if the instance's `event` was still waiting for one.
+ */
+function madeBefore(
+  failure: AccountProblem,
+  event: LifecycleEvent,
+  profiles: readonly LifecycleEvent[],
+): LifecycleEvent[] {
+  const near = profiles.filter((each) => coincidesWith(event, each));
+  const earlier = near.filter(({ atMs }) => atMs <= failure.startedAtMs);
+  const hasArrived = earlier.some(({ atMs }) => atMs >= (event.sinceMs ?? event.atMs) - EVENT_LAG_MS);
+  return hasArrived ? earlier : near.slice(0, earlier.length + 1);
+}
+
 /** Returns one entry for each failure that has a recent edit. */
 export function latestEdits(
   failures: readonly AccountProblem[],
@@ -78,9 +93,7 @@ export function latestEdits(
       atMs >= recentFromMs(failure) && sinceMs >= fromMs && sinceMs <= toMs;
     const event = own.findLast((each) => hasEffect(each) && mayPrecede(each));
     if (event === undefined) return [];
-    const profiles = profileEdits.filter(
-      (each) => instance && usesProfile(instance, each) && coincidesWith(event, each),
-    );
-    return { failure, event, profiles };
+    const profiles = instance ? profileEditsOf(instance, profileEdits) : [];
+    return { failure, event, profiles: madeBefore(failure, event, profiles) };
   });
 }

@@ -141,6 +141,25 @@ describe('an edit through a profile', () => {
     );
   });
 
+  it.each([-3, 8])('does not name who repaired the profile, if the first event came at %d s', (seconds) => {
+    expect(sentence([echo, ofProfile(seconds, 'ben'), ofProfile(12, 'carl')])).toBe(
+      `${CHANGED} Profile base was edited by ben at T${seconds}.`,
+    );
+  });
+
+  it("prefers the profiles of the instance's project, and otherwise names the project", () => {
+    const project = 'shop';
+    const failures = [failure({ subject: { ...failure().subject, project } })];
+    const events = [{ ...echo, project }, ofProfile(-1, 'carl')];
+    const evidence = { instances: [{ ...DB, project }] };
+    expect(sentence([...events, ofProfile(-3, 'ben', { project })], failures, evidence)).toMatch(
+      / Profile base was edited by ben at T-3\.$/,
+    );
+    expect(sentence(events, failures, evidence)).toContain(
+      'Profile base of project default was edited by carl',
+    );
+  });
+
   it.each<[string, LifecycleEvent]>([
     ['the instance does not use the profile', ofProfile(8, 'ana', { subject: 'other' })],
     ['the profile is of another project', ofProfile(8, 'ana', { project: 'shop' })],

@@ -50,12 +50,14 @@ function listDifferences({ differences, omitted = 0 }: Edit): string {
 }
 
 /** Any of these edits can have been rejected, or have changed other keys, so the sentence stands by itself. */
-function describeProfileEdits({ profiles }: LatestEdit, time: FormatTime): string {
+function describeProfileEdits({ event, profiles }: LatestEdit, time: FormatTime): string {
   const [first, last] = [profiles[0], profiles.at(-1)];
   if (first === undefined || last === undefined) return '';
   const users = [...new Set(profiles.map((each) => short(actorOf(each) ?? 'an unknown user')))];
   const names = [...new Set(profiles.map(({ subject }) => short(subject)))];
-  const what = `${names.length === 1 ? 'profile' : 'profiles'} ${nameList(names)}`;
+  // The instance's project can have profiles of the same names.
+  const isForeign = (first.project ?? 'default') !== (event.project ?? 'default');
+  const what = `${names.length === 1 ? 'profile' : 'profiles'} ${nameList(names)}${isForeign ? ' of project default' : ''}`;
   const when = timeRange(time(first.atMs), time(last.atMs));
   return ` ${capitalize(what)} ${names.length === 1 ? 'was' : 'were'} edited by ${nameList(users)} ${when}.`;
 }

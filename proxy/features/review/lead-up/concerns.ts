@@ -1,6 +1,6 @@
 /** Decides which events and changes concern the subjects of an incident. */
 
-import { usesProfile } from '#core/domain/edits/edit-events.ts';
+import { PROFILE_UPDATED, profileEditsOf, usesProfile } from '#core/domain/edits/edit-events.ts';
 import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { isWatched, type WatchRules } from '#core/domain/instances/instance-watch.ts';
 import { instanceLabel } from '#core/domain/instances/instance.ts';
@@ -18,6 +18,8 @@ export type Concerns = {
   member(name: string | null): boolean;
   event(event: LifecycleEvent): boolean;
   action(action: ActionEvent): boolean;
+  /** Omits the edits of profiles in `default` that only share their name with one that the instances use. */
+  withoutNamesakes(events: readonly LifecycleEvent[]): LifecycleEvent[];
   /** Unlike `member`, this is false for a member that has no problem of its own. */
   isFailedMember(name: string | null): boolean;
   /** Whether the event is about something that has a problem, or about a profile of such an instance. */
@@ -122,6 +124,14 @@ export async function readConcerns(
     member,
     action: (event) =>
       event.member === null ? instances.some((each) => namesInstance(event, each)) : member(event.member),
+    withoutNamesakes(events) {
+      const edits = events.filter(({ action }) => action === PROFILE_UPDATED);
+      const used = new Set(own.flatMap((each) => profileEditsOf(each, edits)));
+      const namesakes = new Set(
+        edits.filter((edit) => !used.has(edit) && own.some((each) => usesProfile(each, edit))),
+      );
+      return events.filter((event) => !namesakes.has(event));
+    },
     isFailedMember: (name) => has('member', name),
     isSubject(event) {
       const { collection, name, part } = pathOf(event);

@@ -57,7 +57,8 @@ const profileEdit = (seconds: number, username: string, key: string, name = 'bas
   event(seconds, 'profile-updated', username, `profiles/${name}`, { edit: editOf(key) });
 
 async function start(records: Partial<Batch>, ...faults: ProblemRecord[]) {
-  const list = ok({ part: snapshotOf().parts.members, value: [READING] });
+  const project = faults[0]?.subject.project ?? 'default';
+  const list = ok({ part: snapshotOf().parts.members, value: [{ ...READING, project }] });
   const history = await makeHistory({ instances: async () => list, allInstances: async () => list });
   onTestFinished(() => history.store.close());
   await history.store.write(batch(1, NOW_MS, records));
@@ -162,6 +163,17 @@ it('names everyone who edited a profile, although its differences could fill the
     'ana edited profile base 5 times',
   ]);
   expect(earlier).toHaveLength(7);
+});
+
+it("omits a profile in default that has the name of one in the instance's project", async () => {
+  const project = 'shop';
+  const occurrences = [
+    edit(-61, null, 'a', { project, edit: { ...editOf('a'), inherited: true } }),
+    event(-60, 'profile-updated', 'ben', 'profiles/base', { project }),
+    event(-40, 'profile-updated', 'carl', 'profiles/base'),
+  ];
+  const { earlier } = await changesOf(occurrences, { ...CRASH, subject: { ...DB, project } });
+  expect(earlier).toEqual([expect.stringContaining('through a profile'), expect.stringMatching(/^ben /)]);
 });
 
 it("prefers a failed instance's differences to events of its profile that have none", async () => {

@@ -61,10 +61,11 @@ export async function readIncidentChanges(
     unwrap(history.occurrences({ ...actionRange, limit: PAGES.size, kinds: ['action'] })),
   ]);
   const actions = allActions.items.filter((each) => each.kind === 'action').filter(concerns.action);
+  const all = eventsOf(mergeLists([pending, recent, later]));
   // The pending edits were already selected by their instance.
-  const events = eventsOf(mergeLists([pending, recent, later])).filter(
-    (event) => event.atMs < before.fromMs || concerns.event(event),
-  );
+  const events = concerns
+    .withoutNamesakes(all)
+    .filter((event) => event.atMs < before.fromMs || concerns.event(event));
   // An edit without an event can be found after the fault, and still have preceded it.
   const isEarlier = ({ atMs, sinceMs = atMs }: LifecycleEvent): boolean => sinceMs < foundAtMs;
   const mayBeSymptom = (event: LifecycleEvent): boolean =>
