@@ -13,7 +13,7 @@ import type { ActionEvent } from '../actions.ts';
 import { type Candidate, lineOf } from './change-line.ts';
 import { createRanking } from './change-ranks.ts';
 import { type Concerns, namesInstance } from './concerns.ts';
-import { groupEvents, isBareProfileEdit, withoutSideEffects } from './event-groups.ts';
+import { type EventGroup, groupEvents, isBareProfileEdit, withoutSideEffects } from './event-groups.ts';
 import { partsOfGroup } from './event-text.ts';
 import { memberCandidates } from './member-changes.ts';
 
@@ -22,6 +22,8 @@ const REFRESH_MS = 3 * SECOND_MS;
 /** What concerns the incident in one period. The events and changes are sorted oldest first. */
 type Activity = {
   events: readonly LifecycleEvent[];
+  /** The groups of all instances that got the same differences through a profile, whether or not they concern the incident. */
+  inherited: readonly EventGroup[];
   changes: readonly RecordedChange[];
   actions: readonly ActionEvent[];
 };
@@ -31,7 +33,7 @@ export type IncidentTimes = { onsetMs: number; foundAtMs: number; toMs: number }
 
 /** What an action caused is omitted. `shortLived` counts the changes to the short-lived instances of `creators`. */
 export function candidatesOf(
-  { events: own, changes: allChanges, actions }: Activity,
+  { events: own, inherited, changes: allChanges, actions }: Activity,
   concerns: Concerns,
   times: IncidentTimes,
 ): { candidates: Candidate[]; shortLived: number; creators: string | null } {
@@ -51,7 +53,8 @@ export function candidatesOf(
     ...memberCandidates(changes, events, concerns, times.onsetMs),
     ...groupEvents(unconfirmed).map((group): Candidate => {
       const [last] = group;
-      const line = lineOf(last.atMs, partsOfGroup(group), sinceOf(group));
+      const others = inherited.find((each) => each.includes(last))?.filter((each) => !group.includes(each));
+      const line = lineOf(last.atMs, partsOfGroup(group, others?.length), sinceOf(group));
       return {
         line: { ...line, visibleAtMs: visibleAt(last, events, times) },
         member: last.location,

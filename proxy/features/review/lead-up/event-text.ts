@@ -5,6 +5,7 @@ import { actorClause, actorOf } from '#core/domain/activity/operator.ts';
 import { MAX_DESCRIBED, describeDifference, describeEdit } from '#core/domain/edits/differences.ts';
 import { MIGRATED, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { nameList } from '#core/domain/problems/phrases.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
 import { capitalize, leading } from '#core/domain/text/clause.ts';
 import type { Edit } from '#core/wire/event.ts';
 import type { ChangePart } from '#core/wire/review.ts';
@@ -39,8 +40,8 @@ function describeInFull(edit: Edit | undefined): string | null {
   );
 }
 
-/** Returns the parts of a line such as `ana changed render: limits.memory 4GiB → 16GiB` or `db started`. */
-export function partsOfGroup(group: EventGroup): ChangePart[] {
+/** Returns the parts of a line such as `ana changed render: limits.memory 4GiB → 16GiB` or `db started`. `others` counts the further instances that got the same differences. */
+export function partsOfGroup(group: EventGroup, others = 0): ChangePart[] {
   const [first] = group;
   const { before, name, after } = describeEvents(group);
   const names = [...new Set(group.map((event) => nameOf(event)))].toSorted();
@@ -58,6 +59,7 @@ export function partsOfGroup(group: EventGroup): ChangePart[] {
     { text: name, ...(instance && first.action !== 'instance-deleted' && { instance }) },
     { text: rest },
     { text: edit, ...(!hasNoEffect(first) && { difference: true }), ...(full !== null && { full }) },
+    { text: others > 0 ? ` (also in ${counted(others, 'other instance')})` : '' },
   ];
   return parts.filter(({ text }) => text !== '');
 }

@@ -176,6 +176,15 @@ it("omits a profile in default that has the name of one in the instance's projec
   expect(earlier).toEqual([expect.stringContaining('through a profile'), expect.stringMatching(/^ben /)]);
 });
 
+it('counts the other instances that got the same differences through a profile', async () => {
+  const others = Object.entries({ web: 'a', wiki: 'a', mail: 'b' }).map(([name, key]) =>
+    event(-59, 'instance-updated', null, `instances/${name}`, { edit: { ...editOf(key), inherited: true } }),
+  );
+  expect((await changesOf([inherited(-60, 'a'), ...others], CRASH)).earlier).toEqual([
+    'db changed: a added, through a profile (also in 2 other instances)',
+  ]);
+});
+
 it("prefers a failed instance's differences to events of its profile that have none", async () => {
   const bare = ['ana', 'ben', 'cem', 'dan', 'eve'].map((user, index) =>
     event(-50 + index, 'profile-updated', user, 'profiles/base'),

@@ -1,7 +1,7 @@
 /** Lists the changes to an incident's subjects before and during it, each once. They are facts, not causes. */
 
 import { actorOf } from '#core/domain/activity/operator.ts';
-import { withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { groupInherited, withoutEchoes } from '#core/domain/edits/echoes.ts';
 import { MEMBERSHIP, MEMBER_EDITS } from '#core/domain/edits/member-edits.ts';
 import { createRequestorFinder } from '#core/domain/instances/event-requestors.ts';
 import { foldMoves } from '#core/domain/instances/instance-events.ts';
@@ -62,6 +62,7 @@ export async function readIncidentChanges(
   ]);
   const actions = allActions.items.filter((each) => each.kind === 'action').filter(concerns.action);
   const all = eventsOf(mergeLists([pending, recent, later]));
+  const inherited = groupInherited(all);
   // The pending edits were already selected by their instance.
   const events = concerns
     .withoutNamesakes(all)
@@ -73,6 +74,7 @@ export async function readIncidentChanges(
   const leadUp = candidatesOf(
     {
       events: events.filter((event) => isEarlier(event) && !mayBeSymptom(event)),
+      inherited,
       changes: changesBefore.filter(({ atMs, kind }) => atMs < onsetMs || !SYMPTOMS.includes(kind)),
       actions: actions.filter(({ action }) => action.startedAtMs < foundAtMs),
     },
@@ -80,7 +82,7 @@ export async function readIncidentChanges(
     times,
   );
   const log = candidatesOf(
-    { events: events.filter((event) => !isEarlier(event)), changes: changesDuring, actions },
+    { events: events.filter((event) => !isEarlier(event)), inherited, changes: changesDuring, actions },
     concerns,
     times,
   );
