@@ -8,6 +8,7 @@ import { dirname } from 'node:path';
 import { bytesOnDisk } from './location/location.ts';
 import { type ConversionOptions, WITHOUT_CONFIGURATION, convertOldRows } from './migration/convert.ts';
 import { type Connection, type ConnectOptions, MEMORY, connect } from './sql/connect.ts';
+import { SCHEMA_VERSION } from './sql/migrations.ts';
 import { usedFileBytes } from './sql/size.ts';
 import { StoreError, attempt } from './sql/store-error.ts';
 import { createSqlStore, type SqlStore, type StoreBackend } from './sql/store.ts';
@@ -28,9 +29,10 @@ export const openSqlite = (
       db: connection.sql,
       store,
       compact: () => compact(connection, path),
-      copies(format: number) {
-        const copy = `${path}.format-${format}`;
-        return `${existsSync(copy) ? `${copy} and ` : ''}older backups and exports`;
+      unusedSpace: `the unused space of ${path}, which \`history backup\` also copies`,
+      copies() {
+        const names = Array.from({ length: SCHEMA_VERSION }, (_, format) => `${path}.format-${format}`);
+        return [...names.filter((name) => existsSync(name)), 'older backups and exports'].join(' and ');
       },
     };
     try {
@@ -48,12 +50,16 @@ function compact({ database }: Connection, path: string): void {
   database.pragma(`temp_store_directory = '${dirname(path).replaceAll("'", "''")}'`);
   try {
     database.exec('VACUUM');
+  } catch (error) {
+    // The abandoned copy in the write-ahead log would keep the disk full.
+    database.pragma('wal_checkpoint(TRUNCATE)');
+    throw error;
   } finally {
     database.pragma("temp_store_directory = ''");
     database.pragma('temp_store = MEMORY');
   }
   if (database.pragma('wal_checkpoint(TRUNCATE)', { simple: true }) !== 0)
-    throw new StoreError('busy', 'another program is reading the history, which delays its conversion');
+    throw new StoreError('busy', 'another program is reading the history');
 }
 
 const SHRINK_PAGES = 500;

@@ -39,7 +39,7 @@ export function openInThread(
   let worker: Worker | undefined;
   let lastId = 0;
   let closed = false;
-  /** A conversion that fails is repeated with each call, and so is its progress. */
+  /** A conversion that fails is repeated, and so is its progress. */
   const logged = new Set<string>();
 
   const failAll = (failure: StoreFailure): void => {

@@ -7,14 +7,16 @@ import { isHarmlessKey } from './harmless-keys.ts';
 
 type Config = Readonly<Record<string, string>>;
 
-const settingsOf = (config: Config): Settings =>
-  Object.fromEntries(
-    Object.entries(config).map(([key, value]) => [key, { value, isShown: isHarmlessKey(key) }]),
-  );
+const settingsOf = (config: Config, isShown = isHarmlessKey): Settings =>
+  Object.fromEntries(Object.entries(config).map(([key, value]) => [key, { value, isShown: isShown(key) }]));
 
-/** Returns the two lists, with only the keys that differ and only harmless values. */
-export function listsOfEdit(earlier: Config, later: Config): [before: string, after: string] {
-  const differences = differencesOf(settingsOf(earlier), settingsOf(later)).filter(
+/** Returns the two lists, with only the keys that differ and by default only harmless values. */
+export function listsOfEdit(
+  earlier: Config,
+  later: Config,
+  isShown = isHarmlessKey,
+): [before: string, after: string] {
+  const differences = differencesOf(settingsOf(earlier, isShown), settingsOf(later, isShown)).filter(
     ({ key, kind }) => kind !== 'changed' || isChangedValue(earlier[key] ?? '', later[key] ?? ''),
   );
   return [

@@ -33,9 +33,10 @@ export async function convertPostgres(
       }
     },
   });
+  const unusedSpace = "the unused space of PostgreSQL's files";
   const copies = (): string => "PostgreSQL's write-ahead log and older backups and exports";
   try {
-    await convertOldRows({ db, store, compact: () => compact(db), copies }, options);
+    await convertOldRows({ db, store, compact: () => compact(db), unusedSpace, copies }, options);
   } finally {
     await db.destroy();
   }

@@ -1,8 +1,9 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { createUserKeys } from '#core/lxd/user-keys.ts';
 import { readReleased } from '#testing/released.ts';
+import { connect } from '../sql/connect.ts';
 import { openSqlite } from '../sqlite.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';
 import { valueOf } from '../testing/store-suite.ts';
@@ -10,7 +11,7 @@ import { backUp } from '../transfer/backup.ts';
 import { exportHistory } from '../transfer/export.ts';
 import { importHistory } from '../transfer/import.ts';
 import { openInThread } from '../worker.ts';
-import { type ConversionOptions, WITHOUT_CONFIGURATION } from './convert.ts';
+import { type ConversionOptions, WITHOUT_CONFIGURATION, convertOldRows } from './convert.ts';
 
 const LXD = { key: 'lxd', clientKeyPem: 'key', visibleUserKeys: [] };
 
@@ -92,23 +93,69 @@ it('hides the values in old changes and in edits that were made through Rollcall
   ]);
 });
 
-it.each(['errors, 0%', 'errors, 75%', 'members, 100%', 'compacting'])(
-  'finishes after a failure at "%s"',
-  async (stage) => {
-    const uninterrupted = scratch.path('uninterrupted.db');
-    await writeFile(uninterrupted, await readFile(path));
-    await convert(uninterrupted);
-    const log = (_level: string, message: string) => {
-      if (message.includes(stage)) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
-    };
-    expect(await openSqlite(path, { conversion: { clusters: [LXD], log } })).toMatchObject({
-      error: { kind: 'disk-full' },
-    });
-    expect((await exported(path)).split('\n', 1)[0]).toContain('"storeFormat":10');
-    await convert(path);
-    expect(await exported(path)).toBe(await exported(uninterrupted));
-  },
-);
+it.each(['errors, 0%', 'errors, 75%', 'members, 100%'])('finishes after a failure at "%s"', async (stage) => {
+  const uninterrupted = scratch.path('uninterrupted.db');
+  await writeFile(uninterrupted, await readFile(path));
+  await convert(uninterrupted);
+  const log = (_level: string, message: string) => {
+    if (message.includes(stage)) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+  };
+  expect(await openSqlite(path, { conversion: { clusters: [LXD], log } })).toMatchObject({
+    error: { kind: 'disk-full' },
+  });
+  expect((await exported(path)).split('\n', 1)[0]).toContain('"storeFormat":10');
+  await convert(path);
+  expect(await exported(path)).toBe(await exported(uninterrupted));
+});
+
+it('keeps the values of a visible key in an old change that also has a hidden key', async () => {
+  run(`insert into changes values (900, 'lxd', 1, 'config', 'node-1', 'user.bmc=planted-a, user.rack=3',
+    'user.bmc=planted-b, user.rack=4', null, null, '')`);
+  await convert(path, { clusters: [{ ...LXD, visibleUserKeys: ['user.rack'] }] });
+  expect(run('select before, after from changes where id = 900')).toEqual([
+    { before: 'user.rack=3, user.bmc=(old value)', after: 'user.rack=4, user.bmc=(new value)' },
+  ]);
+});
+
+it('serves a history that cannot be compacted, and compacts it only at the next start', async () => {
+  const store = valueOf(await openSqlite(path, { conversion: null }));
+  const { database, sql: db } = connect(path);
+  const compact = () => Promise.reject(Object.assign(new Error('no space'), { code: 'ENOSPC' }));
+  const logged: string[] = [];
+  const log = (level: string, message: string) => void logged.push(`${level} ${message}`);
+  const options = { clusters: [LXD], log, attempts: {} };
+  await convertOldRows({ db, store, compact, unusedSpace: 'free pages', copies: () => 'copies' }, options);
+  database.close();
+  await store.close();
+  expect(logged).toContainEqual(expect.stringMatching(/^warn .*disk is full.*secrets remain in free pages/));
+  expect((await exported(path)).split('\n', 1)[0]).toContain('"storeFormat":11');
+
+  logged.length = 0;
+  await convert(path, options);
+  expect(logged).toEqual([]);
+  await convert(path, { log });
+  expect(logged.slice(0, 2)).toEqual(['info compacting the history', 'info the history is converted']);
+  expect(await secretsIn(path)).toEqual([]);
+  expect(run('select * from unconverted')).toEqual([]);
+});
+
+it('repeats a failed conversion only after a minute', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const log = vi.fn<ConversionOptions['log']>();
+  const conversion = { clusters: [LXD], log, attempts: {} };
+  await valueOf(await openSqlite(path, { conversion: null })).close();
+  log.mockImplementationOnce(() => {
+    throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+  });
+  const failed = { error: { kind: 'disk-full' } };
+  expect(await openSqlite(path, { conversion })).toMatchObject(failed);
+  vi.advanceTimersByTime(59_000);
+  expect(await openSqlite(path, { conversion })).toMatchObject(failed);
+  vi.advanceTimersByTime(1000);
+  await convert(path, conversion);
+  expect(await secretsIn(path)).toEqual([]);
+});
 
 it('converts an imported export according to its format', async () => {
   const imported = scratch.path('imported.db');

@@ -1,12 +1,16 @@
 /** Rewrites the rows of earlier formats once, so that no reader has to know them. */
 
+import { SCHEMA_VERSION } from '../sql/migrations.ts';
+import { attempt } from '../sql/store-error.ts';
 import type { Sql } from '../sql/tables.ts';
-import { markUnconverted, unconvertedFormat } from '../sql/unconverted.ts';
+import { markUncompacted, markUnconverted, unconvertedFormat } from '../sql/unconverted.ts';
 import type { HistoryStore } from '../store.ts';
 import type { ConversionContext } from './step.ts';
 
 export type ConversionOptions = Pick<ConversionContext, 'clusters'> & {
   log(level: 'info' | 'warn', message: string): void;
+  /** A process that reopens the store passes the same object each time, so that slow work is not repeated. */
+  attempts?: { failure?: { error: unknown; atMs: number }; hasTriedCompacting?: boolean };
 };
 
 export const WITHOUT_CONFIGURATION: ConversionOptions = { clusters: [], log: () => {} };
@@ -29,17 +33,53 @@ type ConversionTarget = {
   store: HistoryStore;
   /** Rebuilds the files, because their unused space still has the earlier content of rows. */
   compact(): Promise<void> | void;
+  /** Names what has the earlier content until `compact` succeeds. */
+  unusedSpace: string;
   /** Names the copies that compacting does not reach. */
-  copies(fromFormat: number): string;
+  copies(): string;
 };
 
+const RETRY_MS = 60_000;
+
 /** Does nothing if all rows are converted. If it throws, nobody may read the history until a later call succeeds. */
-export async function convertOldRows(
-  { db, store, compact, copies }: ConversionTarget,
-  { clusters, log }: ConversionOptions,
-): Promise<void> {
-  const fromFormat = await unconvertedFormat(db);
+export async function convertOldRows(target: ConversionTarget, options: ConversionOptions): Promise<void> {
+  const { attempts = {}, log } = options;
+  const fromFormat = await unconvertedFormat(target.db);
   if (fromFormat === null) return;
+  if (fromFormat < SCHEMA_VERSION) {
+    if (attempts.failure && performance.now() < attempts.failure.atMs + RETRY_MS)
+      throw attempts.failure.error;
+    try {
+      await runSteps(target, options, fromFormat);
+      await markUncompacted(target.db);
+    } catch (error) {
+      attempts.failure = { error, atMs: performance.now() };
+      throw error;
+    }
+  } else if (attempts.hasTriedCompacting) return;
+  attempts.hasTriedCompacting = true;
+  log('info', 'compacting the history');
+  const compacted = await attempt(async () => {
+    await target.compact();
+    await markUnconverted(target.db, null);
+  });
+  log('info', 'the history is converted');
+  if (!compacted.ok)
+    log(
+      'warn',
+      `the history could not be compacted: ${compacted.error.message}; the removed secrets remain in ${target.unusedSpace}; fix the cause and restart Rollcall to compact it`,
+    );
+  log(
+    'warn',
+    `${target.copies()} still contain any secrets that earlier versions stored; delete them when you no longer need them`,
+  );
+}
+
+async function runSteps(
+  { db, store }: ConversionTarget,
+  { clusters, log }: ConversionOptions,
+  fromFormat: number,
+): Promise<void> {
   log('info', `converting the history from format ${fromFormat}`);
   const { STEPS } = await import('./steps.ts');
   for (const [index, step] of STEPS.entries()) {
@@ -56,12 +96,4 @@ export async function convertOldRows(
     onProgress(0);
     await step.run({ db, store, fromFormat, clusters, onProgress });
   }
-  log('info', 'compacting the history');
-  await compact();
-  await markUnconverted(db, null);
-  log('info', 'the history is converted');
-  log(
-    'warn',
-    `${copies(fromFormat)} still contain any secrets that earlier versions stored; delete them when you no longer need them`,
-  );
 }

@@ -39,7 +39,8 @@ function hideChange(row: TableRow, userKeys: UserKeys): TableRow {
     ),
   );
   if (!hasSecret) return {};
-  const [before, after] = listsOfEdit(earlier, later);
+  const isVisible = (key: string): boolean => userKeys.hide({ [key]: '' })[key] === '';
+  const [before, after] = listsOfEdit(earlier, later, isVisible);
   return { before, after, shown: changeSearchText({ ...change, kind: 'config', before, after }) };
 }
 

@@ -1,4 +1,7 @@
-/** The table `unconverted` has the format of the old rows until `../migration/` has converted all of them. */
+/**
+ * The table `unconverted` has the format of the old rows until `../migration/` has converted all of them. It then has
+ * the current format until the store is compacted.
+ */
 
 import { sql } from 'kysely';
 import { SCHEMA_VERSION } from './migrations.ts';
@@ -9,6 +12,10 @@ export async function unconvertedFormat(db: Sql): Promise<number | null> {
     format: number | null;
   }>`select min(format) as format from unconverted`.execute(db);
   return rows[0]?.format ?? null;
+}
+
+export async function markUncompacted(db: Sql): Promise<void> {
+  await sql`update unconverted set format = ${SCHEMA_VERSION}`.execute(db);
 }
 
 /** Null and the current format mean that nothing needs converting. */

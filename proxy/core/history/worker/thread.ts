@@ -18,6 +18,7 @@ allowDistantServers();
 const { location, clusters }: ThreadData = workerData;
 const conversion: ConversionOptions = {
   clusters,
+  attempts: {},
   log: (level, message) => parentPort?.postMessage({ progress: { level, message } }),
 };
 const handle =
