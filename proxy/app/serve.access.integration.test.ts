@@ -14,6 +14,7 @@ import { CreateDisplayResponse } from '../core/wire/display.ts';
 import { CreateTokenResponse } from '../core/wire/token.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
+import { waitFor } from '../testing/wait-for.ts';
 import type { Service } from './serve.ts';
 
 let dataDir = '';
@@ -111,6 +112,15 @@ it('requires a new login if logout records are unreadable', async () => {
   expect(await ask(unread, cookie)).toBe(401);
   expect(await ask(unread, await logIn(unread))).toBe(200);
   expect(logged).toContain('all users must log in again');
+});
+
+it('a demo has no data gap between its generated history and the live one', { tags: 'slow' }, async () => {
+  const from = new Date(Date.now() - 60_000).toISOString();
+  const url = await start({ demo: true });
+  const headers = { cookie: await logIn(url) };
+  const get = async (path: string) => (await fetch(`${url}/api/clusters/demo${path}`, { headers })).json();
+  await waitFor(async () => expect(await get('')).toMatchObject({ verdict: { level: 'ok' } }));
+  expect(await get(`/trails?from=${from}&to=${new Date().toISOString()}`)).toMatchObject({ blind: [] });
 });
 
 it('a demo writes no sessions or other data to disk', { tags: 'slow' }, async () => {

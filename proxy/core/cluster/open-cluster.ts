@@ -125,6 +125,7 @@ export async function openCluster(
     numberFrom: views.numberFrom,
     onReadable: (since) => void resumePolling(since, true),
     reloadedAtMs: deps.reloadedAtMs,
+    isGenerated: configured.from === 'demo',
     log,
     now,
   });

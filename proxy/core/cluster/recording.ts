@@ -29,6 +29,7 @@ export type RecordingDeps = {
    */
   onReadable(run: string): void;
   reloadedAtMs?: number | undefined;
+  isGenerated?: boolean;
   log: FastifyBaseLogger;
   now(): number;
 };
@@ -138,6 +139,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         startedAtMs,
         hasLostData,
         reloadedAtMs: deps.reloadedAtMs,
+        isGenerated: deps.isGenerated,
         now,
         onLastChangeId: deps.numberFrom,
         onReadable: () => deps.onReadable(run),

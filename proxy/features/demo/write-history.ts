@@ -22,9 +22,6 @@ const BASELINE_MS = 2 * SECOND_MS;
 /** Snapshots follow a change while Rollcall waits: for evidence, to notify, or for the end of flapping. */
 const WAITING_OFFSETS_S = [10, 16, 26, 42, 77, 610];
 
-/** Extends the generated history until live recording has started, so that there is no gap between them. */
-const UNTIL_LIVE_MS = 3000;
-
 const RUN_ID = 'made up';
 
 /**
@@ -46,7 +43,7 @@ export async function writeDemoHistory(
   const write = (records: Partial<Records> & { samples?: Sample[]; usage?: UsageSample[] }) => {
     seq += 1;
     const empty = { facts: [], changes: [], occurrences: [], samples: [] };
-    return store.write({ cluster: key, run: RUN_ID, seq, atMs: endMs + UNTIL_LIVE_MS, ...empty, ...records });
+    return store.write({ cluster: key, run: RUN_ID, seq, atMs: endMs, ...empty, ...records });
   };
   const written = await write({
     facts: [...facts, ...watchFacts(past)].toSorted((a, b) => a.fromMs - b.fromMs),

@@ -43,6 +43,8 @@ export type RecorderDeps = {
   hasLostData?: boolean;
   /** When a configuration reload interrupted the recording, if it did. */
   reloadedAtMs?: number | undefined;
+  /** Whether the history was generated for this start, as in the demo, so that no stop lies between them. */
+  isGenerated?: boolean | undefined;
   now(): number;
   /** Receives the highest stored change ID whenever another proxy may have recorded changes. */
   onLastChangeId(lastChangeId: number): void;
@@ -210,7 +212,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     // rewritten.
     const storedUntilMs = resumeState.laterTimes.at(-1) ?? last.atMs;
     if (storedUntilMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, storedUntilMs];
-    const before = last.atMs <= startedAtMs;
+    const before = last.atMs <= startedAtMs && deps.isGenerated !== true;
     const cause = causeOfPause(last.atMs, deps.reloadedAtMs);
     if (last.atMs > now()) {
       // If this clock is accepted, the stored records do not apply yet.
