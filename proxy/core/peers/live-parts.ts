@@ -33,7 +33,7 @@ export type LivePartsDeps = {
   onVersionMismatch(differs: boolean): void;
 };
 
-/** What this version wrote needs no validation, and what another one wrote is not used. */
+/** Rows from this version need no validation. Rows from other versions are ignored. */
 const isOwnPart = (body: unknown): body is SharedPart =>
   typeof body === 'object' && body !== null && 'version' in body && body.version === VERSION;
 

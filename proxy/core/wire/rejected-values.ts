@@ -43,7 +43,7 @@ const WRAPS_ERROR =
   /^(?:Failed|Cannot|Error|Unable) |(?:["'\]]|config|configuration|parameter|devices|" value)$/;
 const LXC_KEY = /lxc\.[\w.]+=/y;
 
-/** The fixed texts of the errors that say what is wrong with a host. Programs capitalize them, and Go does not. */
+/** Fixed system error messages, which contain no values. C programs capitalize them, and Go does not. */
 const SYSTEM_ERRORS = [
   'address already in use',
   'cannot allocate memory',

@@ -87,7 +87,7 @@ export const beganWithDatabase = (
 /** The list of the instances that kept running on a hidden member. */
 export const survivorsOn = (member: string): string => `${member}/keptRunning`;
 
-/** A hidden member has no problem that could say what became of its instances, so the ended cut-off does. */
+/** A hidden member has no problem record, so the ended cut-off lists its instances that kept running. */
 export function survivorParams(
   record: ProblemRecord,
   { instanceEvidence }: Pick<ObservedSnapshot, 'instanceEvidence'>,

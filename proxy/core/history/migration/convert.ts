@@ -41,7 +41,7 @@ type ConversionTarget = {
 
 const RETRY_MS = 60_000;
 
-/** Does nothing if all rows are converted. If it throws, nobody may read the history until a later call succeeds. */
+/** Does nothing if all rows are converted. After an error, the history is unreadable until a later call succeeds. */
 export async function convertOldRows(target: ConversionTarget, options: ConversionOptions): Promise<void> {
   const { attempts = {}, log } = options;
   const fromFormat = await unconvertedFormat(target.db);
