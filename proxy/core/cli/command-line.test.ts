@@ -43,9 +43,10 @@ test.each([
   [['start', '-x'], 'unknown option -x; see rollcall help start'],
   [['start', '--config'], "option '--config <FILE>' argument missing; see rollcall help start"],
   [['start', '--config='], 'option --config needs a value; see rollcall help start'],
+  [['start', '--insecure-listen=no'], 'option --insecure-listen takes no value; see rollcall help start'],
   [
-    ['start', '--insecure-listen=no'],
-    'unknown option --insecure-listen=... (Did you mean --insecure-listen?); see rollcall help start',
+    ['start', '--confg=a-long-secret'],
+    'unknown option --confg (Did you mean --config?); see rollcall help start',
   ],
   [['check', 'rollcall.yaml'], 'unexpected argument rollcall.yaml; see rollcall help check'],
 ])('%j is refused in one line with a hint', (args, line) => {

@@ -28,7 +28,13 @@ export type CommandLine =
 const GROUPS = new Set(COMMANDS.flatMap(({ name }) => (name.includes(' ') ? name.split(' ', 1) : [])));
 
 export function parseCommandLine(typed: readonly string[], version: string): CommandLine {
-  const args = joinCommandName(typed);
+  const joined = joinCommandName(typed);
+  const known: readonly string[] = COMMANDS.find(({ name }) => name === joined[0])?.options ?? [];
+  // Commander suggests no option for a misspelled one that has a value.
+  const args = joined.map((arg) => {
+    const name = /^--([a-z-]+)=/.exec(arg)?.[1];
+    return name === undefined || known.includes(name) ? arg : `--${name}`;
+  });
   const output: Output = { exitCode: EXIT.ok, stdout: '', stderr: '' };
   let line: CommandLine = { kind: 'print', output };
   const program = createProgram(version).configureOutput({
@@ -119,6 +125,7 @@ function describeError(text: string, args: readonly string[]): string {
   const safe = args.reduce((rest, arg) => rest.replace(`'${arg}'`, () => displayArgument(arg)), text);
   const message = safe
     .replace(/^error: /, '')
+    .replace(/^unknown option (--[a-z-]+)=.*/s, 'option $1 takes no value')
     .trim()
     .replaceAll('\n', ' ');
   const command = COMMANDS.find(({ name }) => name === args[0]);

@@ -75,8 +75,10 @@ export async function userCommand(command: UserCommand, deps: UserDeps): Promise
 
 function readConfig(path: string, mayBeMissing: boolean): Result<ConfigText, string> {
   const file = readText(systemFiles, path, path);
-  if (!file.ok && !(file.missing && mayBeMissing))
-    return err(`${file.what}; check --config, or run the command as the file's owner or with sudo`);
+  if (!file.ok && !(file.missing && mayBeMissing)) {
+    const { what, remedy = "check --config, or run the command as the file's owner or with sudo" } = file;
+    return err(`${what}; ${remedy}`);
+  }
   const text = file.ok ? file.text : '';
   if (hasUnreadableLines(text)) return err(`${path} ${UNREADABLE_LINES.what}; ${UNREADABLE_LINES.remedy}`);
   const accounts = accountsIn(text);

@@ -30,7 +30,7 @@ const NEW_FILE = '# Rollcall configuration; see /docs/configuration in the dashb
 /** Applies all edits or none, and creates the file if necessary. Returns whether it changed, or an error message. */
 export function editConfigFile(path: string, edits: readonly ConfigEdit[]): Result<boolean, string> {
   const file = readText(systemFiles, path, path);
-  if (!file.ok && !file.missing) return err(file.what);
+  if (!file.ok && !file.missing) return err([file.what, file.remedy].filter(Boolean).join('; '));
   const text = file.ok ? file.text : '';
   const edited = editConfigText(text, edits);
   if (!edited.ok) return err(`${path} ${edited.error}`);

@@ -49,23 +49,26 @@ function readLimited(path: string): Buffer {
   }
 }
 
-export const NOT_UTF8 = 'it is not valid UTF-8; save it as UTF-8, not as UTF-16 or ANSI';
+const ENCODING = { what: 'it is not valid UTF-8', remedy: 'save it as UTF-8, not as UTF-16 or ANSI' };
+export const NOT_UTF8 = `${ENCODING.what}; ${ENCODING.remedy}`;
 
 /** Strips a byte order mark. Throws an error with a `code` if the bytes are not UTF-8. */
 export const decodeText = (bytes: Uint8Array): string =>
   new TextDecoder('utf-8', { fatal: true }).decode(bytes);
 
+/** An error has a `remedy` if the path is not the problem. */
 export function readText(
   files: Files,
   path: string,
   displayPath: string,
-): { ok: true; text: string } | { ok: false; what: string; missing: boolean } {
+): { ok: true; text: string } | { ok: false; what: string; missing: boolean; remedy?: string } {
   try {
     return { ok: true, text: files.read(path) };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error';
     const what = `cannot read ${quote(displayPath)}: ${reasonOf(code, displayPath)}`;
-    return { ok: false, what, missing: code === 'ENOENT' };
+    const isEncoding = code === 'ERR_ENCODING_INVALID_ENCODED_DATA';
+    return { ok: false, what, missing: code === 'ENOENT', ...(isEncoding && { remedy: ENCODING.remedy }) };
   }
 }
 
@@ -88,7 +91,7 @@ const REASONS: Record<string, string> = {
   EACCES: 'permission denied',
   EPERM: 'permission denied',
   EFBIG: TOO_LARGE,
-  ERR_ENCODING_INVALID_ENCODED_DATA: NOT_UTF8,
+  ERR_ENCODING_INVALID_ENCODED_DATA: ENCODING.what,
   EISDIR: 'it is a directory',
   ENOTDIR: 'a part of the path is not a directory',
   ENAMETOOLONG: 'the path is too long',
@@ -112,7 +115,7 @@ export function readPemFile(
   // PEM text that was copied from a YAML file or a web page may be indented.
   if (file.ok) return file.text.replaceAll(/^[^\S\r\n]+/gm, '');
   const what = path.includes('-----') ? 'contains PEM text instead of a path' : file.what;
-  findings.problem(spot, what, `use the path of a PEM file, relative to ${directory}`);
+  findings.problem(spot, what, file.remedy ?? `use the path of a PEM file, relative to ${directory}`);
   return null;
 }
 
@@ -138,7 +141,7 @@ export function readSecretFile(
   findings.problem(
     spot,
     file.what,
-    `use the path of a file that contains the ${kind}, relative to ${directory}`,
+    file.remedy ?? `use the path of a file that contains the ${kind}, relative to ${directory}`,
   );
   return null;
 }

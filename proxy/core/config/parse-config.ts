@@ -152,7 +152,7 @@ function readSource({ env, flags, cwd, files }: ConfigSources, findings: ConfigD
     }
     const spot =
       flags.config === undefined ? { where: shown, key: '' } : { where: 'command line', key: '--config' };
-    findings.problem(spot, text.what, 'use the path of a readable configuration file');
+    findings.problem(spot, text.what, text.remedy ?? 'use the path of a readable configuration file');
     return null;
   }
   const file = parseConfigFile(text.text, { name: shown, directory: dirname(path), env }, findings);

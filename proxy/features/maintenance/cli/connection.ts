@@ -105,5 +105,5 @@ function readOptionFile(
 ): Result<string, string> {
   // The path stays out of the message, because a user may have passed the token itself.
   const file = readText(files, resolve(cwd, path), 'FILE');
-  return file.ok ? ok(file.text) : err(`${option}: ${file.what}`);
+  return file.ok ? ok(file.text) : err([`${option}: ${file.what}`, file.remedy].filter(Boolean).join('; '));
 }

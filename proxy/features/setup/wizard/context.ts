@@ -31,7 +31,10 @@ export function configText({ configPath }: Setup): string {
   const file = readText(systemFiles, configPath, configPath);
   if (file.ok) return file.text;
   if (file.missing) return '';
-  throw usageError(file.what, "check --config, or run the command as the file's owner or with sudo");
+  throw usageError(
+    file.what,
+    file.remedy ?? "check --config, or run the command as the file's owner or with sudo",
+  );
 }
 
 /** Parses the configuration as it would be after `edits`. */
@@ -86,7 +89,8 @@ export function readOptionFile(
   if (path === undefined) return undefined;
   // The error omits the path, which may be the secret itself by mistake.
   const file = readText(systemFiles, resolve(cwd, path), 'the file');
-  if (!file.ok) throw usageError(`--${option}: ${file.what}`, 'pass the path of a readable file');
+  if (!file.ok)
+    throw usageError(`--${option}: ${file.what}`, file.remedy ?? 'pass the path of a readable file');
   if (file.text.trim() === '') throw usageError(`--${option}: the file is empty`, 'put only the value in it');
   return withoutFinalLines(file.text);
 }
