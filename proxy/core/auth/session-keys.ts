@@ -1,10 +1,11 @@
 /** Session encryption keys are stored in a file so that sessions survive a restart. */
 
 import { randomBytes } from 'node:crypto';
-import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import * as z from 'zod/mini';
 import { DAY_MS } from '../domain/time.ts';
+import { replaceFile } from '../util/write-file.ts';
 import { KEY_BYTES, type SealKey } from './seal.ts';
 
 export const KEY_ROTATION_MS = 30 * DAY_MS;
@@ -76,13 +77,9 @@ function writeKeys(path: string, keys: readonly DatedKey[], onError: SessionKeys
   const text = JSON.stringify({
     keys: keys.map(({ key, ...rest }) => ({ ...rest, key: key.toString('base64url') })),
   });
-  const scratch = `${path}.new`;
   try {
     mkdirSync(dirname(path), { recursive: true });
-    rmSync(scratch, { force: true });
-    writeFileSync(scratch, `${text}\n`, { mode: 0o600, flag: 'wx' });
-    chmodSync(scratch, 0o600);
-    renameSync(scratch, path);
+    replaceFile(path, `${text}\n`, 0o600);
   } catch (error) {
     onError('could not save the session keys; all users must log in again after a restart', error);
   }

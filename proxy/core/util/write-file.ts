@@ -44,15 +44,16 @@ function isRunning(pid: number): boolean {
   }
 }
 
-/** Replaces or creates a file atomically, preserving its mode and, as root, its owner. */
-export function replaceFile(path: string, text: string): void {
+/** Replaces or creates a file atomically, preserving its owner as root, and its mode unless one is given. */
+export function replaceFile(path: string, text: string, mode?: number): void {
   const tempPath = `${path}.${process.pid}.tmp`;
   const old = statSync(path, { throwIfNoEntry: false });
   removeLeftovers(path);
   write(tempPath, text, (file) => {
-    if (old === undefined) return shareLike(file, [dirname(path)]);
-    inheritOwner(file, path);
-    fchmodSync(file, old.mode & 0o777);
+    if (old === undefined) shareLike(file, [dirname(path)]);
+    else inheritOwner(file, path);
+    const wanted = mode ?? old?.mode;
+    if (wanted !== undefined) fchmodSync(file, wanted & 0o777);
   });
   try {
     renameSync(tempPath, path);

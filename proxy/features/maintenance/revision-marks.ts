@@ -4,10 +4,11 @@
  * copy preserves.
  */
 
-import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';
 import type { StoreLocation } from '#core/history/location/location.ts';
+import { replaceFile } from '#core/util/write-file.ts';
 import type { Latest } from './store.ts';
 
 export type RevisionMarks = {
@@ -43,8 +44,7 @@ function writeMark(path: string, revision: number, expectsCopy: boolean): void {
   const [first, second] = stampFilesOf(path);
   const [previous, next] = readMark(path)?.stampFile === first ? [first, second] : [second, first];
   writeFileSync(next, String(revision), { mode: 0o600 });
-  writeFileSync(`${path}.new`, `${revision} ${expectsCopy ? ANY_STAMP : stampOf(next)}`, { mode: 0o600 });
-  renameSync(`${path}.new`, `${path}.revision`);
+  replaceFile(`${path}.revision`, `${revision} ${expectsCopy ? ANY_STAMP : stampOf(next)}`, 0o600);
   rmSync(previous, { force: true });
 }
 
@@ -59,7 +59,7 @@ export function createRevisionMarks({ config, storeLocation, log }: RevisionMark
       if (run === null || typeof revision !== 'number') return false;
       const mark =
         known.get(cluster) ?? (storeLocation === null ? null : (readMark(pathOf(cluster))?.revision ?? null));
-      // Earlier versions wrote no mark, and a new proxy of a shared database has none.
+      // A new proxy of a shared database has no mark.
       return mark === null ? typeof storeLocation === 'string' && run.drivenAtMs !== null : revision < mark;
     },
     note(cluster, { revision }, expectsCopy = false) {
