@@ -178,7 +178,7 @@ export function registerFieldDescriptions(): void {
     action: 'Null if the step is outside Rollcall.',
   });
   describeFields(Delivery, {
-    kind: 'The kind of the message, such as `began` or `reminder`. Deliveries of older versions lack it.',
+    kind: 'The kind of the message, such as `began` or `reminder`. It can be missing.',
     problems: 'The keys of the problems whose changes the message reported.',
   });
   describeFields(Silence, {
@@ -204,7 +204,7 @@ export function registerFieldDescriptions(): void {
     lastKnown: 'The last observed status and its time. Set only if `status` is `Unknown` and there is one.',
     reason:
       'Why a stopped or frozen instance is not running. Null if nothing explains it, and omitted for other ' +
-      'statuses and in history from before version 1.2.0. Its `kind` is one of:\n' +
+      'statuses and where the history lacks it. Its `kind` is one of:\n' +
       '- `requested`: a stop or freeze succeeded. `assumed` means that Rollcall could not see the request.\n' +
       '- `operation`: another operation, such as a restart or move, is still running.\n' +
       '- `planned-work`: the evacuation or restore of `member`, but not healing.\n' +
@@ -212,11 +212,11 @@ export function registerFieldDescriptions(): void {
       '- `ephemeral`: the server deletes it when it stops.\n' +
       '- `unwatched`: it failed while it was not watched, and the notice has expired.\n' +
       '- `never-seen-running`: it was already in this state when Rollcall first saw it.\n' +
-      '- `unrecorded`: a version before 1.2.0 saw it stop, and kept no reason.',
+      '- `unrecorded`: it was seen to stop, but no reason is recorded.',
     cpuAllowance: '`limits.cpu.allowance`, such as `50%` or `25ms/100ms`.',
     hasAllLimits:
       'Set if a missing `cpuAllowance` or `limits.processes` means that there is none. Omitted if the ' +
-      'configuration is unknown, and in history from versions up to 1.7.',
+      'configuration is unknown or was not recorded.',
     unresponsive: 'Requests for the instance hang, although its member responds. Its status is then Error.',
     downWithHost:
       "Set with the status Unknown if the instance's host has shut down, or if the cluster has given up " +
@@ -286,10 +286,9 @@ export function registerFieldDescriptions(): void {
     stepMs: '1 min for `hour`, 5 min for `day`, otherwise 1 h. It can be longer for older usage.',
     cpuLimitCores:
       "The lowest limit of each step, from `limits.cpu` and a container's hard `limits.cpu.allowance`. Null " +
-      'without a limit or a reading, and for a container in history from versions up to 1.7.',
+      'without a limit or a reading, and for a container whose limits were not recorded.',
     memoryBytes: 'The mean of each step.',
-    memoryMaxBytes:
-      'The highest reading of each step. Null where a version up to 1.6 has kept only the mean.',
+    memoryMaxBytes: 'The highest reading of each step. Null where only the mean is recorded.',
     memoryLimitBytes: 'The lowest `limits.memory` of each step. Null without a limit or a reading.',
     totals: 'The bytes behind each rate, in the part of the range in which it was measured.',
   });

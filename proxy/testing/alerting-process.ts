@@ -4,7 +4,7 @@
  */
 
 import { flushCompileCache } from 'node:module';
-import { trackProblems } from '../core/cluster/problems/tracker.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
 import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../core/domain/testing/snapshots.ts';
 import { openSqlite } from '../core/history/sqlite.ts';

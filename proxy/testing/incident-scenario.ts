@@ -1,6 +1,6 @@
 /** Runs the incident state machine against a scripted cluster, one second at a time. */
 
-import { trackProblems } from '../core/cluster/problems/tracker.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import type { ObservedSnapshot } from '../core/domain/instances/instance-evidence.ts';
 import {
   NOW_MS,

@@ -3,12 +3,12 @@
  * with the previous snapshot. Polling and the demo both run it.
  */
 
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { type TimedVerdict, diff, timedVerdictOf } from '../domain/activity/diff.ts';
 import type { ObservedSnapshot } from '../domain/instances/instance-evidence.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Pass } from './polling/snapshot-publisher.ts';
-import { trackProblems } from './problems/tracker.ts';
 import type { MaintenanceTracker } from './state/maintenance-tracker.ts';
 import { type DisruptionsDeps, trackDisruptions } from './transitions/disruptions.ts';
 import { type InstanceFindingsDeps, deriveInstanceFindings } from './transitions/instance-findings.ts';

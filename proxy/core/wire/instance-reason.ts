@@ -9,7 +9,7 @@ import * as z from 'zod/mini';
  * - `ephemeral`: the server deletes it when it stops.
  * - `unwatched`: it failed while it was not watched, and the notice has expired.
  * - `never-seen-running`: it was already in this state when Rollcall first saw it.
- * - `unrecorded`: a version before 1.2.0 saw it stop, and kept no reason.
+ * - `unrecorded`: it was seen to stop, but no reason is recorded.
  */
 export const InstanceReason = z.discriminatedUnion('kind', [
   z.object({

@@ -50,8 +50,7 @@ export type DiskDevice = z.infer<typeof DiskDevice>;
 const SavedValues = z.record(z.string(), z.nullable(z.string()));
 
 /**
- * An instance as proxies store and share it. `placement` is omitted if its devices were never read, or if an
- * older version of Rollcall recorded it.
+ * An instance as proxies store and share it. `placement` is omitted if its devices were never read or recorded.
  */
 export const MonitoredInstance = z.extend(Instance, {
   placement: z.exactOptional(InstancePlacement),

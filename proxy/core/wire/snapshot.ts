@@ -312,8 +312,7 @@ export const ClusterSnapshot = z.extend(SnapshotFrame, {
   /** Open problems, those of watched instances first. Omitted if there are none. */
   instanceProblems: z.exactOptional(z.array(InstanceProblem)),
   /**
-   * The open problems and those that ended in the last 10 minutes, sorted by key. Omitted in data gaps and in
-   * history from before store format 5.
+   * The open problems and those that ended in the last 10 minutes, sorted by key. Omitted in data gaps.
    */
   problems: z.exactOptional(z.array(ProblemRecord)),
 });

@@ -54,12 +54,10 @@ export function createChannelStatuses(buffer: RecordBuffer, now: () => number): 
       const failed = attempts.filter(isFailure);
       const all = updateFailures(failuresOf(channel), attempts);
       const message = failed.length === 0 ? null : describeFailures(all, channel);
-      const retried = all.filter(({ state }) => state === 'retry');
       save({
         ...statuses.get(name),
         name,
         fingerprint: fingerprintOf(channel),
-        problem: describeFailures(retried, channel),
         failures: all.filter(({ state, isAboutAddress }) => state === 'retry' || isAboutAddress),
         ...(failed.length < attempts.length && { lastDeliveredAtMs: atMs }),
         ...(message !== null && { lastError: { atMs, message } }),
@@ -73,7 +71,7 @@ export function createChannelStatuses(buffer: RecordBuffer, now: () => number): 
     applyRenames(channels) {
       const renames = findRenames([...statuses.values()], channels);
       for (const [before, name] of renames) {
-        const status = { name: before, problem: null, ...statuses.get(before) };
+        const status = { name: before, ...statuses.get(before) };
         statuses.delete(before);
         buffer.put([deleted(statusRecord(status, now()))]);
         save({ ...status, name });

@@ -194,14 +194,12 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
       const {
         fingerprint: _fingerprint,
         reported: _reported,
-        failures,
+        failures: _failures,
         ...status
-      } = statuses.get(name) ?? { problem: null };
+      } = statuses.get(name) ?? { name };
       const count = queueOf(channel).length;
       const current = statuses.failuresOf(channel).filter(({ state }) => count > 0 || state === 'failed');
-      // A status from an older release has only the text.
-      const problem =
-        failures === undefined && count > 0 ? status.problem : describeFailures(current, channel);
+      const problem = describeFailures(current, channel);
       return { ...status, name, type, waiting: count, problem, destination: destinationOf(channel) };
     },
     isBlocked(channel) {

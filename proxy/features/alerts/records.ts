@@ -16,7 +16,7 @@ import {
 } from '#core/history/stored/alert-records.ts';
 import { ALIAS_KIND, type StoredDelivery, deliveryKind } from '#core/history/stored/incident-records.ts';
 import { ok } from '#core/util/result.ts';
-import type { Alert, Silence } from '#core/wire/alerts.ts';
+import type { Silence } from '#core/wire/alerts.ts';
 import { DELETED } from './record-buffer.ts';
 
 export const ALERT_RETENTION_MS = 30 * DAY_MS;
@@ -35,7 +35,7 @@ const record = (
 export const stateRecord = (body: StoredClusterState, nowMs: number): StoredRecord =>
   record(STATE_KIND, body.cluster, nowMs, null, body);
 
-export const alertRecord = (body: Alert): StoredRecord =>
+export const alertRecord = (body: StoredAlert): StoredRecord =>
   record('alert', body.id, body.beganAtMs, body.endedAtMs && body.endedAtMs + ALERT_RETENTION_MS, body);
 
 export const silenceRecord = (body: Silence): StoredRecord =>

@@ -7,7 +7,6 @@ import { incidentRecords } from '#core/history/read/incidents.ts';
 import {
   STATE_KIND,
   type StoredAcknowledgment,
-  type StoredAlert,
   type StoredClusterState,
   type StoredMessage,
 } from '#core/history/stored/alert-records.ts';
@@ -100,16 +99,19 @@ export function createTracker(deps: TrackerDeps): Tracker {
     rows.set(row.cluster, row);
     buffer.put([stateRecord(row, now())]);
   };
-  const saveAlerts = (changed: readonly Alert[]): void => {
-    for (const alert of changed) alerts.set(alert.id, publicAlert(alert));
-    buffer.put(changed.map((alert) => alertRecord(publicAlert(alert))));
+  const saveAlerts = (changed: readonly Alert[], open: IncidentState['alerts'] = []): void => {
+    for (const alert of changed.map(publicAlert)) {
+      alerts.set(alert.id, alert);
+      const problems = open.find(({ id }) => id === alert.id)?.keys;
+      buffer.put([alertRecord({ ...alert, ...(problems && { problems }) })]);
+    }
   };
 
   const apply = (row: StoredClusterState, outcome: IncidentTransition, hasOtherChanges = false): void => {
     const next = { ...row, state: outcome.state };
     if (outcome.changed || hasOtherChanges) saveRow({ ...next, revision: row.revision + 1, writer });
     else rows.set(row.cluster, next);
-    saveAlerts(outcome.alerts);
+    saveAlerts(outcome.alerts, outcome.state.alerts);
     buffer.put(outcome.incidents.filter(({ endedAtMs }) => endedAtMs !== null).flatMap(incidentRecords));
     // The messages of a maintenance run belong to no incident.
     for (const addressed of outcome.messages)
@@ -164,7 +166,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
       if (keptId !== undefined && state.incident !== null && state.incident.id !== keptId)
         deps.onDuplicate(state.incident.id, keptId);
   };
-  /** Builds states for the open alerts of versions without incidents, and for states that are unreadable. */
+  /** Builds states for the open alerts whose state is missing or unreadable. */
   const adoptedRows = (stored: Pick<CurrentRecords, 'states' | 'alerts'>): StoredClusterState[] => {
     const known = new Set(stored.states.map(({ cluster }) => cluster));
     const orphans = stored.alerts.filter(({ id, cluster, endedAtMs }) => {
@@ -172,7 +174,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
       return endedAtMs === null && !known.has(cluster) && !(isOwn && (hasLoaded || alerts.has(id)));
     });
     return [...Map.groupBy(orphans, ({ cluster }) => cluster)].map(([cluster, open]) =>
-      rowOf(cluster, adoptAlerts(cluster, open.map(withKeys), now())),
+      rowOf(cluster, adoptAlerts(cluster, open, now())),
     );
   };
   /** Moves the open incidents along with the clock, so that its jump is not part of their duration. */
@@ -271,12 +273,3 @@ const publicAlert = ({ id, cluster, level, members, text, beganAtMs, endedAtMs }
   beganAtMs,
   endedAtMs,
 });
-
-/** Without its state, an alert is assumed to be about the availability of its members or of the cluster. */
-function withKeys(alert: StoredAlert): Alert & { keys: string[] } {
-  const assumed =
-    alert.members.length === 0
-      ? [`outage/cluster/blind ${alert.level === 'critical'}`]
-      : alert.members.map((member) => `outage/member/${member}`);
-  return { ...alert, keys: alert.keys ?? assumed };
-}

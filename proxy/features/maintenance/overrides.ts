@@ -1,7 +1,6 @@
 /**
  * Ties an override to the failures that the operator saw, so that it does not cover later or larger ones. A
- * cause is a code and a subject, optionally followed by a line with its severity. Version 1.0.0 also stored
- * sentences, which match no cause, so the operator is asked again.
+ * cause is a code and a subject, optionally followed by a line with its severity.
  */
 
 import { exceeds } from '#core/domain/placement/risks.ts';

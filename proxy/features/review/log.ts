@@ -31,7 +31,7 @@ type LogSources = {
 
 const MAX_NAMES = 6;
 
-/** Before store format 6, a reboot and its member's workload could both list the same start. */
+/** A reboot and its member's workload can both list the same start. */
 const supersedes = (later: InstanceGroup, group: InstanceGroup): boolean =>
   later.member === group.member &&
   later.startedAtMs < (group.endedAtMs ?? 0) + MINUTE_MS &&

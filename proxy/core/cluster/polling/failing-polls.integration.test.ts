@@ -1,10 +1,10 @@
 /** OK has to be earned: whichever request keeps failing, the verdict says so. */
 
 import { expect, it } from 'vitest';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { assess } from '#core/domain/verdict/assess.ts';
 import type { Verdict } from '#core/wire/verdict.ts';
 import { type WatchOptions, type Watching, startCluster } from '#testing/watch.ts';
-import { trackProblems } from '../problems/tracker.ts';
 
 const MINUTE_MS = 60_000;
 /** Fewer probes make the minutes pass faster. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { assess } from '#core/domain/verdict/assess.ts';
 import { heartbeatTimings } from '#sim/timings.ts';
 import { startCluster } from '#testing/watch.ts';
-import { trackProblems } from '../problems/tracker.ts';
 
 it(
   'names the session that holds up a restart, also after the list has dropped it',

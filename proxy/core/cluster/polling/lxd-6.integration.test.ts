@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { describeChange } from '#core/domain/activity/change.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { intervalsOf } from '#core/domain/summary/intervals.ts';
 import { summarize } from '#core/domain/summary/summary.ts';
 import { assess } from '#core/domain/verdict/assess.ts';
@@ -9,7 +10,6 @@ import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { SimControl } from '#sim/control.ts';
 import { record } from '#testing/record.ts';
 import { startCluster } from '#testing/watch.ts';
-import { trackProblems } from '../problems/tracker.ts';
 
 const SECOND = 1000;
 

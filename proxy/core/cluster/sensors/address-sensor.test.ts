@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { instanceId } from '#core/domain/instances/instance.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { MINUTE, NOW_MS, instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { applyAddresses, applyInstance, createTarget } from '../inspection/target.ts';
-import { trackProblems } from '../problems/tracker.ts';
 import { createInstances } from '../state/instances.ts';
 import { createAddressSensor } from './address-sensor.ts';
 import { readSensors } from './sensor.ts';

@@ -5,12 +5,10 @@ import { areInstancesLive } from '#core/domain/freshness.ts';
 import { isWatched } from '#core/domain/instances/instance-watch.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
 import { jsonEqual } from '#core/domain/members/same-listing.ts';
-import { isOpenProblem } from '#core/domain/problems/record.ts';
 import { RECOVERED } from '#core/domain/problems/recovery.ts';
 import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
 import type { AddressesFact } from '#core/history/stored/instance.ts';
 import type { ProblemSubject } from '#core/wire/incident.ts';
-import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { InspectionPoll } from '../inspection/inspection-poll.ts';
 import { isStarted } from '../inspection/snapshot-policy.ts';
 import { type Target, isBooting } from '../inspection/target.ts';
@@ -33,7 +31,6 @@ function lostAddress(before: readonly string[], current: readonly string[]): str
 function compare(
   { instance, addresses, isHostSide }: Target,
   before: AddressesFact | undefined,
-  reported: string | undefined,
 ): { expected: AddressesFact | undefined; lost?: string } {
   if (addresses === undefined || isHostSide || !isStarted(instance)) return { expected: before };
   const { project, name, createdAtMs, networks = [] } = instance;
@@ -45,8 +42,7 @@ function compare(
     networks,
     addresses: [...new Set(all)].filter((each) => isIpv6(each) === isIpv6(all[0] ?? '')),
   });
-  // Up to version 1.3.0, only the open problem has the address.
-  const known = before ?? expecting(reported === undefined ? [] : [reported, ...addresses.values]);
+  const known = before ?? expecting([]);
   const isComparable = known.createdAtMs === createdAtMs && jsonEqual(known.networks, networks);
   const lost = isComparable ? lostAddress(known.addresses, addresses.values) : undefined;
   if (lost !== undefined) return { expected: known, lost };
@@ -62,9 +58,7 @@ export function createAddressSensor(
   /** Most scans follow the reading of a single instance. */
   const results = new WeakMap<Target, ReturnType<typeof compare> & Pick<Target, 'instance' | 'addresses'>>();
 
-  const findSymptoms = ({ problems = [] }: ClusterSnapshot, { watch }: MonitoringConfig): Symptom[] => {
-    const open = problems.filter((each) => each.code === 'address-lost' && isOpenProblem(each));
-    const reported = new Map(open.map(({ subject, params }) => [idOf(subject), params.address ?? undefined]));
+  const findSymptoms = ({ watch }: MonitoringConfig): Symptom[] => {
     const before = new Map(instances.expectedAddresses().map((each) => [instanceId(each), each]));
     const next: AddressesFact[] = [];
     const symptoms: Symptom[] = [];
@@ -77,7 +71,7 @@ export function createAddressSensor(
         result.addresses !== addresses ||
         result.expected !== before.get(id)
       )
-        result = { ...compare(target, before.get(id), reported.get(id)), instance, addresses };
+        result = { ...compare(target, before.get(id)), instance, addresses };
       results.set(target, result);
       if (result.expected) next.push(result.expected);
       if (result.lost === undefined || addresses === undefined) continue;
@@ -100,7 +94,7 @@ export function createAddressSensor(
 
   return (snapshot, config) => {
     if (last?.version !== version() || last.config !== config)
-      last = { version: version(), config, symptoms: findSymptoms(snapshot, config) };
+      last = { version: version(), config, symptoms: findSymptoms(config) };
     return {
       symptoms: last.symptoms,
       recovery({ subject }) {

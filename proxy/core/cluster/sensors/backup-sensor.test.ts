@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { NOW_MS, instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { OperationSchema } from '#core/lxd/read/operations.ts';
 import type { Operation } from '#core/wire/operation.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
-import { trackProblems } from '../problems/tracker.ts';
 import { createBackupSensor } from './backup-sensor.ts';
 import { readSensors } from './sensor.ts';
 

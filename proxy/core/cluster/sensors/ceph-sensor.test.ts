@@ -227,19 +227,6 @@ it('gives stopped I/O its own start and end within a loss of redundancy', async 
   expect(stopped?.since.atMs).toBeGreaterThan(stoppedAtMs);
 });
 
-it('continues stopped I/O that version 1.2.0 recorded as the general fault', async () => {
-  const { run, sensor } = setUp();
-  const problems = (await run(ALL_DOWN)).map((each) => ({
-    ...each,
-    key: 'ceph-health/fault',
-    params: { ...each.params, id: 'fault' },
-  }));
-  sensor.snapshot = { ...sensor.snapshot, problems };
-  sensor.restart();
-  await run(ALL_DOWN);
-  expect(recorded(sensor)).toMatchObject([{ key: 'ceph-health/fault', state: 'present', level: 'critical' }]);
-});
-
 it('states only stopped I/O while redundancy is lost too', async () => {
   const { run, sensor } = setUp();
   await run(ONE_DOWN);

@@ -39,11 +39,8 @@ const unchanged = (problem: ProblemRecord): Symptom => ({
   isConfirmed: false,
 });
 
-/** Blocked I/O is a problem of its own, so that it has its own start and end. Version 1.2.0 recorded it as `fault`. */
-const idOf = (fault: CephFault, open: readonly ProblemRecord[]): string =>
-  isBlocking(fault)
-    ? (open.find(({ params }) => params.condition === fault.condition)?.params.id ?? fault.condition)
-    : 'fault';
+/** Blocked I/O is a problem of its own, so that it has its own start and end. */
+const idOf = (fault: CephFault): string => (isBlocking(fault) ? fault.condition : 'fault');
 
 export function createCephSensor({ read, onState, instances, published, now }: CephSensorDeps): Sensor {
   let request = { atMs: -Infinity, isRunning: false };
@@ -110,10 +107,10 @@ export function createCephSensor({ read, onState, instances, published, now }: C
       const isDownElsewhere = reading.downOsds.some(({ host }) =>
         names.some((name) => isHostOf(host, name) && !isExcused(name)),
       );
-      return [...Map.groupBy(faults, (fault) => idOf(fault, open))].flatMap(([id, [fault]]) => {
+      return [...Map.groupBy(faults, idOf)].flatMap(([id, [fault]]) => {
         if (fault === undefined) return [];
         // Placement groups are inactive for a few seconds whenever an OSD leaves or joins.
-        const isConfirmed = previous !== undefined && earlier.some((each) => idOf(each, open) === id);
+        const isConfirmed = previous !== undefined && earlier.some((each) => idOf(each) === id);
         const sinceMs = isConfirmed ? previous.requestedAtMs : null;
         const params = { id, ...fault, checks };
         if (!isBlocking(fault))

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import type { Disk, Mount } from '#core/domain/resources/file-systems.ts';
 import { MINUTE, instance, member, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { ok } from '#core/util/result.ts';
 import type { DiskDevice, MonitoredInstance } from '#core/wire/placement.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
-import { trackProblems } from '../problems/tracker.ts';
 import { createInstanceUsage } from '../state/instance-usage.ts';
 import { createInstances } from '../state/instances.ts';
 import { readSensors } from './sensor.ts';
@@ -89,13 +89,6 @@ describe('a full shared volume', () => {
     const open = pass(6, stopped(a), b);
     expect(states(pass(1, ...users))).toEqual([expected]);
     expect(states(setUp(open)(1, ...users))).toEqual([expected]);
-  });
-
-  test('keeps the problem that version 1.3.0 opened', () => {
-    const old = { key: 'instance-disk-full/b', params: { path: '/data', threshold: 95 } };
-    const open = setUp()(6, b).map((each) => ({ ...each, ...old }));
-    expect(states(setUp(open)(7, a, b))).toEqual(['b present']);
-    expect(setUp(open)(7, { ...b, type: 'virtual-machine', rootDisk: HOST_DISK })).toHaveLength(2);
   });
 });
 

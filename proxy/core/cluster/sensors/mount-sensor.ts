@@ -5,7 +5,6 @@
 
 import type { MonitoringConfig } from '#core/config/config.ts';
 import { ignores } from '#core/domain/instances/instance-ignore.ts';
-import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { isWatched } from '#core/domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
 import type { Described, Recovery } from '#core/domain/problems/finding.ts';
@@ -50,8 +49,7 @@ const refOf = ({ subject: { name, project = 'default' } }: Described): InstanceR
   project,
 });
 
-/** Up to version 1.3.0, the instance identified the problem. */
-const idOf = (problem: Described): string => problem.params.id ?? qualifiedName(refOf(problem));
+const idOf = (problem: Described): string => problem.params.id ?? '';
 
 const mountKey = (instance: InstanceRef, path: string | null | undefined): string =>
   `${instanceId(instance)}\n${path}`;

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { MonitoringConfig } from '#core/config/config.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { MINUTE, NOW_MS, instance, member, snapshotOf, vitals } from '#core/domain/testing/snapshots.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import { ok } from '#core/util/result.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
-import { trackProblems } from '../problems/tracker.ts';
 import { createInstanceUsage } from '../state/instance-usage.ts';
 import { createInstances } from '../state/instances.ts';
 import { type MetricInput, type MetricResult, createMetricSensor } from './metric-sensor.ts';

@@ -1,11 +1,8 @@
 /** The rules for OOM kills, and for the memory and the file systems of an instance. */
 
-import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { RECOVERED } from '#core/domain/problems/recovery.ts';
-import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
 import { isLimitedBy } from '#core/domain/resources/file-systems.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
-import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { OOM_RETENTION_MS, diskShare, guestMemoryShare } from '../state/instance-usage.ts';
 import {
   type MetricInput,
@@ -37,17 +34,6 @@ function rootRule(input: MetricInput): MetricResult {
   return isLimitedBy(pool, rootDisk) ? { outcome: 'superseded' } : result;
 }
 
-/** A volume's problem from version 1.3.0 has the key of its instance's root disk, which then needs another one. */
-function withOwnKey(root: Symptom, { problems = [] }: ClusterSnapshot): Symptom {
-  const name = qualifiedName({ ...root.subject, name: root.subject.name ?? '' });
-  const id = `${name}:root`;
-  const isTaken = problems.some(
-    ({ key, params, end }) =>
-      !end && (params.id === id || (key === `instance-disk-full/${name}` && params.path !== undefined)),
-  );
-  return isTaken ? { ...root, params: { ...root.params, id } } : root;
-}
-
 function createDiskSensor(sources: MetricSources): Sensor {
   // A stop frees an instance's memory, but not its disk.
   const readRoots = createMetricSensor('instance-disk-full', sources, rootRule, { outlastsStop: true });
@@ -55,7 +41,7 @@ function createDiskSensor(sources: MetricSources): Sensor {
   return (snapshot, config) => {
     const [roots, mounts] = [readRoots(snapshot, config), readMounts(snapshot, config)];
     return {
-      symptoms: [...roots.symptoms.map((each) => withOwnKey(each, snapshot)), ...mounts.symptoms],
+      symptoms: [...roots.symptoms, ...mounts.symptoms],
       recovery: (problem) => (problem.params.path === undefined ? roots : mounts).recovery(problem),
     };
   };

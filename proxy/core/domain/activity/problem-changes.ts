@@ -25,7 +25,7 @@ export const INSTANCE_PROBLEM_PHASES = {
 } as const satisfies Record<InstanceProblemKind | 'ended', string>;
 
 /** The values of `Change.after` for pools and networks, which history also stores. */
-export const RESOURCE_PHASES = { started: 'unavailable', ended: 'no longer unavailable' } as const;
+const RESOURCE_PHASES = { started: 'unavailable', ended: 'no longer unavailable' } as const;
 
 export const PROBLEM_CHANGES: readonly ChangeKind[] = ['pool', 'network', 'instance-problem'];
 

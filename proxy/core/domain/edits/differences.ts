@@ -63,7 +63,7 @@ export function differencesByOrigin(
 
 const hasValues = ({ before, after }: Difference): boolean => (before ?? after) !== undefined;
 
-/** Returns the settings that every release has stored, so that older history can be compared too. */
+/** Returns the settings that every record of an instance has, also one without `saved` values. */
 export function storedSettingsOf({ limits = {}, profiles }: Instance, isInherited = false): Settings {
   const values = {
     'limits.cpu': limits.cpu,

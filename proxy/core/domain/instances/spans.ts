@@ -27,7 +27,7 @@ const MIN_DOUBT_MS = 10_000;
 const isDoubt = (span: InstanceSpan | undefined): boolean =>
   span?.condition === 'unknown' && lengthOf(span) >= MIN_DOUBT_MS;
 
-/** Downtime continues through a deletion that was taken back, or that an earlier release inferred from a list. */
+/** Downtime continues through a deletion that was taken back. */
 function isMissingWhileDown(spans: readonly InstanceSpan[], index: number): boolean {
   const span = spans[index];
   if (span?.condition !== 'absent') return false;

@@ -359,14 +359,3 @@ export function withRole(member: Member, role: UpgradeRole | undefined): Member 
   const { upgrade: _before, ...rest } = member;
   return role === undefined ? rest : { ...rest, upgrade: role };
 }
-
-/** For a snapshot from a release that did not record upgrades. */
-export function withInferredUpgrade(snapshot: ClusterSnapshot): ClusterSnapshot {
-  if (snapshot.upgrade !== undefined) return snapshot;
-  const decision = nextUpgrade(undefined, {
-    snapshot,
-    previous: () => undefined,
-    currentVersion: ({ probe }) => (probe.state === 'answering' ? probe.version : null),
-  });
-  return decision === null ? snapshot : withUpgrade(snapshot, decision);
-}

@@ -4,13 +4,13 @@ import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { Reason } from '#core/wire/verdict.ts';
 import { isSnapshotCurrent } from '../freshness.ts';
 import { clauseOf, predicateOf } from './describe.ts';
+import { detectProblems } from './detect.ts';
 import type { Detected } from './finding.ts';
 import type { ProblemGroup } from './kind.ts';
 import { earliest } from './phrases.ts';
 import { LEVEL_RANK, atWorst, isOpenProblem } from './record.ts';
 import { CODES, KINDS } from './registry.ts';
 import type { Situation } from './situation.ts';
-import { detectUnrecorded } from './unrecorded.ts';
 
 /**
  * Whether the recorded problems apply. They do not once the snapshot or its member list has become stale.
@@ -24,11 +24,15 @@ function hasCurrentRecords({ snapshot, nowMs }: Situation): boolean {
   );
 }
 
-/** Returns the recorded problems. Stale data is assessed like unrecorded history. */
+/** Returns the recorded problems. Stale data is assessed again, and keeps only their starts. */
 export function openProblems(situation: Situation): Detected[] {
-  return hasCurrentRecords(situation)
-    ? (situation.snapshot.problems ?? []).filter(isOpenProblem)
-    : [...detectUnrecorded(situation).values()];
+  const recorded = (situation.snapshot.problems ?? []).filter(isOpenProblem);
+  if (hasCurrentRecords(situation)) return recorded;
+  const starts = new Map(recorded.map(({ key, since }) => [key, since]));
+  return [...detectProblems(situation).values()].map((found) => ({
+    ...found,
+    since: starts.get(found.key) ?? found.since,
+  }));
 }
 
 /** Like `openProblems`, but as records, and with those that ended recently. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { codesOf, third, three, verdictOf } from '../testing/reasons.ts';
 import { DAY, MINUTE, NOW_MS, evacuated, silent, snapshotOf, vitals } from '../testing/snapshots.ts';

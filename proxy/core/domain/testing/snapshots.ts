@@ -14,7 +14,7 @@ import type {
 } from '#core/wire/snapshot.ts';
 import { NO_TRUST, type Trust } from '#core/wire/trust.ts';
 import type { Warning } from '#core/wire/warning.ts';
-import { withInferredUpgrade } from '../members/upgrade.ts';
+import { nextUpgrade, withUpgrade } from '../members/upgrade.ts';
 
 /** Trust state in which the named members present a different certificate. */
 export const presentedBy = (...by: string[]): Trust => ({
@@ -238,6 +238,16 @@ export type SnapshotOverrides = Partial<Omit<ClusterSnapshot, 'parts' | 'rings'>
   parts?: Parts;
   rings?: SlowPollOverrides;
 };
+
+function withInferredUpgrade(snapshot: ClusterSnapshot): ClusterSnapshot {
+  if (snapshot.upgrade !== undefined) return snapshot;
+  const decision = nextUpgrade(undefined, {
+    snapshot,
+    previous: () => undefined,
+    currentVersion: ({ probe }) => (probe.state === 'answering' ? probe.version : null),
+  });
+  return decision === null ? snapshot : withUpgrade(snapshot, decision);
+}
 
 /** Creates a healthy snapshot with the given overrides. */
 export function snapshotOf({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import type { ReasonCode } from '#core/wire/verdict.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import type { SensorCode } from '../problems/sensor-reading.ts';

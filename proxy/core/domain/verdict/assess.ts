@@ -42,7 +42,7 @@ export function assessAtTime(snapshot: ClusterSnapshot, moment: HistoryPoint): V
   const verdict = assess(snapshot, moment.atMs);
   if (moment.state === 'before')
     return { ...verdict, sentence: 'No data: the history starts later.', reasons: [] };
-  // History omits the problems once they have expired. Store formats 3 and 4 have only the member list.
+  // History omits the problems once they have expired.
   const isCurrent = snapshot.problems !== undefined || isFresh(snapshot.parts.members, snapshot, moment.atMs);
   if (!isInDataGap(moment) || (isCurrent && verdict.level !== 'unknown')) return verdict;
   return {

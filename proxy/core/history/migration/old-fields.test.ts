@@ -29,3 +29,15 @@ it.each([
     { cluster: 'prod', plan: [{ name: 'db', status, outcome, moves }] },
   ]);
 });
+
+it('gives the problem of an open incident a kind', async () => {
+  const subject = { kind: 'member', name: 'a', member: 'a' };
+  const body = {
+    state: { problems: [{ cause: 'member-down', subject, revision: 2 }] },
+  };
+  const records = [{ kind: 'incident-state', id: 'prod', atMs: 1, untilMs: null, body }];
+  const store = await converted(oldFields, 10, { records });
+  expect((await unwrap(store.records({ kinds: ['incident-state'] }))).items).toMatchObject([
+    { body: { state: { problems: [{ code: 'silent' }] } } },
+  ]);
+});

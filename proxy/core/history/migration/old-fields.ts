@@ -2,7 +2,10 @@
 
 import { sql } from 'kysely';
 import * as z from 'zod/mini';
+import { causeOf } from '#core/domain/problems/describe.ts';
+import { CODES } from '#core/domain/problems/registry.ts';
 import { MAX_TIMESTAMP_MS } from '#core/domain/time.ts';
+import { ProblemFact } from '../stored/problem.ts';
 import { type RowRewrite, rewriteJson, rewriteRows } from './rewrite-rows.ts';
 import type { ConversionStep } from './step.ts';
 
@@ -65,7 +68,32 @@ const actionPlans: RowRewrite = {
   }),
 };
 
+const WithoutCode = z.looseObject({
+  cause: z.string(),
+  subject: ProblemFact.shape.subject,
+  revision: z.number(),
+  code: z.optional(z.never()),
+});
+
+/** If several kinds share the cause, the most general one applies. */
+function withCode(problem: unknown): unknown {
+  const old = WithoutCode.safeParse(problem).data;
+  if (old === undefined) return problem;
+  const { subject, cause } = old;
+  const codes = ['silent', 'list-failing', ...CODES] as const;
+  return { ...old, code: codes.find((code) => causeOf({ code, subject, params: {} }) === cause) ?? '' };
+}
+
+/** In format 4, an incident's problems had only a cause. */
+const trackedProblems: RowRewrite = {
+  table: 'records',
+  where: sql`kind = 'incident-state'`,
+  rewrite: ({ body }) => ({
+    body: rewriteJson(body, (_key, value) => withCode(value)),
+  }),
+};
+
 export const oldFields: ConversionStep = {
-  subject: 'restores, silences and actions',
-  run: (context) => rewriteRows(context, [emptyRestores, silenceTimes, actionPlans]),
+  subject: 'single fields',
+  run: (context) => rewriteRows(context, [emptyRestores, silenceTimes, actionPlans, trackedProblems]),
 };

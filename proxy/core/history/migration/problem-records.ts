@@ -1,107 +1,73 @@
-/** Stores the problems of the time in which formats 3 and 4 recorded none. */
+/** Formats 3 and 4 recorded no problems. This step runs the tracker over their snapshots. */
 
-import { PROBLEM_CHANGES } from '#core/domain/activity/problem-changes.ts';
-import { openProblems } from '#core/domain/problems/reasons.ts';
-import { endOf } from '#core/domain/problems/record.ts';
-import { type Situation, situationOf } from '#core/domain/problems/situation.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { VIEW_KINDS } from '../facts.ts';
 import { decodeFacts } from '../read/decode.ts';
-import { readRenames } from '../read/member-names.ts';
-import { cutOff } from '../read/problem-versions.ts';
-import { MAX_SAMPLE_AGE_MS, readingsOf } from '../read/readings.ts';
-import { snapshotAt } from '../read/rehydrate.ts';
-import { buildStatusHistory, dataGapsOf } from '../read/status-history.ts';
 import { unwrap } from '../read/store-reads.ts';
 import { writeFacts } from '../sql/facts.ts';
 import type { Fact, HistoryStore } from '../store.ts';
-import { deriveProblems } from './derive-problems.ts';
+import { type ClusterRange, changeTimes, momentAt, recordedRanges, withInferredUpgrade } from './replay.ts';
 import type { ConversionContext, ConversionStep } from './step.ts';
 
-type ClusterRange = { cluster: string; fromMs: number; toMs: number };
+type Version = Omit<Fact, 'value'> & { value: ProblemRecord | null };
 
-const RECORDING = { state: 'recording', sinceMs: null, reason: null, firstMs: null } as const;
+const NOT_READ = { status: 'pending', failure: null, observedAtMs: null, failingSinceMs: null } as const;
 
-async function situationAt(store: HistoryStore, cluster: string, atMs: number): Promise<Situation | null> {
-  const facts = decodeFacts(await unwrap(store.at(cluster, VIEW_KINDS, atMs)));
-  if (facts.frame === undefined) return null;
-  const readings = readingsOf(await unwrap(store.samplesAt(cluster, atMs, MAX_SAMPLE_AGE_MS)));
-  return situationOf(snapshotAt(facts.frame, facts, readings, [], RECORDING, { atMs, seenMs: atMs }), atMs);
+function versionsBetween(
+  before: readonly ProblemRecord[],
+  after: readonly ProblemRecord[],
+  fromMs: number,
+): Version[] {
+  const earlier = new Map(before.map((each) => [each.key, JSON.stringify(each)]));
+  const changed = after.filter((each) => earlier.get(each.key) !== JSON.stringify(each));
+  const gone = before.filter(({ key }) => !after.some((each) => each.key === key));
+  return [
+    ...changed.map((value) => ({ kind: 'problem', name: value.key, fromMs, value })),
+    ...gone.map(({ key }) => ({ kind: 'problem', name: key, fromMs, value: null })),
+  ];
 }
 
-async function readProblems(store: HistoryStore, range: ClusterRange): Promise<ProblemRecord[]> {
-  const { cluster, fromMs, toMs } = range;
-  const facts = await unwrap(store.over(cluster, ['lane', 'watch'], fromMs, toMs));
-  const lanes = buildStatusHistory({
-    facts,
-    renamings: await readRenames(store, range, []),
-    dataGaps: dataGapsOf(facts, []),
-    firstMs: fromMs,
-    range: { fromMs, toMs },
-    nowMs: toMs,
-    unreadable: [],
-  });
-  const changes = await unwrap(store.changes({ ...range, kinds: PROBLEM_CHANGES, limit: 2 ** 30 }));
-  return deriveProblems(lanes, changes.items.toReversed(), async (atMs) => {
-    const situation = await situationAt(store, cluster, atMs);
-    return situation === null ? [] : openProblems(situation);
-  });
+async function replay(store: HistoryStore, range: ClusterRange): Promise<Version[]> {
+  const versions: Version[] = [];
+  let before: ClusterSnapshot | undefined;
+  let wasInDataGap = false;
+  // A lane also changes when a verdict follows from the time alone.
+  for (const atMs of await changeTimes(store, range, [...VIEW_KINDS, 'lane'])) {
+    // Polls that changed nothing left no record, but the last of them bounds what happens now.
+    for (const polledAtMs of before === undefined || wasInDataGap ? [atMs] : [atMs - 1, atMs]) {
+      const moment = await momentAt(store, range.cluster, polledAtMs);
+      wasInDataGap = moment?.isInDataGap === true;
+      if (moment === null || wasInDataGap) continue;
+      const observed = withInferredUpgrade(moment.snapshot);
+      before ??= { ...observed, parts: { ...observed.parts, members: NOT_READ } };
+      const after = trackProblems(before, observed);
+      versions.push(...versionsBetween(before.problems ?? [], after.problems ?? [], polledAtMs));
+      before = after;
+    }
+  }
+  return versions;
 }
 
-/** Returns the open version, the ended one and the deletion, all before `untilMs`. */
-function versionsOf(problem: ProblemRecord, untilMs: number): Fact[] {
-  const { end, lastPresentAtMs: _lastPresentAtMs, ...open } = problem;
-  const version = (fromMs: number, value: Fact['value']): Fact => ({
-    kind: 'problem',
-    name: open.key,
-    fromMs,
-    value,
+/** A later format has continued the history at `atMs`. A problem that it carried over stays one occurrence. */
+async function handOver(
+  store: HistoryStore,
+  cluster: string,
+  versions: readonly Version[],
+  atMs: number,
+): Promise<Version[]> {
+  const recorded = decodeFacts(await unwrap(store.at(cluster, ['problem'], atMs))).problems;
+  return [...Map.groupBy(versions, ({ name }) => name)].flatMap(([name, own]) => {
+    const successor = recorded.find(({ key }) => key === name);
+    if (successor === undefined) return [...own, { kind: 'problem', name, fromMs: atMs, value: null }];
+    const last = own.at(-1)?.value;
+    if (!last || last.end) return own;
+    return own.map(({ value, ...version }) => ({
+      ...version,
+      value: value?.seenAtMs === last.seenAtMs ? { ...value, seenAtMs: successor.seenAtMs } : value,
+    }));
   });
-  if (end === undefined) return [version(open.since.atMs, problem)];
-  const endMs = Math.max(open.since.atMs, Math.min(end.atMs, untilMs - 2));
-  return [version(open.since.atMs, open), version(endMs, problem), version(endMs + 1, null)];
-}
-
-/** `problems` are sorted by their start. */
-const factsOf = (problems: readonly ProblemRecord[], untilMs: number): Fact[] =>
-  [...Map.groupBy(problems, ({ key }) => key).values()].flatMap((own) =>
-    own.flatMap((each, index) => versionsOf(each, own[index + 1]?.since.atMs ?? untilMs)),
-  );
-
-/** A later format has continued the history. Its records replace those of the problems that it carried over. */
-async function beforeUpgrade(store: HistoryStore, range: ClusterRange): Promise<Fact[]> {
-  const { cluster, toMs } = range;
-  const recorded = decodeFacts(await unwrap(store.at(cluster, ['problem'], toMs))).problems;
-  const isCarriedOver = (old: ProblemRecord): boolean =>
-    recorded.some(({ key, since }) => key === old.key && since.atMs < endOf(old));
-  const problems = (await readProblems(store, range)).map((each) => cutOff(each, toMs, toMs));
-  return factsOf(
-    problems.filter((each) => !isCarriedOver(each)),
-    toMs,
-  );
-}
-
-/** Recording resumes from the last moment of the history, so that moment gets complete records. */
-async function untilEnd(store: HistoryStore, range: ClusterRange): Promise<Fact[]> {
-  const { cluster, toMs } = range;
-  const problems = await readProblems(store, range);
-  const situation = await situationAt(store, cluster, toMs);
-  const { frame } = decodeFacts(await unwrap(store.at(cluster, ['frame'], toMs)));
-  if (situation === null || frame === undefined) return factsOf(problems, toMs);
-  const open = new Map(problems.filter(({ end }) => !end).map((each) => [each.key, each]));
-  const current = openProblems(situation).map((found): Fact => {
-    const known = open.get(found.key);
-    const since = found.since ?? known?.since ?? { atMs: toMs, witnessed: false };
-    const value = { ...found, since, seenAtMs: known?.seenAtMs ?? toMs };
-    return { kind: 'problem', name: found.key, fromMs: toMs, value };
-  });
-  const complete: Fact = {
-    kind: 'frame',
-    name: '',
-    fromMs: toMs,
-    value: { ...frame, recordsProblems: true },
-  };
-  return [...factsOf(problems, toMs), ...current, complete];
 }
 
 async function convertCluster({ db, store }: ConversionContext, range: ClusterRange): Promise<void> {
@@ -116,24 +82,21 @@ async function convertCluster({ db, store }: ConversionContext, range: ClusterRa
       .executeTakeFirstOrThrow();
     return atMs ?? Infinity;
   };
+  // Formats 5 to 10 marked their frames.
   const recordedFromMs = await firstOf('frame', '%"recordsProblems":true%');
-  const hasOldFrames = (await firstOf('frame', '%')) < recordedFromMs;
-  if (!hasOldFrames) return;
+  const hasOldFrames = range.fromMs < recordedFromMs && (await firstOf('frame', '%')) < recordedFromMs;
   const isConverted = (await firstOf('problem', '%')) < recordedFromMs;
-  if (isConverted) return;
-  const facts = await (recordedFromMs === Infinity
-    ? untilEnd(store, range)
-    : beforeUpgrade(store, { ...range, toMs: recordedFromMs }));
+  if (!hasOldFrames || isConverted) return;
+  const versions = await replay(store, { ...range, toMs: Math.min(range.toMs, recordedFromMs - 1) });
+  const facts =
+    recordedFromMs === Infinity ? versions : await handOver(store, range.cluster, versions, recordedFromMs);
   await db.transaction().execute((trx) => writeFacts(trx, range.cluster, facts));
 }
 
 export const problemRecords: ConversionStep = {
   subject: 'problems',
   async run(context) {
-    const ranges = await context.db
-      .selectFrom('recorded')
-      .select(['cluster', 'first_ms as fromMs', 'at_ms as toMs'])
-      .execute();
+    const ranges = await recordedRanges(context);
     for (const [index, range] of ranges.entries()) {
       await convertCluster(context, range);
       context.onProgress((index + 1) / ranges.length);

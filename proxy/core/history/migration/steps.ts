@@ -1,10 +1,13 @@
 import { editChecks } from './edit-checks.ts';
 import { editedLimits } from './edited-limits.ts';
+import { hostDowntimes } from './host-downtimes.ts';
 import { instanceStates } from './instance-states.ts';
 import { oldFields } from './old-fields.ts';
+import { openProblems } from './open-problems.ts';
 import { problemRecords } from './problem-records.ts';
 import { rejectedValues } from './rejected-values.ts';
 import type { ConversionStep } from './step.ts';
+import { upgrades } from './upgrades.ts';
 import { usageStreams } from './usage-streams.ts';
 import { userValues } from './user-values.ts';
 
@@ -14,8 +17,11 @@ export const STEPS: readonly ConversionStep[] = [
   userValues,
   usageStreams,
   editChecks,
+  hostDowntimes,
   instanceStates,
   problemRecords,
+  upgrades,
+  openProblems,
   editedLimits,
   oldFields,
 ];

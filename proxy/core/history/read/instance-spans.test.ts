@@ -82,24 +82,11 @@ test('does not treat the Error status on an offline member as observed', () => {
   ]);
 });
 
-test.each([
-  ['restarted', on('a', 60, 'Running', { lastUsedAtMs: 55 }), [[30, 55]]],
-  ['was healed', on('b', 60, 'Running', { lastUsedAtMs: 55 }), [[30, 55]]],
-  ['stayed stopped', on('a', 60, 'Stopped', { stoppedWithMember: true }), [[30, 60]]],
-  ['kept running', on('a', 60, 'Running'), []],
-])('finds the host-related downtime of an instance that %s', (_, next, expected) => {
-  const lost = on('a', 30, 'Unknown', { lastKnown: { status: 'Running', atMs: 29 } });
-  const facts = [list(0), on('a', 0, 'Running'), lost, next];
-  const spans = instanceSpans({
-    interruptions: [],
-    facts,
-    readability: readabilityOf(facts, []),
-    gaps: [],
-    fromMs: 10,
-    toMs: 100,
-    unreadable: [],
-  });
-  expect(spans.filter((span) => span.downWithHost).map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual(
-    expected,
-  );
+test('marks the time in which an instance is down with its host', () => {
+  const lost = on('a', 30, 'Unknown', { downWithHost: true });
+  const facts = [list(0), on('a', 0, 'Running'), lost, on('a', 60, 'Running')];
+  const readability = readabilityOf(facts, []);
+  const range = { gaps: [], fromMs: 10, toMs: 100, unreadable: [] };
+  const spans = instanceSpans({ interruptions: [], facts, readability, ...range });
+  expect(spans.filter((span) => span.downWithHost)).toMatchObject([{ fromMs: 30, toMs: 60 }]);
 });

@@ -42,32 +42,11 @@ export const readabilityOf = (facts: readonly Fact[], unreadable: UnreadableRow[
     }
     const member = fact.kind === 'lane' ? memberOfLane(fact.name) : null;
     if (member === null) return [];
-    // Earlier versions stored the server's status for the instances of an offline member, which is Error.
+    // The server reports the instances of an offline member as Error, whatever their state.
     const lane = fact.value === null ? undefined : readRow(MemberLane, fact, unreadable);
     const isReadable = lane?.status !== 'Offline' || lane.ours === 'answering';
     return [{ atMs, member, isReadable, hasLeft: fact.value === null || lane?.ours === 'absent' }];
   });
-
-/** Before store format 6, only the instance's next reading shows that it did not survive an outage of its host. */
-function unrecordedDowntimes(facts: readonly Fact[]): Period[] {
-  const own = facts.filter(({ kind, value }) => memberOfInstanceKind(kind) !== null && value !== null);
-  let lost: { fromMs: number; lastUsedAtMs: number | null } | undefined;
-  return own
-    .toSorted((a, b) => a.fromMs - b.fromMs)
-    .flatMap((fact) => {
-      const instance = readRow(CompiledInstance, fact, []);
-      if (instance === undefined) return [];
-      const { status, lastKnown, lastUsedAtMs, stoppedWithMember } = instance;
-      if (lastKnown !== undefined || (status === 'Error' && lastUsedAtMs !== null))
-        lost ??= { fromMs: fact.fromMs, lastUsedAtMs };
-      if (status === UNKNOWN || status === 'Error' || lost === undefined) return [];
-      const { fromMs } = lost;
-      const startedAtMs = lastUsedAtMs === lost.lastUsedAtMs ? 0 : (lastUsedAtMs ?? 0);
-      const toMs = stoppedWithMember ? fact.fromMs : Math.min(fact.fromMs, startedAtMs);
-      lost = undefined;
-      return toMs > fromMs ? { fromMs, toMs } : [];
-    });
-}
 
 /** Returns the outage of the host, if it ended with the removal of the member and the instance. */
 export function lossOf(
@@ -98,7 +77,7 @@ export function instanceSpans({
   const statusByMember = new Map<string, Pick<Instance, 'status' | 'reason' | 'downWithHost'>>();
   const readable = new Map<Readability['member'], boolean>();
   /** The number of periods of each kind that contain the current time. */
-  const open = { gap: 0, doubt: 0, down: 0, unrecordedDown: 0 };
+  const open = { gap: 0, doubt: 0, down: 0 };
 
   const apply = (fact: Fact): void => {
     const host = memberOfInstanceKind(fact.kind);
@@ -111,8 +90,7 @@ export function instanceSpans({
     const status = stored?.status ?? null;
     const isUnread =
       open.gap + open.doubt > 0 || readable.get(null) !== true || readable.get(member) === false;
-    const isHostDown =
-      open.down > 0 || ((open.unrecordedDown > 0 || stored?.downWithHost === true) && open.gap === 0);
+    const isHostDown = open.down > 0 || (stored?.downWithHost === true && open.gap === 0);
     if (isUnread || status === UNKNOWN || (open.down > 0 && status === 'Running'))
       return { state: 'unknown', status: null, member, ...(isHostDown && { downWithHost: true }) };
     return {
@@ -130,7 +108,6 @@ export function instanceSpans({
         { atMs: period.fromMs, run: () => void (open[kind] += 1) },
         { atMs: period.toMs, run: () => void (open[kind] -= 1) },
       ]);
-  const recordedFromMs = interruptions[0]?.record.noticedAtMs ?? Infinity;
   const turns = new Set(interruptions.flatMap(turningPointsOf));
   const losses = interruptions.flatMap((each) => lossOf(each, readability));
   const steps = [
@@ -147,10 +124,6 @@ export function instanceSpans({
     ),
     ...during('doubt', interruptions.flatMap(doubtsOf)),
     ...during('down', [...interruptions.flatMap(hostDowntimeOf), ...losses]),
-    ...during(
-      'unrecordedDown',
-      unrecordedDowntimes(facts).filter((down) => down.toMs <= recordedFromMs),
-    ),
   ].toSorted((a, b) => a.atMs - b.atMs);
 
   const spans: ObservedSpan[] = [];

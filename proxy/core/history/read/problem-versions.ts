@@ -7,7 +7,7 @@ import type { Fact } from '../store.ts';
 import { type UnreadableRow, lazilyCompiled, readRow } from '../stored/read.ts';
 
 /** Ends a problem whose record stops at `atMs` without an end. */
-export const cutOff = (problem: ProblemRecord, afterMs: number, atMs: number): ProblemRecord =>
+const cutOff = (problem: ProblemRecord, afterMs: number, atMs: number): ProblemRecord =>
   problem.end
     ? problem
     : { ...problem, end: { atMs, afterMs: problem.lastPresentAtMs ?? afterMs, outcome: 'unmonitored' } };

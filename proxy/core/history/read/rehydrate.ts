@@ -5,7 +5,6 @@
 import { isSnapshotCurrent } from '#core/domain/freshness.ts';
 import { compareProblems } from '#core/domain/instances/instance-problems.ts';
 import { compareInstances } from '#core/domain/instances/instance.ts';
-import { withInferredUpgrade } from '#core/domain/members/upgrade.ts';
 import { poolMetricsOf, poolTotals } from '#core/domain/resources/pools.ts';
 import { isValidUsage } from '#core/domain/resources/usage.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '#core/wire/detail.ts';
@@ -103,7 +102,7 @@ function memberPools(member: string, fact: PoolsFact | undefined, readings: Read
 /** Usage may slightly exceed the stored total, because a total is updated only when it changes by 0.1%. */
 const TOTAL_TOLERANCE = 1.001;
 
-/** Returns null for an impossible usage value, which older history may contain. */
+/** Returns null for an impossible usage value. */
 const plausibleUsage = (used: number | null, total: number | null): number | null =>
   used !== null && total !== null && isValidUsage({ used, total: total * TOTAL_TOLERANCE }) ? used : null;
 
@@ -166,7 +165,7 @@ export function snapshotAt(
   recording: Recording,
   time: PastTime,
 ): ClusterSnapshot {
-  const { order, parts, began, recordsProblems, ...rest } = frame;
+  const { order, parts, ...rest } = frame;
   const listed = order.flatMap((name) => {
     const fact = facts.members.get(name);
     return fact === undefined ? [] : [{ fact, pools: memberPools(name, facts.pools.get(name), readings) }];
@@ -181,13 +180,11 @@ export function snapshotAt(
   const lastSeen = { observedAtMs: time.seenMs, rollCallIntervalMs: frame.rollCallIntervalMs };
   // In a data gap, the records expire as they did live. An incomplete set of them could read as healthy.
   const hasProblems =
-    recordsProblems &&
     isSnapshotCurrent(lastSeen, partAt(list, time), time.atMs) &&
     list !== UNREADABLE &&
     missingPart('problem', facts) !== UNREADABLE;
-  const snapshot: ClusterSnapshot = {
+  return {
     ...rest,
-    ...(!recordsProblems && { began }),
     ...(hasProblems && { problems: facts.problems }),
     observedAtMs: time.atMs,
     parts: {
@@ -206,11 +203,6 @@ export function snapshotAt(
       instanceProblems: facts.instanceProblems.toSorted(compareProblems),
     }),
   };
-  // Earlier releases recorded only the problem of an upgrade, or no problems at all.
-  const mayBeUpgrading =
-    !recordsProblems ||
-    facts.problems.some(({ code, end }) => !end && (code === 'blocked' || code === 'mixed-versions'));
-  return mayBeUpgrading ? withInferredUpgrade(snapshot) : snapshot;
 }
 
 const SEVERITIES: readonly string[] = ['low', 'moderate', 'high'];

@@ -18,8 +18,8 @@ const alert = {
   endedAtMs: z.nullable(z.number()),
 };
 
-/** Kind `alert`. Only versions without incidents stored `keys`, which identify the alert's problems. */
-export const StoredAlert = z.object({ ...alert, keys: z.exactOptional(z.array(text)) });
+/** Kind `alert`. An open one has the keys of its `problems`, from which a lost state is rebuilt. */
+export const StoredAlert = z.object({ ...alert, problems: z.exactOptional(z.array(text)) });
 export type StoredAlert = z.infer<typeof StoredAlert>;
 
 export const STATE_KIND = 'incident-state';
@@ -52,7 +52,7 @@ export const StoredSilence = z.object({
   by: textOrNull,
 });
 
-/** A separate kind, so that a version without recurrence cannot read it as a one-time silence. */
+/** Unlike a one-time silence, it never expires. */
 export const RECURRING_SILENCE_KIND = 'recurring-silence';
 
 /** `fromMs` and `toMs` are the first window. */
@@ -139,7 +139,6 @@ export const StoredChannelStatus = z.object({
   name: text,
   /** Recognizes the channel after it was renamed. */
   fingerprint: z.exactOptional(text),
-  problem: textOrNull,
   /** The recipients whose last attempt is being retried, or whose address was rejected. */
   failures: z.exactOptional(z.array(z.object(failedAttempt))),
   /** The failures that have been reported to the other channels in this period. */

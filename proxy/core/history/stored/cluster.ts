@@ -74,10 +74,6 @@ export const FrameFact = z.object({
     metricsNotAfterMs: z.exactOptional(number),
   }),
   trust: z._default(StoredTrust, { pin: null, grant: null, others: [] }),
-  /** Only for store formats 3 and 4, which have no `problem` records. */
-  began: z.exactOptional(z.record(text, StoredSince)),
-  /** Set from store format 5, where the lack of a `problem` record means that there was no problem. */
-  recordsProblems: z.exactOptional(z.literal(true)),
   thresholds: z.exactOptional(StoredThresholds),
   maintenanceRun: z.exactOptional(ActiveRunFact),
   endedMaintenanceRun: z.exactOptional(EndedRunFact),

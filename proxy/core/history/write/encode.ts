@@ -63,7 +63,6 @@ export function frameFact(snapshot: ClusterSnapshot, previous: FrameFact | undef
       }),
     },
     trust: snapshot.trust,
-    ...(snapshot.problems && { recordsProblems: true }),
     ...(snapshot.thresholds && { thresholds: snapshot.thresholds }),
     ...(snapshot.maintenanceRun && { maintenanceRun: snapshot.maintenanceRun }),
     ...(snapshot.endedMaintenanceRun && { endedMaintenanceRun: snapshot.endedMaintenanceRun }),

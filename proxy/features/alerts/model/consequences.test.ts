@@ -276,19 +276,19 @@ it('sends no reminder before the first poll', () => {
   expect(cluster.restart().run(5)).toEqual([]);
 });
 
-/** Returns a cluster without records that continues an incident of store format 4. */
+/** Returns a cluster without records that continues an incident whose optional fields are missing. */
 function upgraded(): Scenario {
   const settings = { channels: [channel('webhook')] };
   const [older, cluster] = [new Scenario(settings), new Scenario(settings)];
   older.stop('node-4').run(30);
-  const added = /^(?:code|params|isNotice|isSilenced|follows|lastSent|ended|clearAfterMs|pastText)$/;
+  const added = /^(?:params|isNotice|isSilenced|follows|lastSent|ended|clearAfterMs|pastText)$/;
   const stored = JSON.stringify(older.state, (key, value: unknown) => (added.test(key) ? undefined : value));
   cluster.state = IncidentState.parse(JSON.parse(stored));
   cluster.nowMs += DAY;
   return cluster;
 }
 
-it('continues an incident of store format 4 without notifying it again', () => {
+it('continues an incident with only the required fields without notifying it again', () => {
   const cluster = upgraded();
   const { incident, alerts } = cluster.state;
   expect(cluster.stop('node-4').run(30)).toEqual([]);

@@ -396,7 +396,7 @@ describe('notifications', () => {
   });
 });
 
-describe('alerts of an older version', () => {
+describe('open alerts whose state is lost', () => {
   const alert: Alert = {
     id: 'old',
     cluster: 'prod',
@@ -406,14 +406,14 @@ describe('alerts of an older version', () => {
     beganAtMs: NOW_MS - 60_000,
     endedAtMs: null,
   };
-  const adopt = (...keys: string[]): Scenario => {
+  const adopt = (...problems: string[]): Scenario => {
     const cluster = new Scenario({ channels: [channel('webhook'), channel('slack')] });
-    cluster.state = adoptAlerts('prod', [{ ...alert, keys }], NOW_MS);
+    cluster.state = adoptAlerts('prod', [{ ...alert, problems }], NOW_MS);
     return cluster;
   };
 
   it('continues them without sending them again', () => {
-    const cluster = adopt('outage/member/node-4', 'outage/cluster/blind true', 'pool-full/member/node-1');
+    const cluster = adopt('member-down/node-4', 'cluster/database', 'pool-full/data/node-1');
     cluster.fullPools.add('data/node-1');
     expect(cluster.stop('node-2', 'node-4', 'node-3').run(14)).toEqual([]);
     expect(cluster.state.incident?.problems.map(({ cause }) => cause).toSorted()).toEqual([
@@ -424,7 +424,7 @@ describe('alerts of an older version', () => {
   });
 
   it('ends them with their original ID', () => {
-    const cluster = adopt('outage/member/node-4');
+    const cluster = adopt('member-down/node-4');
     expect(cluster.stop('node-4').run(60)).toEqual([]);
     expect(cluster.start('node-4').run(20)).toMatchObject([
       { id: 'old-ended', alert: { ...alert, endedAtMs: NOW_MS + 60_000 } },
@@ -432,8 +432,8 @@ describe('alerts of an older version', () => {
     ]);
   });
 
-  it('ends those whose problem disappeared during the upgrade', () => {
-    expect(kinds(adopt('outage/member/node-4', 'recording').run(20))).toEqual(['ended', 'ended']);
+  it('ends those whose problem disappeared in the meantime', () => {
+    expect(kinds(adopt('member-down/node-4', 'recording').run(20))).toEqual(['ended', 'ended']);
   });
 });
 

@@ -1,28 +1,24 @@
 /** The incident state machine of one cluster. Its functions perform no I/O and do not modify their arguments. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { trackProblems } from '#core/cluster/problems/tracker.ts';
 import { isFresh } from '#core/domain/freshness.ts';
 import { asUnobserved } from '#core/domain/problems/record.ts';
 import { type Situation, situationOf } from '#core/domain/problems/situation.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { paragraph } from '#core/domain/text/clause.ts';
+import type { StoredAlert } from '#core/history/stored/alert-records.ts';
 import type { IncidentState, TrackedProblem } from '#core/history/stored/incident-state.ts';
 import type { Alert, Silence } from '#core/wire/alerts.ts';
 import type { Acknowledgment, Incident } from '#core/wire/incident.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { EditEvidence } from '../edits/latest-edit.ts';
-import {
-  type LegacyAlert,
-  placeholdersOf,
-  recordsFor,
-  replacePlaceholders,
-  upgradeState,
-} from './adoption.ts';
 import { acknowledgePages, joinCauses } from './alerts.ts';
 import { announceRun } from './announcements.ts';
 import { type Decision, aboutIncident } from './decisions.ts';
 import type { Addressed, Dispatch } from './dispatch.ts';
 import { findReplacedOutages } from './ending.ts';
+import { assignChannels, placeholdersOf, withDescriptions } from './lost-state.ts';
+import { recordsFor } from './missing-records.ts';
 import { notifyChanges, notifyStatus } from './notifications.ts';
 import { isOrphan } from './opening.ts';
 import {
@@ -232,7 +228,7 @@ function withCurrentProblems(snapshot: ClusterSnapshot, nowMs: number): ClusterS
 
 function advance(
   before: IncidentState,
-  upgraded: IncidentState,
+  state: IncidentState,
   snapshot: ClusterSnapshot,
   context: Context,
 ): IncidentTransition {
@@ -243,9 +239,8 @@ function advance(
   } = context;
   const { problems: records = [] } = snapshot;
   if (before.problems.length === 0 && !records.some((each) => isNotified(each) || isOrphan(each, [])))
-    return outcomeOf(before, upgraded);
+    return outcomeOf(before, state);
   const situation = situationOf(snapshot, nowMs);
-  const state = replacePlaceholders(upgraded, records);
   const byKey = recordsFor(state.problems, situation);
   const changes = track(state.problems, byKey, { afterMs, nowMs, situation });
   const ended = [...state.ended, ...findReplacedOutages(state.problems, byKey, nowMs)];
@@ -307,7 +302,7 @@ export function step(before: IncidentState, snapshot: ClusterSnapshot, context: 
   const { nowMs, settings, publicUrl } = context;
   const news = announceRun(before.announced ?? [], snapshot, settings.channels, publicUrl, nowMs);
   const state = {
-    ...upgradeState(before, settings.channels),
+    ...assignChannels(withDescriptions(before, snapshot.problems ?? []), settings.channels),
     name: snapshot.cluster.name,
     ...(news && { announced: news.announced }),
   };
@@ -327,7 +322,7 @@ export function acknowledge(
   const acknowledgment = { atMs, by, comment };
   const entry = { atMs, kind: 'acknowledged', text: describeAcknowledgment(acknowledgment) } as const;
   const incident = withEntry({ ...before.incident, acknowledgment }, entry);
-  const assigned = upgradeState(before, settings.channels);
+  const assigned = assignChannels(before, settings.channels);
   const problems = assigned.problems.map((problem) => ({ ...problem, isAcknowledged: problem.isOpen }));
   // A repetition is not news, but it covers the silenced problems that have begun in the meantime.
   if (hasAcknowledgment(before.incident, acknowledgment)) return outcomeOf(before, { ...assigned, problems });
@@ -343,7 +338,7 @@ export function acknowledge(
 
 /** Closes the incident of a cluster that was removed from the configuration, since it can never resolve. */
 export function closeIncident(before: IncidentState, context: Context): IncidentTransition {
-  const state = upgradeState(before, context.settings.channels);
+  const state = assignChannels(before, context.settings.channels);
   const ended = state.problems
     .filter(({ isOpen }) => isOpen)
     .map((problem) => ({
@@ -355,7 +350,7 @@ export function closeIncident(before: IncidentState, context: Context): Incident
 }
 
 /** Builds a state for open alerts that have no readable one, so that they end normally and are not sent again. */
-export function adoptAlerts(cluster: string, alerts: readonly LegacyAlert[], nowMs: number): IncidentState {
+export function adoptAlerts(cluster: string, alerts: readonly StoredAlert[], nowMs: number): IncidentState {
   const state = { ...initialState(cluster), ...placeholdersOf(alerts, nowMs), remindFromMs: nowMs };
   const incident = updateRecord(state, state.problems, { changed: [], ended: [] }, null, nowMs)?.incident;
   if (incident === undefined) return initialState(cluster);

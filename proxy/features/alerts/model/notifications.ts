@@ -98,7 +98,7 @@ function updateFor(
     (each) => each.revision > notifiedRevision(each, channel) && isReportable(each) && each.follows === null,
   );
   const view = { channel: channel.name, open, ended, revised };
-  // Before store format 6, a channel was notified of every problem in its view.
+  // A rebuilt state does not say what was sent, so assume every problem that the channel knows.
   const before =
     dispatch.lastSent.find((each) => each.channel === channel.name) ??
     (known.length === 0

@@ -1,6 +1,5 @@
 import os from 'node:os';
 import { describe, expect, test, vi } from 'vitest';
-import { trackProblems } from '#core/cluster/problems/tracker.ts';
 import { createInstances } from '#core/cluster/state/instances.ts';
 import { trackDisruptions } from '#core/cluster/transitions/disruptions.ts';
 import { deriveInstanceFindings } from '#core/cluster/transitions/instance-findings.ts';
@@ -8,6 +7,7 @@ import { trackInstanceStates } from '#core/cluster/transitions/instance-tracker.
 import { batchReboots } from '#core/cluster/transitions/reboot-batches.ts';
 import { accountOf } from '#core/domain/account/account.ts';
 import { fromRecord } from '#core/domain/account/recorded.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { availability } from '#core/domain/summary/availability.ts';
 import {
   NOW_MS,

@@ -16,7 +16,6 @@ import type {
   IncidentSummary,
   Problem,
 } from '#core/wire/incident.ts';
-import { UNMATCHED } from './adoption.ts';
 import { idOf, revisionsOf } from './ids.ts';
 import { accountOfTracked, spanOf } from './tracked-account.ts';
 import { hasKind, hasRecurred } from './tracked-problem.ts';
@@ -67,8 +66,13 @@ export function withEntry(incident: Incident, entry: IncidentEntry): Incident {
   };
 }
 
+const UNDESCRIBED = {
+  present: 'The problem reported earlier is active',
+  past: 'The problem reported earlier was active',
+};
+
 function textOf(problem: TrackedProblem, tense: 'present' | 'past'): string {
-  if (!hasKind(problem)) return `${UNMATCHED.name} ${UNMATCHED.wording[tense][0]}`;
+  if (!hasKind(problem)) return UNDESCRIBED[tense];
   const { kind, member } = problem.subject;
   // Like a pool, an instance is named with its member, unless the cause already names that.
   const hasPlace = kind === 'instance' && member !== null && problem.params.causeMember !== member;

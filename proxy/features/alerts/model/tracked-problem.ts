@@ -20,7 +20,7 @@ export type RecordsByKey = ReadonlyMap<string, ProblemRecord>;
 
 export type Moment = { afterMs: number; nowMs: number; situation: Situation };
 
-/** False for an adopted alert that matches no kind. */
+/** False for a problem of a rebuilt state that no record has described. */
 export const hasKind = <T extends TrackedProblem>(problem: T): problem is T & Described =>
   problem.code in KINDS;
 

@@ -77,7 +77,7 @@ export class Backlog {
   }
 
   add(message: AlertMessage, stored: Entry['stored'], progress: Progress): void {
-    // Release 1.4.0 did not store that a repeat was due. It was once no earlier message was left.
+    // The message that it overtook can be unreadable, and the repeat must not wait for it.
     const isDue = progress === 'ahead' && this.#entries.every(wasAccepted);
     const entry = {
       message,

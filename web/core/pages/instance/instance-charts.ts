@@ -50,7 +50,7 @@ export function instanceCharts(
     color: '--color-chart-1',
     filled: true,
   });
-  // History from versions up to 1.6 has only the means.
+  // A step can have a mean without a peak.
   const summarized: ChartLine[] = [
     ...optional(filled('peak', memoryMaxBytes)),
     { label: 'mean', values: lineOf(memoryBytes, MINUTE_MS), color: '--color-chart-2', dash: [3, 2] },

@@ -1,6 +1,6 @@
-import { trackProblems } from '#core/cluster/problems/tracker.ts';
 import type { MonitoringConfig } from '#core/config/config.ts';
 import type { SensorCode } from '#core/domain/problems/sensor-reading.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import {
   NOW_MS,
   SECOND,

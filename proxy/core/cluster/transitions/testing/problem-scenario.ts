@@ -1,8 +1,8 @@
 /** Runs the disruptions and the instance states against a scripted server, on a simulated clock. */
 
-import { trackProblems } from '#core/cluster/problems/tracker.ts';
 import { createInstances } from '#core/cluster/state/instances.ts';
 import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import {
   NOW_MS,
   answering,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { trackProblems } from '#core/cluster/problems/tracker.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { REPLICAS_NOTE } from '#core/domain/resources/pools.ts';
 import { DEFAULT_THRESHOLDS } from '#core/domain/resources/thresholds.ts';
 import { one, testReasons, three, two, verdictOf } from '#core/domain/testing/reasons.ts';

@@ -71,7 +71,7 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
         params: stalledParams(situation),
       },
     ];
-  // A member that was reported as blocked, as by release 1.4.0, has not recovered until it is seen unblocked.
+  // A member that was reported as blocked has not recovered until it is seen unblocked.
   if (behind.length === 0 && upgrade.phase === 'working')
     return withUnusualStatus(situation, true).filter(
       ({ subject }) => openWithKey(`blocked/${subject.member}`, snapshot) !== undefined,

@@ -17,7 +17,7 @@ export type InstanceEvent = {
   atMs: number;
   /** For each instance, its possible names as `PROJECT/NAME`. There are several if the server omitted the project. */
   subjects: string[][];
-  /** Rollcall 1.7 kept these when it deleted their instance. */
+  /** Such an operation can outlast its instance, if a namesake in another project may have owned it. */
   isSuccessWithoutProject: boolean;
 };
 

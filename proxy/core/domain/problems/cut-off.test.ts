@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { isOpenProblem, isWithdrawn } from '#core/domain/problems/record.ts';
-import { availability } from '#core/domain/summary/availability.ts';
+import type { ClusterSnapshot, Probe } from '#core/wire/snapshot.ts';
+import { availability } from '../summary/availability.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -11,10 +11,10 @@ import {
   online,
   silent,
   snapshotOf,
-} from '#core/domain/testing/snapshots.ts';
-import { span, statusHistoryOf } from '#core/domain/testing/status-history.ts';
-import { assess } from '#core/domain/verdict/assess.ts';
-import type { ClusterSnapshot, Probe } from '#core/wire/snapshot.ts';
+} from '../testing/snapshots.ts';
+import { span, statusHistoryOf } from '../testing/status-history.ts';
+import { assess } from '../verdict/assess.ts';
+import { isOpenProblem, isWithdrawn } from './record.ts';
 import { trackProblems } from './tracker.ts';
 
 const dark = silent({ forMs: MINUTE });

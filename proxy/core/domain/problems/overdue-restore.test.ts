@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { InstanceEvidence } from '#core/domain/instances/instance-evidence.ts';
-import { asUnobserved } from '#core/domain/problems/record.ts';
-import { third, three } from '#core/domain/testing/reasons.ts';
+import type { Disruption, Outage } from '#core/wire/disruption.ts';
+import type { MaintenanceSummary } from '#core/wire/maintenance-summary.ts';
+import type { Maintenance } from '#core/wire/maintenance.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { ClusterSnapshot, Member, Since } from '#core/wire/snapshot.ts';
+import type { InstanceEvidence } from '../instances/instance-evidence.ts';
+import { third, three } from '../testing/reasons.ts';
 import {
   DAY,
   MINUTE,
@@ -11,12 +15,8 @@ import {
   failed,
   silent,
   snapshotOf,
-} from '#core/domain/testing/snapshots.ts';
-import type { Disruption, Outage } from '#core/wire/disruption.ts';
-import type { MaintenanceSummary } from '#core/wire/maintenance-summary.ts';
-import type { Maintenance } from '#core/wire/maintenance.ts';
-import type { ProblemRecord } from '#core/wire/problem.ts';
-import type { ClusterSnapshot, Member, Since } from '#core/wire/snapshot.ts';
+} from '../testing/snapshots.ts';
+import { asUnobserved } from './record.ts';
 import { trackProblems } from './tracker.ts';
 
 const ago = (minutes: number): number => NOW_MS - minutes * MINUTE;

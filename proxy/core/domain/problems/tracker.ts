@@ -1,11 +1,14 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
 
-import { isDeepStrictEqual } from 'node:util';
-import { survivorParams } from '#core/domain/database/cut-off.ts';
-import { areInstancesLive, isFresh } from '#core/domain/freshness.ts';
-import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
-import { detectPastProblems, detectProblems } from '#core/domain/problems/detect.ts';
-import type { Detected } from '#core/domain/problems/finding.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
+import type { Since } from '#core/wire/since.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { survivorParams } from '../database/cut-off.ts';
+import { areInstancesLive, isFresh } from '../freshness.ts';
+import type { ObservedSnapshot } from '../instances/instance-evidence.ts';
+import { jsonEqual } from '../members/same-listing.ts';
+import { detectPastProblems, detectProblems } from './detect.ts';
+import type { Detected } from './finding.ts';
 import {
   isRetrospective,
   LEVEL_RANK,
@@ -17,13 +20,10 @@ import {
   isMemberOutage,
   isOpenProblem,
   isWithdrawn,
-} from '#core/domain/problems/record.ts';
-import { isListReadable } from '#core/domain/problems/recovery.ts';
-import { KINDS } from '#core/domain/problems/registry.ts';
-import { type Situation, situationOf } from '#core/domain/problems/situation.ts';
-import type { ProblemRecord } from '#core/wire/problem.ts';
-import type { Since } from '#core/wire/since.ts';
-import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+} from './record.ts';
+import { isListReadable } from './recovery.ts';
+import { KINDS } from './registry.ts';
+import { type Situation, situationOf } from './situation.ts';
 
 /** The evidence of planned work can arrive this much later than its effect. */
 const LATE_PLAN_MS = 15_000;
@@ -150,7 +150,7 @@ function amend(problem: ProblemRecord, situation: Situation): ProblemRecord {
   const isGone =
     isFlapping(problem) && problem.end?.outcome === 'recovered' && isUnlisted(problem, situation);
   const params = isGone ? { ...own, isUnlisted: true } : own;
-  return isDeepStrictEqual(params, problem.params) ? problem : { ...problem, params };
+  return jsonEqual(params, problem.params) ? problem : { ...problem, params };
 }
 
 /** Adds what is learned of an outage after its end, to whichever phase describes it. */
@@ -252,6 +252,6 @@ export function trackProblems(
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
   return {
     ...snapshot,
-    problems: recorded !== undefined && isDeepStrictEqual(recorded, problems) ? recorded : problems,
+    problems: recorded !== undefined && jsonEqual(recorded, problems) ? recorded : problems,
   };
 }

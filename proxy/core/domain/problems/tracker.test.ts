@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { asUnobserved, isFlapping } from '#core/domain/problems/record.ts';
-import { listFailing, third, three } from '#core/domain/testing/reasons.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { listFailing, third, three } from '../testing/reasons.ts';
 import {
   DAY,
   MINUTE,
@@ -17,9 +17,9 @@ import {
   snapshotOf,
   vitals,
   wrong,
-} from '#core/domain/testing/snapshots.ts';
-import { assess } from '#core/domain/verdict/assess.ts';
-import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+} from '../testing/snapshots.ts';
+import { assess } from '../verdict/assess.ts';
+import { asUnobserved, isFlapping } from './record.ts';
 import { trackProblems } from './tracker.ts';
 
 const track = (...steps: [agoMs: number, scene: SnapshotOverrides][]): ClusterSnapshot =>
