@@ -146,3 +146,9 @@ test.each([...new Set(COMMANDS.flatMap(({ name }) => [name, name.replace(/ .*/, 
       expect(parseCommandLine(args, '1.2.3')).toMatchObject({ output });
   },
 );
+
+test('keeps an argument that only looks like an option with a value', () => {
+  expect(parseCommandLine(['history', 'import', '--config', '--x=y', '--', '--a=b'], '1')).toMatchObject({
+    given: { values: { config: '--x=y' }, operand: '--a=b' },
+  });
+});

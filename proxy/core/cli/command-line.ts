@@ -28,13 +28,7 @@ export type CommandLine =
 const GROUPS = new Set(COMMANDS.flatMap(({ name }) => (name.includes(' ') ? name.split(' ', 1) : [])));
 
 export function parseCommandLine(typed: readonly string[], version: string): CommandLine {
-  const joined = joinCommandName(typed);
-  const known: readonly string[] = COMMANDS.find(({ name }) => name === joined[0])?.options ?? [];
-  // Commander suggests no option for a misspelled one that has a value.
-  const args = joined.map((arg) => {
-    const name = /^--([a-z-]+)=/.exec(arg)?.[1];
-    return name === undefined || known.includes(name) ? arg : `--${name}`;
-  });
+  const args = withoutMisspelledValue(joinCommandName(typed));
   const output: Output = { exitCode: EXIT.ok, stdout: '', stderr: '' };
   let line: CommandLine = { kind: 'print', output };
   const program = createProgram(version).configureOutput({
@@ -67,6 +61,18 @@ function joinCommandName(args: readonly string[]): string[] {
       ? ['--help']
       : [...joinCommandName(args.slice(1)), '--help'];
   return GROUPS.has(first) && !second.startsWith('-') ? [`${first} ${second}`, ...rest] : [...args];
+}
+
+/** Commander suggests no option for a misspelled one that has a value. */
+function withoutMisspelledValue(args: readonly string[]): string[] {
+  const options = COMMANDS.find(({ name }) => name === args[0])?.options ?? [];
+  const takesValue = (arg: string | undefined): boolean =>
+    options.some((name) => hasValue(name) && arg === `--${name}`);
+  return args.map((arg, index) => {
+    const typed = /^--([a-z-]+)=/.exec(arg)?.[1];
+    const isOption = !args.slice(0, index).includes('--') && !takesValue(args[index - 1]);
+    return typed !== undefined && isOption && !options.some((name) => name === typed) ? `--${typed}` : arg;
+  });
 }
 
 function createProgram(version: string): Command {

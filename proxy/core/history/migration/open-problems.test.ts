@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
+import { readProblems } from '../read/problem-reader.ts';
 import { unwrap } from '../read/store-reads.ts';
 import { fact } from '../testing/batches.ts';
 import { converted } from '../testing/converted.ts';
@@ -43,14 +44,30 @@ it.each([
   expect((await unwrap(store.records({ kinds: ['alert'] }))).items).toMatchObject([{ body: { problems } }]);
 });
 
+it('finds the problem of the cluster for an alert without members', async () => {
+  const blind = problemInterval('unreachable', { kind: 'cluster', name: null, member: null }, 1, null);
+  const store = await converted(openProblems, 10, {
+    facts: [...facts, fact(blind.key, 1, blind, 'problem')],
+    records: [alert({ members: [] })],
+  });
+  expect((await unwrap(store.records({ kinds: ['alert'] }))).items).toMatchObject([
+    { body: { problems: [blind.key] } },
+  ]);
+});
+
 it.each([
-  [{ path: '/data' }, 'superseded'],
-  [{ path: '/data', id: 'volume' }, undefined],
-  [{}, undefined],
-])('ends a full disk with the parameters %j as %s', async (params, outcome) => {
+  [{ path: '/data' }, 'instance-disk-full/shop/db:/data'],
+  [{}, 'instance-disk-full/shop/db'],
+])('continues a full disk with the parameters %j, and its incident, as %s', async (params, key) => {
   const subject = { kind: 'instance', project: 'shop', name: 'db', member: 'a' } as const;
   const problem = problemInterval('instance-disk-full', subject, 1, null, { params });
-  const store = await converted(openProblems, 10, { facts: [fact(problem.key, 1, problem, 'problem')] });
-  const [stored] = await unwrap(store.at('prod', ['problem'], 10));
-  expect(Object(stored?.value).end?.outcome).toBe(outcome);
+  const store = await converted(openProblems, 10, {
+    facts: [fact(problem.key, 1, problem, 'problem')],
+    records: [{ ...state, body: { state: { problems: [{ key: problem.key }] } } }],
+  });
+  const problems = await readProblems(store, { cluster: 'prod', fromMs: 0, toMs: 10, recordedByMs: 10 }, []);
+  expect(problems).toEqual([{ ...problem, key, params: expect.objectContaining(params) }]);
+  expect((await unwrap(store.records({ kinds: ['incident-state'] }))).items).toMatchObject([
+    { body: { state: { problems: [{ key }] } } },
+  ]);
 });

@@ -3,6 +3,7 @@
 import { sql } from 'kysely';
 import * as z from 'zod/mini';
 import { causeOf } from '#core/domain/problems/describe.ts';
+import { identify } from '#core/domain/problems/detect.ts';
 import { isFault } from '#core/domain/problems/interval.ts';
 import { DATABASE_KEY, isOpenProblem } from '#core/domain/problems/record.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
@@ -12,14 +13,47 @@ import { writeFacts } from '../sql/facts.ts';
 import type { Fact } from '../store.ts';
 import { STATE_KIND, StoredAlert } from '../stored/alert-records.ts';
 import { parseJson } from '../stored/read.ts';
-import { recordedRanges } from './replay.ts';
+import { type ClusterRange, recordedRanges } from './replay.ts';
 import { rewriteRows } from './rewrite-rows.ts';
-import type { ConversionStep } from './step.ts';
+import type { ConversionContext, ConversionStep } from './step.ts';
 
-/** Up to release 1.3, these had the key that now belongs to another problem. They are detected again. */
-const hasOldKey = ({ code, level, params }: ProblemRecord): boolean =>
-  (code === 'instance-disk-full' && params.path !== undefined && params.id === undefined) ||
-  (code === 'ceph-health' && params.id === 'fault' && level === 'critical');
+/** Up to release 1.3, these had the key that now belongs to another problem. Returns the ID for one of their own. */
+function newIdOf({ key, code, level, params }: ProblemRecord): string | undefined {
+  if (code === 'instance-disk-full' && params.path && !params.id)
+    return `${key.slice(code.length + 1)}:${params.path}`;
+  if (code === 'ceph-health' && params.id === 'fault' && level === 'critical')
+    return params.condition ?? undefined;
+  return undefined;
+}
+
+/** Moves the versions of an open problem to its new key, which its incident gets too. */
+async function moveKey(
+  { db, store }: ConversionContext,
+  { cluster, toMs }: ClusterRange,
+  problem: ProblemRecord,
+  id: string,
+): Promise<void> {
+  const { key } = identify(problem.code, { ...problem, params: { ...problem.params, id } });
+  const versions = await unwrap(store.over(cluster, ['problem'], problem.seenAtMs, toMs + 1, problem.key));
+  const facts = versions.flatMap((fact): Fact[] => {
+    const [version] = decodeFacts([fact]).problems;
+    if (version?.seenAtMs !== problem.seenAtMs) return [];
+    const value = { ...version, key, params: { ...version.params, id } };
+    return [
+      { ...fact, value: null },
+      { ...fact, name: key, value },
+    ];
+  });
+  await db.transaction().execute(async (trx) => {
+    await writeFacts(trx, cluster, facts);
+    await trx
+      .updateTable('records')
+      .set({ body: sql`replace(body, ${JSON.stringify(problem.key)}, ${JSON.stringify(key)})` })
+      .where('kind', '=', STATE_KIND)
+      .where('id', '=', cluster)
+      .execute();
+  });
+}
 
 const SEPARATE_CAUSES = /^(?:pool-full|memory-full|certificate-expiring|slow|evacuat.*)$/;
 
@@ -46,18 +80,16 @@ export const openProblems: ConversionStep = {
   async run(context) {
     const { db, store } = context;
     const faults = new Map<string, ProblemRecord[]>();
-    for (const { cluster, toMs } of await recordedRanges(context)) {
-      const open = decodeFacts(await unwrap(store.at(cluster, ['problem'], toMs))).problems.filter(
-        isOpenProblem,
-      );
-      faults.set(cluster, open.filter(isFault));
-      const ends = open.filter(hasOldKey).map((each): Fact => ({
-        kind: 'problem',
-        name: each.key,
-        fromMs: toMs,
-        value: { ...each, end: { atMs: toMs, outcome: 'superseded' } },
-      }));
-      await db.transaction().execute((trx) => writeFacts(trx, cluster, ends));
+    for (const range of await recordedRanges(context)) {
+      const readOpen = async (): Promise<ProblemRecord[]> =>
+        decodeFacts(await unwrap(store.at(range.cluster, ['problem'], range.toMs))).problems.filter(
+          isOpenProblem,
+        );
+      for (const problem of await readOpen()) {
+        const id = newIdOf(problem);
+        if (id !== undefined) await moveKey(context, range, problem, id);
+      }
+      faults.set(range.cluster, (await readOpen()).filter(isFault));
     }
 
     const states = await db.selectFrom('records').select('body').where('kind', '=', STATE_KIND).execute();
@@ -66,9 +98,10 @@ export const openProblems: ConversionStep = {
     );
     const keysOf = ({ id, cluster, members, keys }: z.infer<typeof OldAlert>): string[] => {
       const open = faults.get(cluster) ?? [];
-      // Without its state, an alert of a later release is assumed to be about whatever its members have.
+      // Without its state, an alert of a later release is assumed to be about whatever its members, or the cluster, have.
       const isCovered = (record: ProblemRecord): boolean =>
-        keys?.includes(alertKeyOf(record)) ?? members.includes(record.subject.member ?? '');
+        keys?.includes(alertKeyOf(record)) ??
+        (record.subject.member === null ? members.length === 0 : members.includes(record.subject.member));
       return tracked.find((each) => each.id === id)?.keys ?? open.filter(isCovered).map(({ key }) => key);
     };
     await rewriteRows(context, [

@@ -1,9 +1,9 @@
 /** Formats 3 and 4 recorded no problems. This step runs the tracker over their snapshots. */
 
+import { isOpenProblem } from '#core/domain/problems/record.ts';
 import { trackProblems } from '#core/domain/problems/tracker.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
-import { VIEW_KINDS } from '../facts.ts';
 import { decodeFacts } from '../read/decode.ts';
 import { unwrap } from '../read/store-reads.ts';
 import { writeFacts } from '../sql/facts.ts';
@@ -29,14 +29,19 @@ function versionsBetween(
   ];
 }
 
-async function replay(store: HistoryStore, range: ClusterRange): Promise<Version[]> {
+/** A lane also changes when a verdict follows from the time or from a figure. */
+const KINDS = ['frame', 'rings', 'member', 'warning', 'instance-problem', 'watch', 'lane'];
+
+async function replay({ store, onProgress }: ConversionContext, range: ClusterRange): Promise<Version[]> {
   const versions: Version[] = [];
   let before: ClusterSnapshot | undefined;
   let wasInDataGap = false;
-  // A lane also changes when a verdict follows from the time alone.
-  for (const atMs of await changeTimes(store, range, [...VIEW_KINDS, 'lane'])) {
-    // Polls that changed nothing left no record, but the last of them bounds what happens now.
-    for (const polledAtMs of before === undefined || wasInDataGap ? [atMs] : [atMs - 1, atMs]) {
+  const times = await changeTimes(store, range, KINDS);
+  for (const [index, atMs] of times.entries()) {
+    onProgress(index / times.length);
+    // Polls that changed nothing left no record, but the last of them bounds the end of a fault.
+    const hasFault = before?.problems?.some((each) => isOpenProblem(each) && each.level !== 'notice');
+    for (const polledAtMs of hasFault && !wasInDataGap ? [atMs - 1, atMs] : [atMs]) {
       const moment = await momentAt(store, range.cluster, polledAtMs);
       wasInDataGap = moment?.isInDataGap === true;
       if (moment === null || wasInDataGap) continue;
@@ -70,7 +75,8 @@ async function handOver(
   });
 }
 
-async function convertCluster({ db, store }: ConversionContext, range: ClusterRange): Promise<void> {
+async function convertCluster(context: ConversionContext, range: ClusterRange): Promise<void> {
+  const { db, store } = context;
   const firstOf = async (kind: string, pattern: string): Promise<number> => {
     const { atMs } = await db
       .selectFrom('entities')
@@ -87,7 +93,7 @@ async function convertCluster({ db, store }: ConversionContext, range: ClusterRa
   const hasOldFrames = range.fromMs < recordedFromMs && (await firstOf('frame', '%')) < recordedFromMs;
   const isConverted = (await firstOf('problem', '%')) < recordedFromMs;
   if (!hasOldFrames || isConverted) return;
-  const versions = await replay(store, { ...range, toMs: Math.min(range.toMs, recordedFromMs - 1) });
+  const versions = await replay(context, { ...range, toMs: Math.min(range.toMs, recordedFromMs - 1) });
   const facts =
     recordedFromMs === Infinity ? versions : await handOver(store, range.cluster, versions, recordedFromMs);
   await db.transaction().execute((trx) => writeFacts(trx, range.cluster, facts));
@@ -98,8 +104,9 @@ export const problemRecords: ConversionStep = {
   async run(context) {
     const ranges = await recordedRanges(context);
     for (const [index, range] of ranges.entries()) {
-      await convertCluster(context, range);
-      context.onProgress((index + 1) / ranges.length);
+      const onProgress = (share: number): void => context.onProgress((index + share) / ranges.length);
+      await convertCluster({ ...context, onProgress }, range);
+      onProgress(1);
     }
   },
 };
