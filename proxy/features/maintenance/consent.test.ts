@@ -117,7 +117,7 @@ it.each([1, 2])('keeps mark %i if the write of the next one is interrupted', asy
   const { scratch, open } = await marksInScratch();
   for (let revision = 1; revision <= last; revision++) open('data').note('prod', { run: RUN, revision });
   // This makes the write fail between the stamp and the mark.
-  mkdirSync(scratch.path('data/maintenance/prod.new'));
+  mkdirSync(scratch.path(`data/maintenance/prod.revision.${process.pid}.tmp`));
   open('data').note('prod', { run: RUN, revision: last + 1 });
   expect(open('data').isRestored('prod', { run: RUN, revision: last })).toBe(false);
   expect(open('data').isRestored('prod', { run: RUN, revision: last - 1 })).toBe(true);
