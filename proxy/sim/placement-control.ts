@@ -99,14 +99,14 @@ export function placementControls(cluster: Cluster, memberNamed: (name: string) 
       },
     ),
     createVolume: faultWith(
-      'Creates a custom volume. In a shared pool it belongs to no member. Optional: `project`.',
+      'Creates a custom volume. In a shared pool it belongs to no member. Optional: `project`, `usedBytes`.',
       { member: 'node-2', pool: 'local', name: 'uploads' },
-      z.strictObject({ ...InProject, member: Name, pool: Name }),
-      ({ name, project = 'default', member, pool }) => {
+      z.strictObject({ ...InProject, member: Name, pool: Name, usedBytes: z.number().min(0).optional() }),
+      ({ name, project = 'default', member, pool, usedBytes = 0 }) => {
         const { id } = memberNamed(member);
         const memberId = poolNamed(pool).isShared ? null : id;
         projects.ensure(project, member);
-        volumes.add({ name, project, pool, memberId, createdAtMs: clock.nowMs() });
+        volumes.add({ name, project, pool, memberId, createdAtMs: clock.nowMs(), usedBytes });
       },
     ),
   };

@@ -27,7 +27,7 @@ import { getProject, getProjects } from './handlers/projects.ts';
 import { getResources, getRoot, getServer, getWarning, getWarnings } from './handlers/server.ts';
 import { getLinkState, getLinks, getPlacementGroups, getReplicators } from './handlers/services.ts';
 import { getStoragePool, getStoragePoolResources, getStoragePools } from './handlers/storage-pools.ts';
-import { getVolumes } from './handlers/storage-volumes.ts';
+import { getVolumeState, getVolumes } from './handlers/storage-volumes.ts';
 import { denial } from './permissions.ts';
 import type { SimRequest } from './request.ts';
 import type { Client } from './trust.ts';
@@ -121,6 +121,7 @@ const routes: readonly Route[] = [
   { path: '/1.0/storage-pools/*/resources', get: getStoragePoolResources },
   { path: '/1.0/storage-pools/*/volumes', get: getVolumes },
   { path: '/1.0/storage-pools/*/volumes/*', get: getVolumes },
+  { path: '/1.0/storage-pools/*/volumes/custom/*/state', get: getVolumeState },
   { path: '/1.0/networks', get: getNetworks },
   { path: '/1.0/networks/*', get: getNetwork },
   { path: '/1.0/metrics', publicMethod: 'GET', get: getMetrics },

@@ -39,3 +39,20 @@ export function getVolumes({ cluster, client, params, query }: SimRequest): SimR
     }),
   );
 }
+
+/** `GET /1.0/storage-pools/{pool}/volumes/custom/{name}/state`. */
+export function getVolumeState({ cluster, client, params, query }: SimRequest): SimResponse {
+  const { world, volumes } = cluster;
+  const scope = instanceScope(client, query, world.version);
+  if (!scope.ok) return scope.response;
+  const target = query.get('target');
+  const volume = volumes
+    .list()
+    .filter(
+      ({ pool, name, project }) => pool === params[0] && name === params[1] && scope.includesProject(project),
+    )
+    .find(({ memberId }) => memberId === null || target === null || world.get(memberId)?.name === target);
+  return volume
+    ? success({ usage: { used: volume.usedBytes, total: 0 } })
+    : failure(404, 'Storage volume not found');
+}

@@ -7,6 +7,8 @@ export type Volume = {
   pool: string;
   memberId: number | null;
   createdAtMs: number;
+  /** 0 stands for a pool that does not measure it. */
+  usedBytes: number;
 };
 
 export class Volumes {
