@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Instance } from '#core/wire/instance.ts';
-import { cpuLimitOf, processLimitOf } from './instance-limits.ts';
+import { cpuLimitOf, memoryLimitOf, processLimitOf } from './instance-limits.ts';
 
 const CONTAINER = { type: 'container', hasAllLimits: true } as const;
 const VM = { type: 'virtual-machine' };
@@ -20,6 +20,8 @@ it.each<[Partial<Instance>, number | null]>([
   [{ cpuAllowance: '150ms/100ms', limits: { cpu: '2' } }, 1.5],
   [{ cpuAllowance: '300ms/100ms', limits: { cpu: '2' } }, 2],
   [{ ...VM, cpuAllowance: '25ms/100ms', limits: { cpu: '2' } }, 2],
+  [{ ...VM, hasAllLimits: true }, 1],
+  [{ ...VM, limits: { cpu: 'sockets=2,cores=3,threads=2' } }, 12],
 ])('the CPU limit of %j is %j', (config, cores) => {
   expect(cpuLimitOf({ ...CONTAINER, ...config })).toBe(cores);
 });
@@ -36,4 +38,9 @@ it('only a container has a process limit', () => {
     null,
     null,
   ]);
+});
+
+it('only a VM with a known configuration has the default memory', () => {
+  const all = [{ ...VM, hasAllLimits: true } as const, { type: VM.type }, CONTAINER];
+  expect(all.map((each) => memoryLimitOf(each, null))).toEqual([2 ** 30, null, null]);
 });

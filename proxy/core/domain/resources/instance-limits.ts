@@ -5,9 +5,11 @@ import { memoryConfigOf, memoryNeedOf } from '../placement/memory.ts';
 
 type Configured = Pick<Instance, 'type' | 'limits' | 'cpuAllowance' | 'hasAllLimits'>;
 
-/** A plain number in `limits.cpu` is a count. Anything else is a set of CPUs, such as `0-3,8`. */
+/** A plain number in `limits.cpu` is a count. Anything else is a set of CPUs, such as `0-3,8`, or a VM's topology. */
 function cpuCountOf(cpus: string): number | null {
   if (/^\d+$/.test(cpus)) return Number(cpus) || null;
+  if (/^(?:(?:sockets|cores|threads)=\d+,?)+$/.test(cpus))
+    return (cpus.match(/\d+/g) ?? []).reduce((product, each) => product * Number(each), 1) || null;
   if (!/^\d+(?:-\d+)?(?:,\d+(?:-\d+)?)*$/.test(cpus)) return null;
   const ranges = cpus.split(',').map((range) => range.split('-').map(Number));
   let [count, next] = [0, 0];
@@ -29,22 +31,28 @@ export function allowedCoresOf(allowance: string): number | null {
 export const isAllowanceUnknown = ({ type, cpuAllowance, hasAllLimits }: Configured): boolean =>
   type === 'container' && cpuAllowance === undefined && hasAllLimits !== true;
 
+/** Whether a missing limit means the server's default for a VM, which is one CPU and 1 GiB. */
+export const hasVmDefaults = ({ type, hasAllLimits }: Configured): boolean =>
+  type === 'virtual-machine' && hasAllLimits === true;
+
 /** Returns the most cores that the instance can keep busy. Null if it has no limit, or an unknown one. */
 export function cpuLimitOf(instance: Configured): number | null {
   if (isAllowanceUnknown(instance)) return null;
   const { type, limits, cpuAllowance = '' } = instance;
   // A VM can inherit an allowance from a profile, and ignores it.
   const allowed = type === 'container' ? allowedCoresOf(cpuAllowance) : null;
-  const known = [cpuCountOf(limits?.cpu ?? ''), allowed].filter((cores) => cores !== null);
+  const known = [cpuCountOf(limits?.cpu ?? (hasVmDefaults(instance) ? '1' : '')), allowed].filter(
+    (cores) => cores !== null,
+  );
   return known.length === 0 ? null : Math.min(...known);
 }
 
 /** The total in the metrics cannot serve as the limit, because it is the host's memory if there is none. */
-export function memoryLimitOf({ type, limits }: Configured, memoryTotalBytes: number | null): number | null {
-  if (limits === undefined) return null;
+export function memoryLimitOf(instance: Configured, memoryTotalBytes: number | null): number | null {
+  const { type, limits = {} } = instance;
   if (limits.memory?.endsWith('%')) return limits.softMemory ? null : memoryTotalBytes;
   const need = memoryNeedOf({ type, expanded_config: memoryConfigOf({ limits }) }, null);
-  return need?.basis === 'limit' ? need.bytes : null;
+  return need?.basis === 'limit' || hasVmDefaults(instance) ? (need?.bytes ?? null) : null;
 }
 
 /** A VM ignores `limits.processes`. */

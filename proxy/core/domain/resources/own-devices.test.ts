@@ -18,6 +18,8 @@ it.each<[string, Record<string, number>, number | undefined]>([
   ['two logical volumes', { 'dm-0': 30, 'dm-1': 10, sda: 40, sda3: 40 }, 40],
   ['a mirror', { md0: 40, sda: 40, sdb: 40 }, 40],
   ['a stripe below LVM', { 'dm-0': 40, md127: 40, sda: 20, sdb: 20 }, 40],
+  ['an idle unnamed device', { '': 0, sda: 30, sdb: 10 }, 40],
+  ['a busy unnamed device', { '': 40, sda: 40 }, 40],
   ['an idle logical volume', { 'dm-0': 0, sdb: 30, sdc: 10 }, 40],
 ])('counts each byte once with %s', (_case, figures, total) => {
   expect(totalOfDisks(byDevice(figures), false)).toBe(total);

@@ -64,8 +64,8 @@ export function totalOfNics(figures: ByDevice, nics: readonly Nic[]): number | u
 /** These are backed by memory, or by a file on another disk. */
 export const isVirtualDisk = (name: string): boolean => /^(?:loop|z?ram)\d/.test(name);
 
-/** LVM, encryption, RAID and caches pass their I/O on to other disks, which count it again. */
-const isStacked = (name: string): boolean => /^(?:dm-|md|bcache|drbd)\d/.test(name);
+/** LVM, encryption, RAID and caches pass their I/O on to other disks, which count it again. So can an unnamed device. */
+const isStacked = (name: string): boolean => /^(?:(?:dm-|md|bcache|drbd)\d|$)/.test(name);
 
 /** A partition of `sda` is `sda1`, and one of `nvme0n1` is `nvme0n1p1`. */
 const diskOfPartition = (name: string): string | undefined =>
@@ -76,7 +76,10 @@ const diskOfPartition = (name: string): string | undefined =>
  * set for a file system that can write to several disks by itself.
  */
 export function totalOfDisks(figures: ByDevice, mayMirror: boolean): number | undefined {
-  const disks = [...figures].filter(([name]) => !figures.has(diskOfPartition(name) ?? ''));
+  const disks = [...figures].filter(([name]) => {
+    const disk = diskOfPartition(name);
+    return disk === undefined || !figures.has(disk);
+  });
   if (disks.length === 0) return undefined;
   const values = disks.map(([, value]) => value);
   const isLayered = mayMirror || disks.some(([name, value]) => value > 0 && isStacked(name));
