@@ -68,12 +68,22 @@ function fullResourceMessages(): AlertMessage[] {
   const cluster = new ScriptedCluster({ channels: [channel('webhook')] });
   const fullestPool = { name: 'data', usedBytes: 97 * GIB, totalBytes: 100 * GIB };
   const memory = { totalBytes: 100 * GIB, usedBytes: 99 * GIB, freeBytes: null };
-  const used = { amount: 90 * GIB, growth: 80 * GIB, overMs: MINUTE_MS };
-  cluster.overrides.usesOf = () => ({
-    unmeasured: [],
-    whole: used,
-    instances: [{ ...used, name: 'db', atMs: cluster.nowMs }],
-  });
+  const figure = (gib: number, agoMs: number) => ({ amount: gib * GIB, atMs: cluster.nowMs - agoMs });
+  cluster.overrides.risesOf = () => [
+    {
+      first: 10 * GIB,
+      last: 90 * GIB,
+      holders: [
+        {
+          project: 'default',
+          name: 'db',
+          member: 'node-2',
+          first: figure(10, MINUTE_MS),
+          last: figure(90, 0),
+        },
+      ],
+    },
+  ];
   return Array.from({ length: 400 }).flatMap(() => {
     const times = { poolsAtMs: cluster.nowMs, resourcesAtMs: cluster.nowMs };
     cluster.memberOverrides = { 'node-2': { vitals: vitals({ ...times, fullestPool, memory }) } };

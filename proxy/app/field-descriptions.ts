@@ -217,6 +217,7 @@ export function registerFieldDescriptions(): void {
     hasAllLimits:
       'Set if a missing `cpuAllowance` or `limits.processes` means that there is none. Omitted if the ' +
       'configuration is unknown or was not recorded.',
+    hasProxy: 'Set if it has a proxy device without NAT. Its traffic figures omit what that carries.',
     unresponsive: 'Requests for the instance hang, although its member responds. Its status is then Error.',
     downWithHost:
       "Set with the status Unknown if the instance's host has shut down, or if the cluster has given up " +
@@ -270,6 +271,8 @@ export function registerFieldDescriptions(): void {
   describeFields(InstanceUsage, {
     ...Object.fromEntries(SERIES_NAMES.map((name) => [name, USAGE_SERIES[name].description])),
     sizeAtMs: 'When `sizeBytes` was read, if that was before `observedAtMs`. Set only on live readings.',
+    sizeMeasure:
+      'Two sizes can be compared only if this is equal. 1 means that the size includes snapshots. From 2 on, it is only the data that nothing else shares, as on btrfs.',
     isOnZfs: 'Set for a container whose disk I/O ZFS hides. Set only on live readings.',
     meanOverMs: 'Set if the figures are means over this time from `observedAtMs`, as in older history.',
     disks:
@@ -291,6 +294,7 @@ export function registerFieldDescriptions(): void {
     memoryMaxBytes: 'The highest reading of each step. Null where only the mean is recorded.',
     memoryLimitBytes: 'The lowest `limits.memory` of each step. Null without a limit or a reading.',
     totals: 'The bytes behind each rate, in the part of the range in which it was measured.',
+    measuredMs: 'The length of that part.',
   });
   describeFields(Series, {
     stepMs:
@@ -307,7 +311,9 @@ export function registerFieldDescriptions(): void {
     onsetMs:
       "Set if the subject's problem joined the incident later. The figures are then those before this time.",
     beforeBasis: 'Set if `before` has the peaks or the means of longer steps instead of single readings.',
-    topInstance: 'Set for a member or a pool, if one instance accounts for a substantial part of its usage.',
+    topInstance:
+      'Set for a member or a pool, if one instance accounts for more than half of its usage or of its growth.',
+    topVolume: 'Set instead of `topInstance` for a custom volume.',
   });
   describeFields(TopInstance, {
     rank: '`grew-most` or, if none grew notably, `largest` for memory and pools, in bytes. `busiest` for CPU, in cores. `rose-most` for network and disk I/O, in bytes per second.',

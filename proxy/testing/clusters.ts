@@ -105,6 +105,7 @@ const NO_PAST: HistoryReader = {
   instanceSeries: nothing,
   series: nothing,
   usageBreakdown: nothing,
+  rises: nothing,
   storageBreakdown: nothing,
   trends: nothing,
   statusHistory: nothing,

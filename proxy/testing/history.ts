@@ -72,9 +72,11 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
         memoryMaxBytes: [],
         memoryLimitBytes: [],
         totals: {},
+        measuredMs: {},
       }),
     series: () => told(undefined),
     usageBreakdown: () => told(undefined),
+    rises: () => told(undefined),
     storageBreakdown: () => told(undefined),
     trends: (_members, atMs) =>
       told({ fromMs: atMs, stepMs: MINUTE, load: [], memory: [], fullestPool: [], runningInstances: [] }),

@@ -224,6 +224,7 @@ export async function openCluster(
       cluster: watched,
       first: from,
       wasKilled: wasKilled(saved?.resumeState ?? null),
+      readRises: recording.history.rises,
       recording: () => recording.state() ?? view().snapshot.recording,
       client,
       costly,

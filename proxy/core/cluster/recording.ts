@@ -107,6 +107,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       series: past.series,
       usageBreakdown: past.usageBreakdown,
       storageBreakdown: past.storageBreakdown,
+      rises: async (query) => (await flushUpTo(query.atMs)).rises(query),
       samples: past.samples,
       sampleSteps: past.sampleSteps,
       trends: past.trends,
@@ -127,6 +128,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
           allInstances: members.instances.annotated,
           instanceRecords: members.instances.records,
           expectedAddresses: members.instances.expectedAddresses,
+          listedVolumes: members.volumes.list,
           placement() {
             const [settings, configuredHealing] = [members.placementSettings(), deps.configuredHealing?.()];
             return settings && configuredHealing !== undefined
@@ -134,7 +136,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
               : settings;
           },
         },
-        usage: members.usage,
+        usage: { ...members.usage, volumes: members.volumes.sizes },
         resumeState: recalled?.resumeState,
         startedAtMs,
         hasLostData,

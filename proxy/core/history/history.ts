@@ -3,6 +3,7 @@
  * Undefined means that the member did not exist at that time.
  */
 
+import type { Rise } from '../domain/resources/top-user.ts';
 import type { TrendRange } from '../domain/trend-ranges.ts';
 import type { Result } from '../util/result.ts';
 import type { StorageBreakdown, UsageBreakdown } from '../wire/breakdown.ts';
@@ -18,7 +19,9 @@ import type { ProblemRecord } from '../wire/problem.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
+import type { RisesQuery } from './read/breakdown/rises.ts';
 import type { BreakdownQuery } from './read/breakdown/sources.ts';
+import type { StorageQuery } from './read/breakdown/storage.ts';
 import type { ShownProblem, ShownProblemsQuery } from './read/shown-problems.ts';
 import type { Transitions } from './read/transitions.ts';
 import type { LimitedUsagePoint } from './read/usage-limits.ts';
@@ -84,7 +87,9 @@ export type HistoryReader = InstanceReader & {
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
   /** Returns what each instance used of the member in the range that ends at `atMs`. */
   usageBreakdown(query: BreakdownQuery): ReadResult<UsageBreakdown | undefined>;
-  storageBreakdown(query: BreakdownQuery): ReadResult<StorageBreakdown | undefined>;
+  storageBreakdown(query: StorageQuery): ReadResult<StorageBreakdown | undefined>;
+  /** Returns the input of `topHolder`. */
+  rises(query: RisesQuery): ReadResult<Rise[] | undefined>;
   /** Returns the usage of the day before `atMs`, relative to the capacity that `members` have. */
   trends(members: readonly Member[], atMs: number, range?: TrendRange): ReadResult<Trends>;
   statusHistory(

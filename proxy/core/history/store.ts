@@ -13,7 +13,7 @@ import type { Note } from '../wire/history.ts';
 import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { Role } from '../wire/session.ts';
-import type { FigureValues, SeriesName } from '../wire/usage-series.ts';
+import type { FigureValues, StoredSeriesName } from '../wire/usage-series.ts';
 import type { StoredChange } from './stored/change.ts';
 import type { StoredOccurrence } from './stored/occurrence.ts';
 import type { UnreadableRow } from './stored/read.ts';
@@ -63,7 +63,7 @@ export type Sample = {
   max: number;
 };
 
-/** The usage of one instance in the minute from `atMs`. A stopped instance has only a size. */
+/** The usage of one instance in the minute from `atMs`. A stopped instance or a volume has only a size. */
 export type UsageSample = InstanceRef &
   FigureValues & {
     /** Set for a mean over 5 minutes or an hour instead. */
@@ -73,6 +73,7 @@ export type UsageSample = InstanceRef &
     cpuCores: number | null;
     memoryBytes: number | null;
     memoryTotalBytes: number | null;
+    sizeMeasure?: number;
     /** Omitted if the step has only one reading, or if only its mean was kept. Use `peakOf` to read it. */
     memoryPeak?: MemoryPeak;
   };
@@ -99,7 +100,7 @@ export type UsageQuery = {
 export type UsageMeansQuery = Steps & {
   cluster: string;
   members?: readonly string[] | undefined;
-  series: readonly SeriesName[];
+  series: readonly StoredSeriesName[];
 };
 
 /** The usage of one instance on one member. Each column has a value for every step. */

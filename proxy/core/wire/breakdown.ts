@@ -3,6 +3,7 @@
 import * as z from 'zod/mini';
 import { InstanceRef } from './instance-problem.ts';
 import { figureSeriesSchema } from './usage-series-schema.ts';
+import { BREAKDOWN_CHARTS } from './usage-series.ts';
 
 /** Index `i` covers the interval that starts at `fromMs + i * stepMs`. */
 const Column = z.array(z.nullable(z.number()));
@@ -28,16 +29,8 @@ export const UsageShare = z.extend(figureSeriesSchema(Column), {
 });
 export type UsageShare = z.infer<typeof UsageShare>;
 
-export const BreakdownChart = z.enum(['cpu', 'memory', 'network', 'disk']);
-export type BreakdownChart = z.infer<typeof BreakdownChart>;
-
-/** The series that each chart adds up. */
-export const CHART_SERIES: Readonly<Record<BreakdownChart, readonly (keyof UsageShare)[]>> = {
-  cpu: ['cpuCores'],
-  memory: ['memoryBytes'],
-  network: ['receivedBytesPerSecond', 'sentBytesPerSecond'],
-  disk: ['readBytesPerSecond', 'writtenBytesPerSecond'],
-};
+/** `instances` names the first few. */
+const SomeInstances = z.object({ count: z.number(), instances: z.array(InstanceRef) });
 
 /** Response to `GET /api/clusters/:cluster/members/:member/usage`. */
 export const UsageBreakdown = z.object({
@@ -52,21 +45,17 @@ export const UsageBreakdown = z.object({
       cpuLimitCores: z.exactOptional(z.number()),
       memoryLimitBytes: z.exactOptional(z.number()),
       isOnZfs: z.exactOptional(z.literal(true)),
+      hasProxy: z.exactOptional(z.literal(true)),
     }),
   ),
   /** The sum of all other instances that ran on the member during the range. */
   others: z.object({ count: z.number(), usage: UsageShare }),
-  /** The member's used memory that no instance accounts for. Null where that is unknown, and never negative. */
+  /** The member's used memory that no instance accounts for. Null where that is unknown. */
   unaccountedMemoryBytes: Column,
-  /** The instances that ran without any value in a chart. `instances` names the first few, and `onZfs` counts some. */
-  unmeasured: z.array(
-    z.object({
-      chart: BreakdownChart,
-      count: z.number(),
-      onZfs: z.number(),
-      instances: z.array(InstanceRef),
-    }),
-  ),
+  /** The instances that ran without any value in a chart. `onZfs` counts some of them. */
+  unmeasured: z.array(z.extend(SomeInstances, { chart: z.enum(BREAKDOWN_CHARTS), onZfs: z.number() })),
+  /** The instances whose traffic is incomplete. */
+  withProxy: SomeInstances,
 });
 export type UsageBreakdown = z.infer<typeof UsageBreakdown>;
 
@@ -78,6 +67,15 @@ const Holding = z.object({
 });
 export type Holding = z.infer<typeof Holding>;
 
+const NamedHolding = z.extend(NamedInstance, {
+  ...Holding.shape,
+  sizeMeasure: z.exactOptional(z.number()),
+  sizeAtMs: z.exactOptional(z.number()),
+  /** Set if it explains more than half of the pool's rise. */
+  grewMost: z.exactOptional(z.literal(true)),
+});
+const Others = z.extend(Holding, { count: z.number() });
+
 export const PoolBreakdown = z.object({
   name: z.string(),
   /** A shared pool has the instances of all members. */
@@ -86,18 +84,22 @@ export const PoolBreakdown = z.object({
   totalBytes: z.nullable(z.number()),
   /** At most `MAX_NAMED`: the largest, and those that grew most. */
   instances: z.array(
-    z.extend(NamedInstance, {
-      ...Holding.shape,
+    z.extend(NamedHolding, {
       member: z.string(),
       status: z.exactOptional(z.string()),
       lastUsedAtMs: z.exactOptional(z.number()),
       quotaBytes: z.exactOptional(z.number()),
     }),
   ),
-  others: z.extend(Holding, { count: z.number() }),
+  others: Others,
   /** How many instances on the pool have no size. */
   unsized: z.number(),
-  /** What no instance holds. Null if none has a size, or if the sizes add up to more than the pool uses. */
+  /** The custom volumes, the most notable first, each with the instances that it is attached to. */
+  volumes: z.array(z.extend(NamedHolding, { usedBy: z.array(InstanceRef) })),
+  otherVolumes: Others,
+  unsizedVolumes: z.number(),
+  areVolumesDenied: z.exactOptional(z.literal(true)),
+  /** What no instance or volume holds. Null if none has a size, or if the sizes add up to more than the pool uses. */
   rest: z.nullable(Holding),
 });
 export type PoolBreakdown = z.infer<typeof PoolBreakdown>;

@@ -24,7 +24,13 @@ export const Inspection = z.object({
   /** The guest's names for each of the instance's NICs. */
   nics: z.optional(z.array(z.readonly(z.array(z.string())))),
   /** What the root disk holds. `bytes` is null if the pool does not measure it. */
-  size: z.optional(z.object({ bytes: z.nullable(z.number()), observedAtMs: z.number() })),
+  size: z.optional(
+    z.object({
+      bytes: z.nullable(z.number()),
+      observedAtMs: z.number(),
+      measure: z.exactOptional(z.number()),
+    }),
+  ),
   snapshots: z.optional(z.object({ lastAtMs: z.nullable(z.number()), observedAtMs: z.number() })),
   snapshotsTimedOut: z.optional(z.literal(true)),
 });

@@ -15,6 +15,7 @@ export const InstanceUsage = z.extend(InstanceRef, {
   memoryTotalBytes: z.nullable(z.number()),
   ...Figures.shape,
   sizeAtMs: z.exactOptional(z.number()),
+  sizeMeasure: z.exactOptional(z.number()),
   isOnZfs: z.exactOptional(z.literal(true)),
   meanOverMs: z.exactOptional(z.number()),
   disks: z.exactOptional(
@@ -75,5 +76,7 @@ export const InstanceSeries = z.object({
   memoryLimitBytes: Column,
   ...figureSeriesSchema(Column).shape,
   totals: Figures,
+  /** For how long each of the totals was measured. */
+  measuredMs: Figures,
 });
 export type InstanceSeries = z.infer<typeof InstanceSeries>;

@@ -75,5 +75,7 @@ export const Instance = z.object({
   networks: z.exactOptional(z.array(z.string())),
   /** The custom volumes that it uses, as `POOL/VOLUME`. */
   volumes: z.exactOptional(z.array(z.string())),
+  /** Set if a proxy device without NAT carries traffic, which its NICs do not count. */
+  hasProxy: z.exactOptional(z.literal(true)),
 });
 export type Instance = z.infer<typeof Instance>;

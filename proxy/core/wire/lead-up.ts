@@ -42,6 +42,7 @@ export const LeadUpLine = z.object({
   beforeBasis: z.exactOptional(FigureBasis),
   onsetMs: z.exactOptional(z.number()),
   topInstance: z.exactOptional(TopInstance),
+  topVolume: z.exactOptional(TopInstance),
 });
 export type LeadUpLine = z.infer<typeof LeadUpLine>;
 

@@ -113,8 +113,9 @@ const READINGS = {
   isEstimated: flag,
   isCache: flag,
   hasReplicas: flag,
-  /** The instance that stands out in a member's memory or in a pool. It has a growth if it grew most. */
+  /** The instance or volume that stands out in a member's memory or in a pool. It has a growth if it grew most. */
   topInstance: text,
+  topVolume: text,
   topBytes: number,
   topAtMs: number,
   topGrowthBytes: number,

@@ -142,6 +142,14 @@ export type FigureSeriesName = keyof typeof FIGURE_SERIES;
 export const USAGE_SERIES = { ...CORE_SERIES, ...FIGURE_SERIES };
 export type SeriesName = keyof typeof USAGE_SERIES;
 
+/** History also keeps what each size counts. */
+export const STORED_SERIES = { ...USAGE_SERIES, sizeMeasure: { stored: { name: 'measure', resolution: 1 } } };
+export type StoredSeriesName = keyof typeof STORED_SERIES;
+
+/** The decimal places that history keeps. */
+export const digitsOf = (name: SeriesName): number =>
+  Math.max(0, Math.ceil(-Math.log10(USAGE_SERIES[name].stored.resolution)));
+
 export type FigureValues = Partial<Record<FigureSeriesName, number>>;
 
 const namesOf = <Name extends string>(table: Record<Name, unknown>): Name[] =>
@@ -150,9 +158,29 @@ const namesOf = <Name extends string>(table: Record<Name, unknown>): Name[] =>
 export const FIGURE_NAMES = namesOf(USAGE_FIGURES);
 export const FIGURE_SERIES_NAMES = namesOf(FIGURE_SERIES);
 export const SERIES_NAMES = namesOf(USAGE_SERIES);
+export const STORED_SERIES_NAMES = namesOf(STORED_SERIES);
 
 export const seriesOfFigure = (figure: FigureName): FigureSeriesName[] =>
   FIGURE_SERIES_NAMES.filter((name) => FIGURE_SERIES[name].figure === figure);
+
+export type BreakdownChart = 'cpu' | 'memory' | FigureName;
+
+/** The charts of a member's Usage tab. Sizes have their own tab. */
+export const BREAKDOWN_CHARTS: readonly BreakdownChart[] = [
+  'cpu',
+  'memory',
+  ...FIGURE_NAMES.filter(
+    (figure) =>
+      USAGE_FIGURES[figure].hasChart &&
+      seriesOfFigure(figure).every((name) => FIGURE_SERIES[name].kind === 'rate'),
+  ),
+];
+
+/** Returns the series that the chart adds up. */
+export function seriesOfChart(chart: BreakdownChart): ('cpuCores' | 'memoryBytes' | FigureSeriesName)[] {
+  if (chart === 'cpu') return ['cpuCores'];
+  return chart === 'memory' ? ['memoryBytes'] : seriesOfFigure(chart);
+}
 
 /** Returns an object with the result for each series, and omits those for which it is undefined. */
 export function byFigureSeries<Value>(

@@ -1,30 +1,31 @@
 /** Problems about memory and pools name an instance, without any effect on who is notified and when. */
 
 import { expect, it } from 'vitest';
+import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
 import { GIB, vitals } from '#core/domain/testing/snapshots.ts';
 import { Scenario, channel } from '#testing/incident-scenario.ts';
 
 function lowMemory(memberCount: number, channels = [channel('slack')]) {
   const cluster = new Scenario({ channels }, memberCount);
-  const gib: Record<string, number> = { 'lab/indexer': 30, 'shop/db': 29 };
-  const unmeasured: string[] = [];
-  cluster.overrides.usesOf = () => ({
-    unmeasured,
-    whole: { amount: 63 * GIB },
-    instances: Object.entries(gib).map(([name, each]) => ({
-      name,
-      amount: each * GIB,
-      atMs: cluster.nowMs,
-      overMs: 0,
-    })),
-  });
+  const gib: Record<string, number> = { 'lab/indexer': 40, 'shop/db': 19 };
+  cluster.overrides.risesOf = () => [
+    {
+      first: 63 * GIB,
+      last: 63 * GIB,
+      holders: Object.entries(gib).map(([name, each]) => ({
+        ...parseQualifiedName(name),
+        member: 'node-1',
+        last: { amount: each * GIB, atMs: cluster.nowMs },
+      })),
+    },
+  ];
   const memory = { totalBytes: 64 * GIB, usedBytes: 63 * GIB, freeBytes: null };
   const run = (seconds: number) =>
     Array.from({ length: seconds }).flatMap(() => {
       cluster.memberOverrides['node-1'] = { vitals: vitals({ memory, resourcesAtMs: cluster.nowMs }) };
       return cluster.run(1);
     });
-  return { cluster, gib, unmeasured, run };
+  return { cluster, gib, run };
 }
 
 it.each([
@@ -40,7 +41,7 @@ it('keeps the record while the figures only vary', () => {
   const { cluster, gib, run } = lowMemory(3);
   run(5);
   const { problems } = cluster.snapshot();
-  Object.assign(gib, { 'lab/indexer': 29.5, 'shop/db': 29.8 });
+  Object.assign(gib, { 'lab/indexer': 39.5, 'shop/db': 19.8 });
   run(5);
   expect(cluster.snapshot().problems).toBe(problems);
 });
@@ -62,25 +63,22 @@ it("does not name the instance to another project's channel", () => {
   expect(JSON.stringify(messages)).not.toContain('indexer');
 });
 
-it.each(['lab/indexer', 'shop/db'])(
-  'keeps the name after a start while %s has no figure, but not for long',
-  (name) => {
-    const { cluster, gib, unmeasured, run } = lowMemory(3);
-    const named = () => cluster.snapshot().problems?.[0]?.params.topInstance;
-    run(5);
-    cluster.overrides.watchedSinceMs = cluster.nowMs;
-    delete gib[name];
-    unmeasured.push(name);
-    run(70);
-    expect(named()).toBe('lab/indexer');
-    run(60);
-    expect(named()).toBeUndefined();
-  },
-);
-
-it('names the largest instance if one without a figure must be smaller', () => {
-  const { cluster, unmeasured, run } = lowMemory(3);
-  unmeasured.push('shop/cache');
+it('keeps the name after a start while the instance has no figure, but not for long', () => {
+  const { cluster, gib, run } = lowMemory(3);
+  const named = () => cluster.snapshot().problems?.[0]?.params.topInstance;
   run(5);
-  expect(cluster.snapshot().problems).toMatchObject([{ params: { topInstance: 'lab/indexer' } }]);
+  cluster.overrides.watchedSinceMs = cluster.nowMs;
+  delete gib['lab/indexer'];
+  run(70);
+  expect(named()).toBe('lab/indexer');
+  run(60);
+  expect(named()).toBeUndefined();
+});
+
+it('names nobody once the instance holds half or less', () => {
+  const { cluster, gib, run } = lowMemory(3);
+  run(5);
+  Object.assign(gib, { 'lab/indexer': 31, 'shop/db': 29 });
+  run(5);
+  expect(cluster.snapshot().problems?.[0]?.params).not.toHaveProperty('topInstance');
 });

@@ -5,8 +5,7 @@ const FORMATS: Record<UsageUnit, (value: number) => string> = {
   cores: formatCpu,
   bytes: formatBytes,
   bytesPerSecond: (value) => `${formatBytes(value)}/s`,
-  // The mean over a stored step has a fraction.
-  count: (value) => formatCount(Math.round(value)),
+  count: (value) => (value < 10 ? String(Number(value.toPrecision(2))) : formatCount(Math.round(value))),
 };
 
 /** Formats a value of a usage series, such as `11 MiB/s`. */

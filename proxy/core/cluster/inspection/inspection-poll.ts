@@ -11,7 +11,12 @@ import { cronParserOf } from '#core/domain/schedule.ts';
 import { INSPECTION_DEADLINE_MS } from '#core/domain/server-timings.ts';
 import type { LxdClient } from '#core/lxd/client.ts';
 import type { Endpoints } from '#core/lxd/endpoints.ts';
-import { fetchInstanceState, fetchNewestSnapshotName, fetchSnapshotTime } from '#core/lxd/read/inspection.ts';
+import {
+  type StateReading,
+  fetchInstanceState,
+  fetchSnapshotNames,
+  fetchSnapshotTime,
+} from '#core/lxd/read/inspection.ts';
 import { mayBeCutShort } from '#core/lxd/read/omissions.ts';
 import type { Clock } from '#core/util/clock.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
@@ -19,8 +24,11 @@ import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
 import type { PollFailures } from '../polling/poll-failures.ts';
+import { hasSizeInMetrics } from '../state/instance-sizes.ts';
 import type { MemberDetails } from '../state/member-details.ts';
-import { createSizePoll } from './size-poll.ts';
+import { createPoolChanges, placeKey, placeOf } from './pool-changes.ts';
+import { type SizeSource, createSizePoll } from './size-poll.ts';
+import { noteDeletion, rereadAt } from './size-state.ts';
 import { isStarted } from './snapshot-policy.ts';
 import {
   MAX_SNAPSHOT_MS,
@@ -37,7 +45,9 @@ import {
   createTarget,
   isBooting,
   knownSnapshot,
+  poolFiguresOf,
 } from './target.ts';
+import { createVolumePoll } from './volume-poll.ts';
 
 /** A response that takes this long has probably waited for a measurement. */
 const SLOW_MS = 5000;
@@ -56,7 +66,7 @@ const SNAPSHOT_SOURCE = /^\/1\.0\/instances\/([^/]+)\/snapshots\//;
 export type InspectionPollDeps = {
   client: Pick<LxdClient, 'get'>;
   endpoints: Pick<Endpoints, 'originFor'>;
-  details: Pick<MemberDetails, 'instances' | 'inspections'>;
+  details: Pick<MemberDetails, 'instances' | 'inspections' | 'usage' | 'volumes'>;
   candidates(): readonly string[];
   monitoring?: (() => MonitoringConfig | undefined) | undefined;
   clock: Clock;
@@ -103,6 +113,9 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     details.inspections.update(targets);
   };
 
+  const placeKeyOf = ({ instance }: Target): string =>
+    placeKey(placeOf(latest, poolOf(instance), instance.location));
+
   const applyList = (list: readonly MonitoredInstance[]): void => {
     const nowMs = now();
     for (const instance of list) {
@@ -114,7 +127,11 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     }
     if (targets.size === list.length) return;
     const present = new Set(list);
-    for (const [id, { instance }] of targets) if (!present.has(instance)) targets.delete(id);
+    const deleted = [...targets].filter(([, { instance }]) => !present.has(instance));
+    for (const [id] of deleted) targets.delete(id);
+    const places = new Set(deleted.map(([, target]) => placeKeyOf(target)));
+    for (const target of targets.values())
+      if (target.sharing && places.has(placeKeyOf(target))) noteDeletion(target, nowMs);
   };
 
   const isRead = ({ instance }: Target, part: Part): boolean =>
@@ -153,7 +170,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     return (reads % 2 === 0 ? findDue(isUrgent) : undefined) ?? findDue(() => true);
   };
 
-  const originOf = ({ location }: MonitoredInstance): string | undefined => {
+  const originOf = ({ location }: Pick<MonitoredInstance, 'location'>): string | undefined => {
     const member = latest.members.find(({ server_name }) => server_name === location);
     return (member?.probe.state === 'answering' ? endpoints.originFor(member) : null) ?? deps.candidates()[0];
   };
@@ -168,6 +185,15 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
         !isFinal(each),
     );
 
+  /** On btrfs, a size depends on the snapshots, so they are listed with it. */
+  const applyState = async (target: Target, origin: string, reading: StateReading | null): Promise<void> => {
+    const { instance } = target;
+    const pool = poolFiguresOf(latest, poolOf(instance), instance.location);
+    const needsSnapshots = pool.driver === 'btrfs' && reading !== null && reading.diskBytes.size > 0;
+    const listing = needsSnapshots ? await fetchSnapshotNames(client, origin, instance, options) : null;
+    applyDevices(target, reading, { ...pool, snapshots: listing?.ok ? listing.value.value : null }, now());
+  };
+
   const readAddresses = async (target: Target, origin: string): Promise<Result<unknown, Failure>> => {
     const { instance } = target;
     const response = await fetchInstanceState(client, origin, instance, options);
@@ -181,7 +207,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     if (target.instance.lastUsedAtMs !== instance.lastUsedAtMs) return response;
     const reading = response.ok ? response.value.value : null;
     applyAddresses(target, reading, now());
-    applyDevices(target, reading, now());
+    await applyState(target, origin, reading);
     return response;
   };
 
@@ -189,14 +215,14 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     target: Target,
     origin: string,
   ): Promise<Result<NewestSnapshot | null, Failure>> => {
-    const listing = await fetchNewestSnapshotName(client, origin, target.instance, options);
+    const listing = await fetchSnapshotNames(client, origin, target.instance, options);
     if (!listing.ok) return listing;
-    const { value: name, leftOut } = listing.value;
+    const [name, { leftOut }] = [listing.value.value.at(-1), listing.value];
     if (leftOut) return err(leftOut);
     // Without its newest snapshot, the instance would be reported as overdue.
     if (latest.trust.grant?.kind === 'identity' && mayBeCutShort(listing.value))
       return err({ kind: 'lxd-error', message: 'the server was too slow to list all snapshots' });
-    if (name === null) return ok(null);
+    if (name === undefined) return ok(null);
     const known = knownSnapshot(target, name, now());
     if (known !== null) return ok(known);
     const response = await fetchSnapshotTime(client, origin, target.instance, name, options);
@@ -242,15 +268,35 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     isRunning = false;
   };
 
+  const originFor = (pool: string, location: string): string | undefined =>
+    listed === null || now() < (poolsBusyUntilMs.get(pool) ?? 0) ? undefined : originOf({ location });
+  const rootDisks: SizeSource<Target> = {
+    targets: () => targets.values(),
+    readerOf(target) {
+      const { instance, rereadAtMs = Infinity, backoffs } = target;
+      // The size of a running instance is read with its addresses, unless it is outdated.
+      const isOutdated = rereadAtMs <= now() && isStarted(instance) && backoffs.addresses === undefined;
+      const isWanted = isOutdated
+        ? !hasSizeInMetrics(instance.type, poolFiguresOf(latest, poolOf(instance), '').driver)
+        : instance.status === 'Stopped';
+      const origin = isWanted ? originFor(poolOf(instance), instance.location) : undefined;
+      if (origin === undefined) return undefined;
+      return async () => {
+        const response = await fetchInstanceState(client, origin, instance, options);
+        if (signal.aborted) return response;
+        await applyState(target, origin, response.ok ? response.value.value : null);
+        onChange();
+        if (isOutdated) details.usage.updateSize(instance);
+        return response;
+      };
+    },
+  };
+  const volumes = createVolumePoll({ ...deps, snapshot: () => latest, originOf: originFor });
+  const findChangedPools = createPoolChanges();
   const readSizes = createSizePoll({
     ...deps,
-    targets,
-    originOf({ instance }) {
-      const isPoolBusy = now() < (poolsBusyUntilMs.get(poolOf(instance)) ?? 0);
-      return listed === null || isPoolBusy ? undefined : originOf(instance);
-    },
+    sources: [rootDisks, volumes],
     countMembers: () => latest.members.length,
-    onChange,
   });
 
   onChange();
@@ -279,7 +325,13 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
         if (!target) continue;
         target.snapshotsDueMs = Math.min(target.snapshotsDueMs, now() + SETTLE_MS);
         if (target.newest?.name === subject) target.newest = null;
+        if (target.sharing) rereadAt(target, now() + SETTLE_MS);
       }
+      const changed = findChangedPools(snapshot, now());
+      if (changed.size > 0)
+        for (const target of targets.values())
+          if (isStarted(target.instance) && changed.has(placeKeyOf(target))) rereadAt(target, now());
+      volumes.onPublish(events, changed);
       if (!isRunning) void readDue();
       readSizes();
     },

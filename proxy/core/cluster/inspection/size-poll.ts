@@ -1,69 +1,68 @@
-/**
- * Reads the sizes of stopped instances. They show no problem, so they have a budget of their own and never delay the
- * reads that do.
- */
+/** Reads sizes within a budget of their own. They show no problem, so they never delay the reads that do. */
 
-import { INSPECTION_DEADLINE_MS } from '#core/domain/server-timings.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
-import type { LxdClient } from '#core/lxd/client.ts';
-import { fetchInstanceState } from '#core/lxd/read/inspection.ts';
 import type { Clock } from '#core/util/clock.ts';
-import { type Target, applyDevices } from './target.ts';
+import type { Result } from '#core/util/result.ts';
+import type { Failure } from '#core/wire/snapshot.ts';
+import type { SizeState } from './size-state.ts';
 
-/** The fraction of one core per member. */
-const COST_SHARE = 0.001;
+/** The fraction of one core per member. While a pool changes, its sizes may cost as much as its own readings. */
+const COST_SHARES = { sizeDueMs: 0.001, rereadAtMs: 0.007 };
 const MIN_SPACING_MS = 500;
 /** An idle poll saves up this much of its budget, so that a small cluster is read at once. */
 const BURST_MS = 5 * MINUTE_MS;
 /** The server keeps working on a late request, and a member gets only a few of those from all polls together. */
 const PAUSE_AFTER_TIMEOUT_MS = HOUR_MS;
 
+/** The instances, or the volumes. */
+export type SizeSource<Target extends SizeState> = {
+  targets(): Iterable<Target>;
+  /** Returns undefined while the target must not be read. */
+  readerOf(target: Target): (() => Promise<Result<unknown, Failure>>) | undefined;
+};
+
 export type SizePollDeps = {
-  client: Pick<LxdClient, 'get'>;
-  targets: ReadonlyMap<string, Target>;
-  /** Returns undefined while the instance must not be read. */
-  originOf(target: Target): string | undefined;
+  sources: readonly SizeSource<SizeState>[];
   countMembers(): number;
-  onChange(): void;
   clock: Clock;
   signal: AbortSignal;
 };
 
 /** The returned function starts the reads that are due. */
-export function createSizePoll(deps: SizePollDeps): () => void {
-  const { client, targets, clock, signal } = deps;
+export function createSizePoll({ sources, countMembers, clock, signal }: SizePollDeps): () => void {
   const now = clock.nowMs;
-  let readyAtMs = 0;
+  const readyAtMs = { sizeDueMs: 0, rereadAtMs: 0 };
   let isRunning = false;
 
   /** Returns the read that has been due the longest, so that a large cluster is read in turn. */
-  const nextRead = (): { target: Target; origin: string } | undefined => {
-    let next: ReturnType<typeof nextRead>;
+  const nextRead = (due: keyof typeof COST_SHARES) => {
+    // The upper bound keeps a clock that was set back from stopping the poll.
+    readyAtMs[due] = Math.min(Math.max(readyAtMs[due], now() - BURST_MS), now() + PAUSE_AFTER_TIMEOUT_MS);
+    if (readyAtMs[due] > now()) return undefined;
+    let next: { due: typeof due; target: SizeState; read(): Promise<Result<unknown, Failure>> } | undefined;
     let earliestMs = now();
-    for (const target of targets.values()) {
-      const isDue = target.instance.status === 'Stopped' && target.sizeDueMs < earliestMs;
-      const origin = isDue ? deps.originOf(target) : undefined;
-      if (origin !== undefined) [next, earliestMs] = [{ target, origin }, target.sizeDueMs];
-    }
+    for (const source of sources)
+      for (const target of source.targets()) {
+        const dueMs = target[due] ?? Infinity;
+        const read = dueMs <= earliestMs ? source.readerOf(target) : undefined;
+        if (read !== undefined) [next, earliestMs] = [{ due, target, read }, dueMs - 1];
+      }
     return next;
   };
 
   const readDue = async (): Promise<void> => {
     isRunning = true;
-    // The upper bound keeps a clock that was set back from stopping the poll.
-    readyAtMs = Math.min(Math.max(readyAtMs, now() - BURST_MS), now() + PAUSE_AFTER_TIMEOUT_MS);
-    while (readyAtMs <= now()) {
-      const read = nextRead();
-      if (read === undefined) break;
-      const [{ target, origin }, startedAtMs] = [read, now()];
-      const options = { deadlineMs: INSPECTION_DEADLINE_MS, signal };
-      const response = await fetchInstanceState(client, origin, target.instance, options);
-      if (signal.aborted) return;
-      applyDevices(target, response.ok ? response.value.value : null, now());
-      const affordableMs = (now() - startedAtMs) / (COST_SHARE * Math.max(1, deps.countMembers()));
-      readyAtMs += Math.max(MIN_SPACING_MS, affordableMs);
-      if (!response.ok && response.error.kind === 'timeout') readyAtMs = now() + PAUSE_AFTER_TIMEOUT_MS;
-      deps.onChange();
+    while (!signal.aborted) {
+      const next = nextRead('rereadAtMs') ?? nextRead('sizeDueMs');
+      if (next === undefined) break;
+      const [{ due, target, read }, startedAtMs] = [next, now()];
+      // A change during the read sets this again.
+      if (due === 'rereadAtMs') target.rereadAtMs = undefined;
+      const result = await read();
+      const affordableMs = (now() - startedAtMs) / (COST_SHARES[due] * Math.max(1, countMembers()));
+      readyAtMs[due] += Math.max(MIN_SPACING_MS, affordableMs);
+      if (!result.ok && result.error.kind === 'timeout')
+        readyAtMs.sizeDueMs = readyAtMs.rereadAtMs = now() + PAUSE_AFTER_TIMEOUT_MS;
     }
     isRunning = false;
   };

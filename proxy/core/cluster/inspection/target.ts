@@ -2,11 +2,14 @@
 
 import type { CronParser } from '#core/domain/cron.ts';
 import { nicsAmong } from '#core/domain/resources/own-devices.ts';
+import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import { SCHEDULE_SLACK_MS } from '#core/domain/server-timings.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { AddressReading, StateReading } from '#core/lxd/read/inspection.ts';
 import type { Inspection } from '#core/wire/inspection.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { MAX_SIZE_AGE_MS, type SizeReading, type SizeState, applySize } from './size-state.ts';
 import { allowedAgeMs, expiryMsOf, gapMsOf, isScheduleActive, isStarted } from './snapshot-policy.ts';
 
 /** Leaves time for a DHCP lease or a quick snapshot. */
@@ -15,38 +18,36 @@ export const SETTLE_MS = 5 * SECOND_MS;
 export const MAX_SNAPSHOT_MS = HOUR_MS;
 const BOOT = { lastsMs: 2 * MINUTE_MS, everyMs: 20 * SECOND_MS } as const;
 const ADDRESSES_EVERY_MS = 10 * MINUTE_MS;
-/** The disk of a stopped instance changes only if it is restored, rebuilt or written to from the host. */
-const STOPPED_SIZE = { everyMs: 6 * HOUR_MS, retryMs: HOUR_MS } as const;
 export const RETRY_MS = MINUTE_MS;
 const MAX_BACKOFF_MS = 4 * HOUR_MS;
 
 export type Part = 'addresses' | 'snapshots';
 export type NewestSnapshot = { name: string; createdAtMs: number };
 
-export type Target = Inspection & {
-  instance: MonitoredInstance;
-  /** The longest time between two scheduled snapshots. Null if it is unknown. */
-  gapMs: number | null;
-  /** Set if `addresses` come from the host's leases and caches, which do not show what the guest uses. */
-  isHostSide?: boolean;
-  addressesDueMs: number;
-  snapshotsDueMs: number;
-  sizeDueMs: number;
-  /** Set after a read that strained the server. No event or restart brings the next read forward. */
-  backoffs: Partial<Record<Part, { delayMs: number; untilMs: number }>>;
-  /** The newest snapshot when it was last read. */
-  newest: NewestSnapshot | null;
-  /** When Rollcall first saw the instance. */
-  knownSinceMs: number;
-  /** Runs before this time may have been skipped for a good reason, or their snapshots may have expired. */
-  expectedSinceMs: number;
-  /** Set while the server skips the schedule, or while Rollcall cannot tell. */
-  pausedSinceMs: number | null;
-  /** Set while `snapshots` is missing. */
-  unreadSinceMs: number | null;
-  /** `waiting` means that there is no recent, complete snapshot, but that none is overdue either. */
-  progress: 'current' | 'waiting' | 'overdue';
-};
+export type Target = Inspection &
+  SizeState & {
+    instance: MonitoredInstance;
+    /** The longest time between two scheduled snapshots. Null if it is unknown. */
+    gapMs: number | null;
+    /** Set if `addresses` come from the host's leases and caches, which do not show what the guest uses. */
+    isHostSide?: boolean;
+    addressesDueMs: number;
+    snapshotsDueMs: number;
+    /** Set after a read that strained the server. No event or restart brings the next read forward. */
+    backoffs: Partial<Record<Part, { delayMs: number; untilMs: number }>>;
+    /** The newest snapshot when it was last read. */
+    newest: NewestSnapshot | null;
+    /** When Rollcall first saw the instance. */
+    knownSinceMs: number;
+    /** Runs before this time may have been skipped for a good reason, or their snapshots may have expired. */
+    expectedSinceMs: number;
+    /** Set while the server skips the schedule, or while Rollcall cannot tell. */
+    pausedSinceMs: number | null;
+    /** Set while `snapshots` is missing. */
+    unreadSinceMs: number | null;
+    /** `waiting` means that there is no recent, complete snapshot, but that none is overdue either. */
+    progress: 'current' | 'waiting' | 'overdue';
+  };
 
 export const createTarget = (
   instance: MonitoredInstance,
@@ -140,20 +141,37 @@ export function applyAddresses(target: Target, reading: AddressReading | null, n
   target.addressesDueMs = nowMs + (isBooting(target, nowMs) ? BOOT.everyMs : usualMs);
 }
 
-/** `reading` is null if the request failed. The last size then stays, until it is older than that of a stopped instance may be. */
-export function applyDevices(target: Target, reading: StateReading | null, nowMs: number): void {
+/** `member` is empty for a shared pool. */
+export function poolFiguresOf(
+  { pools, members }: ClusterSnapshot,
+  pool: string,
+  member: string,
+): Pick<SizeReading, 'driver' | 'poolUsedBytes'> {
+  const total = pools.find(({ name }) => name === pool);
+  const host = members.find(({ server_name }) => server_name === member);
+  const own = host && poolSpacesOf(host.vitals).find(({ name }) => name === pool);
+  return { driver: total?.driver ?? null, poolUsedBytes: (own ?? total)?.usedBytes ?? 0 };
+}
+
+/** `reading` is null if the request failed. */
+export function applyDevices(
+  target: Target,
+  reading: StateReading | null,
+  pool: Omit<SizeReading, 'bytes'>,
+  nowMs: number,
+): void {
   const { instance } = target;
-  if (!isStarted(instance))
-    target.sizeDueMs = nowMs + (reading === null ? STOPPED_SIZE.retryMs : STOPPED_SIZE.everyMs);
-  if (reading === null || instance.placement === undefined) {
-    if (nowMs - (target.size?.observedAtMs ?? nowMs) > STOPPED_SIZE.everyMs) target.size = undefined;
-    return;
-  }
+  const isStopped = !isStarted(instance);
+  target.sizeDueMs = nowMs + (reading === null ? HOUR_MS : MAX_SIZE_AGE_MS);
+  if (reading === null || instance.placement === undefined) return applySize(target, null, nowMs);
+  target.nics = nicsAmong(reading.interfaces, instance);
+  // Ceph measures the files of a running container, and otherwise all blocks of its snapshots too.
+  const isOtherMeasure = pool.driver === 'ceph' && instance.type === 'container' && isStopped;
+  if (isOtherMeasure && typeof target.size?.bytes === 'number' && target.size.measure === undefined) return;
   // The placement lists every device but the root disk.
   const others = new Set(instance.placement.devices?.map(({ name }) => name));
   const [, bytes = null] = [...reading.diskBytes].find(([device]) => !others.has(device)) ?? [];
-  target.size = { bytes, observedAtMs: nowMs };
-  target.nics = nicsAmong(reading.interfaces, instance);
+  applySize(target, { ...pool, bytes, ...(isOtherMeasure && { includesSnapshots: true }) }, nowMs);
 }
 
 /** `isBusy` means that the member is taking a snapshot, which it lists even if it discards it later. */

@@ -7,7 +7,7 @@ import { withLocation } from '#core/domain/members/standalone.ts';
 import { waitsUnprobed } from '#core/domain/members/upgrade.ts';
 import type { GetOptions, LxdClient } from '#core/lxd/client.ts';
 import type { Endpoints } from '#core/lxd/endpoints.ts';
-import { fetchNewestSnapshotName } from '#core/lxd/read/inspection.ts';
+import { fetchSnapshotNames } from '#core/lxd/read/inspection.ts';
 import { fetchAllInstances, fetchInstance, fetchInstanceNames } from '#core/lxd/read/instances.ts';
 import { isGone } from '#core/lxd/read/omissions.ts';
 import { NO_PROJECTS } from '#core/lxd/read/projects.ts';
@@ -77,7 +77,7 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
   /** This request takes the same path to the instance's member, but does not need the instance's process. */
   const reachMember = (ref: InstanceRef): ReadResult<unknown> =>
     request(
-      (origin, options) => fetchNewestSnapshotName(client, origin, ref, options),
+      (origin, options) => fetchSnapshotNames(client, origin, ref, options),
       READ_DEADLINE_MS / 4,
       originsFor(ref),
     );

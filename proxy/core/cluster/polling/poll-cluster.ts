@@ -6,6 +6,7 @@ import { createRequestorFinder } from '#core/domain/instances/event-requestors.t
 import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
 import { indexOperations } from '#core/domain/instances/instance-requests.ts';
 import { isWatched } from '#core/domain/instances/instance-watch.ts';
+import type { HistoryReader } from '#core/history/history.ts';
 import type { Authority } from '#core/lxd/authority.ts';
 import type { LxdClient } from '#core/lxd/client.ts';
 import type { CostlyRequests } from '#core/lxd/costly-requests.ts';
@@ -36,7 +37,7 @@ import { type Sensors, isTurnedOff, readSensors } from '../sensors/sensor.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
 import { createUsageSensors } from '../sensors/usage.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
-import { trackGrowth } from '../state/instance-growth.ts';
+import { createLiveRises } from '../state/live-rises.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
 import { createMemberConditions } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
@@ -84,6 +85,7 @@ export type ClusterPollingDeps = {
   /** Returns the last published snapshot, with the parts that polling does not provide. */
   published?: () => ClusterSnapshot;
   recording(): Recording;
+  readRises?: HistoryReader['rises'];
   /** Actions that were started from Rollcall. */
   runs?: () => readonly ActionRun[];
   /** Adds the user whose action caused the event. */
@@ -125,7 +127,7 @@ export type ClusterPolling = {
 export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const { cluster, client, costly, endpoints, details, clock, random, spacing = createSpacing(clock) } = deps;
   const now = clock.nowMs;
-  const growth = trackGrowth({ usage: details.usage, listed: details.instances.annotated });
+  const rises = deps.readRises && createLiveRises({ details, read: deps.readRises });
   const controller = new AbortController();
   const { signal } = controller;
   const current = createCurrentSnapshot(deps.first);
@@ -226,13 +228,13 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       readings: [
         availabilityPoll.markUnchecked,
         (observed, received) => {
-          inspectionPoll.onPublish(observed, received);
           // The polled snapshot still has the problems from when polling started.
           const { problems = [] } = deps.published?.() ?? observed;
+          inspectionPoll.onPublish({ ...observed, problems }, received);
           return {
             ...observed,
             vanishedOperations: operations.vanished(now()),
-            usesOf: growth(observed.members, now()),
+            ...(rises && { risesOf: rises(observed.members, now()) }),
             readings: readSensors(sensors, { ...observed, problems }, deps.monitoring?.(), details.instances),
           };
         },

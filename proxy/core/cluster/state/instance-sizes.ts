@@ -1,9 +1,11 @@
 /** Tells the size of an instance's root disk from the figures of its pool. */
 
 import type { Disk } from '#core/domain/resources/file-systems.ts';
+import { MEASURES } from '#core/domain/resources/sizes.ts';
+import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import type { StoragePool } from '#core/wire/detail.ts';
 import type { Inspection } from '#core/wire/inspection.ts';
-import type { UnsizedPool } from '#core/wire/instance-usage.ts';
+import type { InstanceUsage, UnsizedPool } from '#core/wire/instance-usage.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 
 export type Pools = readonly StoragePool[] | null;
@@ -16,20 +18,42 @@ export const sharesFileSystem = (driver: string | undefined): boolean =>
   driver === 'dir' || driver === 'btrfs';
 
 /** `sizeAtMs` is set if the size is older than the reading of the metrics. */
-export type Size = { sizeBytes?: number; sizeAtMs?: number };
+export type Size = Pick<InstanceUsage, 'sizeBytes' | 'sizeAtMs' | 'sizeMeasure'>;
 
-/** A container with a file system of its own has its size in the metrics, which are read more often than its state. */
+export const sizeFrom = (size: Inspection['size']): Size =>
+  typeof size?.bytes === 'number'
+    ? {
+        sizeBytes: size.bytes,
+        sizeAtMs: size.observedAtMs,
+        ...(size.measure && { sizeMeasure: size.measure }),
+      }
+    : {};
+
+/**
+ * Whether a running instance has its size in the metrics, which are read more often than its state. On ZFS, they omit
+ * its snapshots, which the state of a stopped instance would then add.
+ */
+export const hasSizeInMetrics = (type: string, driver: string | null | undefined): boolean =>
+  type === 'container' && typeof driver === 'string' && driver !== 'zfs' && !sharesFileSystem(driver);
+
+export const fileBytesOf = (disk: Disk | undefined): number | undefined =>
+  disk?.size === undefined || disk.free === undefined ? undefined : Math.max(0, disk.size - disk.free);
+
+/** `counters` is undefined for an instance that does not run. */
 export function sizeOf(
   { type, placement }: MonitoredInstance,
-  rootDisk: Disk | undefined,
+  counters: Pick<InstanceCounters, 'rootDisk' | 'leastFileBytes'> | undefined,
   { size }: Inspection,
   pools: Pools,
 ): Size {
-  const driver = driverOf(placement?.rootPool, pools);
-  const hasOwnFileSystem = type === 'container' && driver !== undefined && !sharesFileSystem(driver);
-  if (hasOwnFileSystem && rootDisk?.size !== undefined && rootDisk.free !== undefined)
-    return { sizeBytes: Math.max(0, rootDisk.size - rootDisk.free) };
-  return typeof size?.bytes === 'number' ? { sizeBytes: size.bytes, sizeAtMs: size.observedAtMs } : {};
+  const [driver, files] = [driverOf(placement?.rootPool, pools), fileBytesOf(counters?.rootDisk)];
+  if (files !== undefined && hasSizeInMetrics(type, driver)) return { sizeBytes: files };
+  if (files === undefined || type !== 'container' || driver !== 'zfs' || size === undefined)
+    return sizeFrom(size);
+  if (size.bytes === null) return { sizeBytes: files };
+  // It uses at least what its files have grown by, which shows a fast log before its state is read again.
+  const grown = files - (counters?.leastFileBytes ?? files);
+  return grown > size.bytes ? { sizeBytes: grown, sizeMeasure: MEASURES.withSnapshots } : sizeFrom(size);
 }
 
 /** Returns the pools that need a quota to measure their instances, and have none. */

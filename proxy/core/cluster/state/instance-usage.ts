@@ -2,6 +2,7 @@
 
 import { compareInstances, instanceId } from '#core/domain/instances/instance.ts';
 import { type Disk, usableBytesOf } from '#core/domain/resources/file-systems.ts';
+import { NOT_RUNNING } from '#core/domain/resources/sizes.ts';
 import { DISTINCT_METRICS_MS } from '#core/domain/server-timings.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import type { Result } from '#core/util/result.ts';
@@ -12,7 +13,7 @@ import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '#core/wi
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { Failure, PartState } from '#core/wire/snapshot.ts';
 import { disksOf, withWritableDisks } from './instance-disks.ts';
-import { sizeOf, unsizedPoolsOf } from './instance-sizes.ts';
+import { driverOf, fileBytesOf, sizeOf, unsizedPoolsOf } from './instance-sizes.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';
 import { figuresOf, hasIoHiddenByZfs } from './usage-figures.ts';
@@ -26,7 +27,6 @@ const MAX_THREADS = 8192;
 export const WITH_PROCESSES: ReadonlySet<string> = new Set(['Running', 'Frozen', 'Ready']);
 
 const NONE: readonly never[] = [];
-const NOT_RUNNING = { cpuCores: null, memoryBytes: null, memoryTotalBytes: null };
 
 const isStopped = ({ status }: MonitoredInstance): boolean => status === 'Stopped';
 
@@ -40,6 +40,8 @@ export type InstanceUsageState = {
     nowMs: number,
     hasAllProjects?: boolean,
   ): void;
+  /** Applies a size that was just read, without waiting for the next metrics. */
+  updateSize(instance: MonitoredInstance): void;
   /** Lists the fresh readings of one member or of all members, sorted by project and name. */
   list(nowMs: number, member?: string): InstanceUsageResponse;
   /** Returns the members that have fresh readings. */
@@ -176,17 +178,17 @@ export function createInstanceUsage(
     const instances = new Map(listedOn(member).map((each) => [instanceId(each), each]));
     return all.map((read) => {
       const instance = instances.get(instanceId(read));
-      const reported = instance?.lastUsedAtMs ? { ...read, startedAtMs: instance.lastUsedAtMs } : read;
+      const key = instanceId(read);
+      const before = recent?.counters.get(key);
+      const reported = withRun(read, instance, before);
       const current = instance ? withWritableDisks(reported, instance, pools()) : reported;
       const { project, name, cpuSeconds, memoryTotalBytes, memoryAvailableBytes } = current;
-      const key = instanceId(current);
-      const before = recent?.counters.get(key);
       counters.set(key, current);
       if (recent !== undefined && hasNewKills(current, before, recent.atMs))
         oomKills.set(key, [...(oomKills.get(key) ?? []), nowMs]);
       const disks = disksOf(current, instance, pools());
       const inspection = inspectionOf(current);
-      const size = instance ? sizeOf(instance, reported.rootDisk, inspection, pools()) : {};
+      const size = instance ? sizeOf(instance, reported, inspection, pools()) : {};
       const previous = hasRate && before ? { counters: before, elapsedMs } : undefined;
       const unmonitored = unmonitoredOf(current, instance);
       return {
@@ -199,7 +201,14 @@ export function createInstanceUsage(
           : null,
         memoryBytes: usedBytes(memoryTotalBytes, memoryAvailableBytes),
         memoryTotalBytes,
-        ...figuresOf({ counters: reported, previous, instance, inspection, sizeBytes: size.sizeBytes }),
+        ...figuresOf({
+          counters: reported,
+          previous,
+          instance,
+          inspection,
+          sizeBytes: size.sizeBytes,
+          driver: driverOf(instance?.placement?.rootPool, pools()),
+        }),
         ...size,
         ...(hasIoHiddenByZfs(reported) && { isOnZfs: true }),
         ...(disks.length > 0 && { disks }),
@@ -220,6 +229,18 @@ export function createInstanceUsage(
         : failedAt(byMember.get(member)?.part ?? PENDING, response.error, nowMs);
       const instances = response.ok ? toReadings(member, response.value, everyMs, nowMs, hasAllProjects) : [];
       byMember.set(member, { part, everyMs, instances, ...(response.ok && sizesOn(member, nowMs)) });
+    },
+    updateSize(instance) {
+      const usage = byMember.get(instance.location);
+      if (usage?.part.status !== 'ok') return;
+      const id = instanceId(instance);
+      const counters = baselines.get(instance.location)?.counters.get(id);
+      const size = sizeOf(instance, counters, inspectionOf(instance), pools());
+      const instances = usage.instances.map((each) =>
+        instanceId(each) === id ? { ...each, ...size } : each,
+      );
+      const sizes = sizesOn(instance.location, usage.part.observedAtMs ?? 0);
+      byMember.set(instance.location, { ...usage, instances, ...sizes });
     },
     list(nowMs, member) {
       const all = [...byMember].filter(
@@ -278,6 +299,22 @@ export function createInstanceUsage(
     clear() {
       for (const map of [byMember, baselines, oomKills]) map.clear();
     },
+  };
+}
+
+/** Adds what is known about the instance's current run. */
+function withRun(
+  read: InstanceCounters,
+  instance: MonitoredInstance | undefined,
+  before: InstanceCounters | undefined,
+): InstanceCounters {
+  const [startedAtMs, files] = [instance?.lastUsedAtMs, fileBytesOf(read.rootDisk)];
+  if (!startedAtMs) return read;
+  const earlier = before?.startedAtMs === startedAtMs ? before.leastFileBytes : undefined;
+  return {
+    ...read,
+    startedAtMs,
+    ...(files !== undefined && { leastFileBytes: Math.min(files, earlier ?? files) }),
   };
 }
 

@@ -62,6 +62,7 @@ import {
 import { nextReserves } from './pool-reserves.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
 import { NO_UNREAD_POOLS, type UnreadPool, type UnreadPools, nextUnreadPools } from './unread-pools.ts';
+import { type Volumes, createVolumes } from './volumes.ts';
 
 export type SharedDetail =
   | SharedUsage
@@ -75,6 +76,7 @@ export type MemberDetails = {
   instances: Instances;
   inspections: Inspections;
   usage: InstanceUsageState;
+  volumes: Volumes;
   /** Returns the same object until a setting changes. Null until the settings have been read. */
   placementSettings(): PlacementSettings | null;
   updatePlacementSettings(response: PartResult<PlacementSettings>, nowMs: number): void;
@@ -258,6 +260,7 @@ export function createMemberDetails(): MemberDetails {
     instances,
     inspections,
     usage,
+    volumes: createVolumes(),
     placementSettings: () => placement,
     updatePlacementSettings(response, nowMs) {
       const next = response.ok ? response.value : placement && { failingSinceMs: nowMs, ...placement };

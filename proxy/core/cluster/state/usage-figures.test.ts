@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { MINUTE, NOW_MS, instance } from '#core/domain/testing/snapshots.ts';
-import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import { ok } from '#core/util/result.ts';
 import type { Inspection } from '#core/wire/inspection.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
@@ -19,7 +18,7 @@ function setUp(driver = 'dir', inspection: Inspection = {}, own: Partial<Monitor
     () => inspection,
   );
   const list = (minute: number) => usage.list(NOW_MS + minute * MINUTE, 'node-1');
-  const read = (minute: number, bytes: number, more: Partial<InstanceCounters> = {}) => {
+  const read = (minute: number, bytes: number, more: object = {}) => {
     const series = {
       sentBytesPerSecond: new Map([['eth0', bytes]]),
       writtenBytesPerSecond: new Map([['sda', bytes]]),
@@ -119,4 +118,20 @@ test('names a pool without sizes that has only VMs', () => {
   );
   read(0, 0);
   expect(list(0).unsizedPools).toEqual([{ name: 'local', driver: 'dir' }]);
+});
+
+test('has the size from the state on ZFS, unless the files have grown by more', () => {
+  const { read } = setUp('zfs', SIZED);
+  const withFiles = (minute: number, gib: number) =>
+    read(minute, 0, { rootDisk: { ...ROOT, free: ROOT.size - gib * GIB } })?.sizeBytes;
+  expect([withFiles(0, 40), withFiles(1, 42), withFiles(2, 90)]).toEqual([3 * GIB, 3 * GIB, 50 * GIB]);
+});
+
+test('counts the I/O to a btrfs pool once, also without its file system in the metrics', () => {
+  const { read } = setUp('btrfs');
+  const written = (minute: number, bytes: number) => {
+    const series = { writtenBytesPerSecond: new Map(['sda', 'sdb'].map((disk) => [disk, bytes])) };
+    return read(minute, 0, { series, rootDisk: undefined })?.writtenBytesPerSecond;
+  };
+  expect([written(0, 0), written(1, 6000)]).toEqual([undefined, 100]);
 });

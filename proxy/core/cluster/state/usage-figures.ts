@@ -20,6 +20,8 @@ export type FigureInput = {
   instance: MonitoredInstance | undefined;
   inspection: Inspection;
   sizeBytes: number | undefined;
+  /** That of its root disk's pool. Incus omits a file system that has the figures of the pool. */
+  driver?: string | undefined;
 };
 
 /** ZFS does its I/O outside the container's cgroup. See issue 4275 of openzfs/zfs. */
@@ -56,7 +58,10 @@ function valueOf(name: FigureSeriesName, input: FigureInput): number | undefined
   if (source.per === undefined) return figures.get('');
   if (source.per === 'nic') return totalOfNics(figures, currentNics(reported, inspection.nics, instance));
   if (hasIoHiddenByZfs(counters)) return undefined;
-  return totalOfDisks(figures, counters.isVm !== true && counters.rootDisk?.type === 'btrfs');
+  return totalOfDisks(
+    figures,
+    counters.isVm !== true && (counters.rootDisk?.type ?? input.driver) === 'btrfs',
+  );
 }
 
 /** A rate is a mean over an interval that is only known to a second, so further digits would be noise. */

@@ -6,7 +6,7 @@ import type { ProblemEnd, ProblemRecord } from '#core/wire/problem.ts';
 import type { ClusterSnapshot, Since } from '#core/wire/snapshot.ts';
 import type { Reboot } from '../members/reboot.ts';
 import type { SensorReadings } from '../problems/sensor-reading.ts';
-import type { UsesOf } from '../resources/named-user.ts';
+import type { RisesOf } from '../resources/named-user.ts';
 
 /** `by` is who started the instance or dismissed its problem. */
 export type InstanceProblemEnd = {
@@ -55,6 +55,6 @@ export type ObservedSnapshot = ClusterSnapshot & {
   /** By the name of a member that has just left. */
   removals?: ReadonlyMap<string, Removal>;
   readings?: SensorReadings;
-  usesOf?: UsesOf;
+  risesOf?: RisesOf;
   vanishedOperations?: ClusterSnapshot['operations'];
 };

@@ -191,7 +191,7 @@ export function trackProblems(
     reboots = [],
     readings,
     removals,
-    usesOf,
+    risesOf,
     vanishedOperations = [],
     ...observed
   }: ObservedSnapshot,
@@ -211,7 +211,7 @@ export function trackProblems(
       ...(findInstance && { findInstance }),
       ...(readings && { readings }),
       ...(removals && { removals }),
-      ...(usesOf && { usesOf }),
+      ...(risesOf && { risesOf }),
     },
     nowMs,
   );

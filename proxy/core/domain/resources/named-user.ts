@@ -1,79 +1,71 @@
-/** The instance that a problem about memory or a pool names, in its parameters and in words. */
+/** The instance or volume that a problem about memory or a pool names, in its parameters and in words. */
 
 import type { ProblemSubject } from '#core/wire/incident.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { formatDuration } from '../text/duration.ts';
 import { formatBytes } from '../text/quantities.ts';
-import { NOTABLE_SHARE, type Use, hasRoomForLarger, topUsers } from './top-user.ts';
+import { volumeOf } from './sizes.ts';
+import { type Holder, NOTABLE_SHARE, type Rise, topHolder } from './top-user.ts';
 
 type Params = ProblemRecord['params'];
 
-/** `name` is qualified with its project. `growth` was measured over the `overMs` before `atMs`. */
-export type InstanceUse = Use & { name: string; atMs: number; overMs: number };
+/** Returns none while the history has not been read. */
+export type RisesOf = (problem: { subject: ProblemSubject; level: string }) => readonly Rise[];
 
-/** The bytes in use on a member or in a pool, and those of its instances. `unmeasured` names those without a figure. */
-export type Uses = { whole: Use; instances: readonly InstanceUse[]; unmeasured: readonly string[] };
-
-/** Returns null if the usage of the instances is unknown. */
-export type UsesOf = (subject: ProblemSubject) => Uses | null;
-
-/** Keeps only the parameters that name the instance. */
-export const namedUserOf = ({
-  topInstance,
-  topBytes,
-  topAtMs,
-  topGrowthBytes,
-  topGrowthMs,
-}: Params): Params => ({
-  ...(topInstance && { topInstance, topBytes: topBytes ?? 0, topAtMs: topAtMs ?? null }),
-  ...(topGrowthBytes && { topGrowthBytes, topGrowthMs: topGrowthMs ?? 0 }),
-});
-
-/** Every change of a parameter is stored, so `recorded` stays until it is notably wrong or another instance outdoes it. */
-export function nameUser({ whole, instances, unmeasured }: Uses, recorded: Params): Params {
-  const hasUnmeasured = unmeasured.length > 0;
-  const { grown, largest } = topUsers(instances, whole, hasUnmeasured);
-  const top = grown ?? largest;
-  const tolerance = NOTABLE_SHARE * whole.amount;
-  const named = instances.find(({ name }) => name === recorded.topInstance);
-  if (named !== undefined && Math.abs(named.amount - (recorded.topBytes ?? 0)) <= tolerance) {
-    const isOutdone = recorded.topGrowthBytes
-      ? (grown?.growth ?? 0) > recorded.topGrowthBytes + tolerance
-      : grown !== undefined ||
-        (largest?.amount ?? 0) > named.amount + tolerance ||
-        (hasUnmeasured && hasRoomForLarger(named.amount, instances, whole));
-    if (!isOutdone) return namedUserOf(recorded);
-  }
-  if (top === undefined) return {};
+/** Keeps only the parameters that name the instance or volume. */
+export function namedUserOf(params: Params): Params {
+  const { topInstance, topVolume, topBytes, topAtMs, topGrowthBytes, topGrowthMs } = params;
+  if (!topInstance && !topVolume) return {};
   return {
-    topInstance: top.name,
-    topBytes: top.amount,
-    topAtMs: top.atMs,
-    ...(grown?.growth !== undefined && { topGrowthBytes: grown.growth, topGrowthMs: grown.overMs }),
+    ...(topInstance ? { topInstance } : { topVolume: topVolume ?? null }),
+    topBytes: topBytes ?? 0,
+    topAtMs: topAtMs ?? null,
+    ...(topGrowthBytes && { topGrowthBytes, topGrowthMs: topGrowthMs ?? 0 }),
   };
 }
 
-/** Whether a figure is missing that is needed to confirm `recorded`. That of the largest instance takes all of them. */
-export function lacksFigures(uses: Uses, { topInstance, topGrowthBytes }: Params): boolean {
-  const { whole, instances, unmeasured } = uses;
-  const named = instances.find(({ name }) => name === topInstance);
-  if (named === undefined) return unmeasured.some((name) => name === topInstance);
-  return !topGrowthBytes && unmeasured.length > 0 && hasRoomForLarger(named.amount, instances, whole);
+function nameOf(holder: Holder): Pick<Params, 'topInstance' | 'topVolume'> {
+  const volume = volumeOf(holder);
+  return volume ? { topVolume: qualifiedName(volume) } : { topInstance: qualifiedName(holder) };
+}
+
+export function isNamedIn(params: Params, holder: Holder): boolean {
+  const { topInstance, topVolume } = nameOf(holder);
+  return topInstance === params.topInstance && topVolume === params.topVolume;
+}
+
+/** Every change of a parameter is stored, so the figures in `recorded` stay until they are notably wrong. */
+export function nameUser(rises: readonly Rise[], recorded: Params): Params {
+  const top = topHolder(rises);
+  if (top === undefined) return {};
+  const { first, last, growth } = top;
+  const isUnchanged =
+    isNamedIn(recorded, top) &&
+    Boolean(growth) === Boolean(recorded.topGrowthBytes) &&
+    Math.abs(last.amount - (recorded.topBytes ?? 0)) <= NOTABLE_SHARE * last.amount;
+  if (isUnchanged) return namedUserOf(recorded);
+  return {
+    ...nameOf(top),
+    topBytes: last.amount,
+    topAtMs: last.atMs,
+    ...(growth && first && { topGrowthBytes: growth, topGrowthMs: Math.max(0, last.atMs - first.atMs) }),
+  };
 }
 
 /** A sentence about more members would bury the next step. */
 const MAX_NAMED = 3;
 
-/** Returns a sentence for each problem that names an instance. The problems are those of one title. */
+/** Returns a sentence for each problem that names an instance or a volume. The problems are those of one title. */
 export function describeNamedUsers(problems: readonly Pick<ProblemRecord, 'subject' | 'params'>[]): string[] {
   return problems
-    .filter(({ params }) => params.topInstance)
+    .filter(({ params }) => params.topInstance ?? params.topVolume)
     .slice(0, MAX_NAMED)
-    .map(({ subject, params: { topInstance, topBytes, topGrowthBytes, topGrowthMs } }) => {
+    .map(({ subject, params: { topInstance, topVolume, topBytes, topGrowthBytes, topGrowthMs } }) => {
       const place = problems.length > 1 && subject.member !== null ? ` on ${subject.member}` : '';
       const amount = formatBytes(topBytes ?? 0);
-      return topGrowthBytes
-        ? `${topInstance} grew most${place}, from ${formatBytes((topBytes ?? 0) - topGrowthBytes)} to ${amount} within ${formatDuration(topGrowthMs ?? 0)}.`
-        : `The largest instance${place} is ${topInstance}, with ${amount}.`;
+      if (topGrowthBytes)
+        return `${topInstance ?? `Volume ${topVolume}`} grew most${place}, from ${formatBytes((topBytes ?? 0) - topGrowthBytes)} to ${amount} within ${formatDuration(topGrowthMs ?? 0)}.`;
+      return `The largest ${topInstance ? 'instance' : 'volume'}${place} is ${topInstance ?? topVolume}, with ${amount}.`;
     });
 }

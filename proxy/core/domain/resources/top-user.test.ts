@@ -5,7 +5,10 @@ const GIB = 2 ** 30;
 const use = (amount: number, growth = 0): Use => ({ amount: amount * GIB, growth: growth * GIB });
 
 it.each<[string, Use[], Use | undefined, grown: number | undefined, largest: number | undefined]>([
-  ['both, if they differ', [use(50), use(10, 8)], use(63, 8), 1, 0],
+  ['only the one that grew, beside a larger one', [use(50), use(10, 8)], use(63, 8), 1, undefined],
+  ['nobody if something unmeasured grew', [use(50), use(3)], use(63, 10), undefined, undefined],
+  ['nobody who explains only half', [use(20, 8), use(20, 8)], use(63, 16), undefined, undefined],
+  ['nobody who grew while the whole did not', [use(20, 8), use(20, -8)], use(63), undefined, undefined],
   ['nobody who holds little of the whole', [use(5), use(3)], use(63), undefined, undefined],
   ['nobody among many alike', Array.from({ length: 8 }, () => use(1)), undefined, undefined, undefined],
   ['no growth that is the usual variation', [use(50), use(10, 1)], use(63, 1), undefined, 0],

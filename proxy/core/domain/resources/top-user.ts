@@ -1,14 +1,18 @@
-/** Decides which instance is named beside the usage of a member or a pool. That shows no cause. */
+/** Decides which instance or volume is named beside the usage of a member or a pool. Every view asks here. */
+
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 
 /** `growth` is omitted if the earlier usage is unknown. */
 export type Use = { amount: number; growth?: number | undefined };
 
-/** A smaller part of the whole, or of its growth, would point the reader at a bystander. */
-const SUBSTANTIAL_SHARE = 0.2;
 /** A change by less than this share of the whole is the usual variation. */
 export const NOTABLE_SHARE = 0.02;
 /** So is this many bytes, however small the whole is. */
 const MIN_GROWTH_BYTES = 16 * 2 ** 20;
+/** If the whole grew by more than this share without its largest user, the cause lies elsewhere. */
+const MAX_UNEXPLAINED_SHARE = 0.05;
+/** A shorter period is more precise, so it is used if it has this share of the growth. */
+const RECENT_SHARE = 0.8;
 
 export const highest = <T>(items: readonly T[], valueOf: (item: T) => number): T | undefined =>
   items.reduce<T | undefined>(
@@ -16,34 +20,61 @@ export const highest = <T>(items: readonly T[], valueOf: (item: T) => number): T
     undefined,
   );
 
-/** Whether the part of the whole that no user accounts for leaves room for one that is larger than `amount`. */
-export const hasRoomForLarger = (amount: number, users: readonly Use[], whole?: Use): boolean =>
-  whole === undefined || users.reduce((rest, each) => rest - each.amount, whole.amount) > amount;
-
 /**
- * Returns the user that grew most and the largest one, each only if it accounts for a substantial part. `whole` is the
- * figure that they are named beside. It defaults to their sum. `hasUnmeasured` says that there are users without a figure.
+ * Returns the user that explains more than half of the growth, and the one that holds more than half of the whole
+ * unless the growth points elsewhere. `whole` defaults to their sum. They can exceed it, as when one has freed what
+ * another took.
  */
 export function topUsers<T extends Use>(
   users: readonly T[],
   whole?: Use,
-  hasUnmeasured = false,
 ): Record<'grown' | 'largest', T | undefined> {
-  const sum = users.reduce((all, { amount }) => all + amount, 0);
-  const total = Math.max(sum, whole?.amount ?? 0);
-  const minGrowth = Math.max(
-    MIN_GROWTH_BYTES,
-    NOTABLE_SHARE * total,
-    SUBSTANTIAL_SHARE * (whole?.growth ?? 0),
+  const sumOf = (valueOf: (user: T) => number): number => users.reduce((sum, each) => sum + valueOf(each), 0);
+  const total = Math.max(
+    sumOf(({ amount }) => amount),
+    whole?.amount ?? 0,
   );
-  const [grown, largest] = [
-    highest(users, ({ growth = 0 }) => growth),
-    highest(users, ({ amount }) => amount),
-  ];
-  const isUncertain = hasUnmeasured && hasRoomForLarger(largest?.amount ?? 0, users, whole);
-  return {
-    grown: (grown?.growth ?? 0) >= minGrowth ? grown : undefined,
-    largest:
-      !isUncertain && total > 0 && (largest?.amount ?? 0) >= SUBSTANTIAL_SHARE * total ? largest : undefined,
-  };
+  const totalGrowth = Math.max(
+    sumOf(({ growth = 0 }) => Math.max(0, growth)),
+    whole?.growth ?? 0,
+  );
+  const isNotable = (whole?.growth ?? totalGrowth) >= Math.max(MIN_GROWTH_BYTES, NOTABLE_SHARE * total);
+  const grown = isNotable ? users.find(({ growth = 0 }) => growth > totalGrowth / 2) : undefined;
+  const largest = users.find(({ amount }) => amount > total / 2);
+  const pointsElsewhere =
+    grown === undefined ? totalGrowth > MAX_UNEXPLAINED_SHARE * total : grown !== largest;
+  return { grown, largest: pointsElsewhere ? undefined : largest };
+}
+
+/** Two figures can be compared only if they have the same `measure`. See `InstanceUsage.sizeMeasure`. */
+export type Figure = { amount: number; atMs: number; measure?: number | undefined };
+
+export const growthBetween = (first: Figure | undefined, last: Figure): number | undefined =>
+  first !== undefined && (first.measure ?? 0) === (last.measure ?? 0)
+    ? last.amount - first.amount
+    : undefined;
+
+/** An instance, or a volume as `volumeRefOf` names it. `first` is omitted if it is unknown. */
+export type Holder = InstanceRef & { member: string; first?: Figure | undefined; last: Figure };
+
+/** The usage of a member or a pool at its lowest point in a period and at the end, and what held it. */
+export type Rise = { first: number; last: number; holders: readonly Holder[] };
+
+/** `growth` is set if the holder is named for it. */
+export type TopHolder = Holder & { growth?: number };
+
+/** `rises` are those of ever longer periods that end at the same time. */
+export function topHolder(rises: readonly Rise[]): TopHolder | undefined {
+  const most = Math.max(...rises.map(({ first, last }) => last - first));
+  const rise = rises.find(({ first, last }) => last - first >= RECENT_SHARE * most) ?? rises[0];
+  if (rise === undefined) return undefined;
+  const { grown, largest } = topUsers(
+    rise.holders.map((holder) => ({
+      holder,
+      amount: holder.last.amount,
+      growth: growthBetween(holder.first, holder.last),
+    })),
+    { amount: rise.last, growth: rise.last - rise.first },
+  );
+  return grown?.growth === undefined ? largest?.holder : { ...grown.holder, growth: grown.growth };
 }

@@ -4,6 +4,7 @@ import { hasFailed, isBackup } from '#core/domain/activity/operation.ts';
 import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import { foldMoves, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { instanceNamesOf } from '#core/domain/instances/instance-requests.ts';
+import { volumeOf } from '#core/domain/resources/sizes.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Result } from '#core/util/result.ts';
 import type { RecordedEvent } from '#core/wire/event.ts';
@@ -100,7 +101,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
   ): Promise<UsagePoint[]> => {
     const rows = await unwrap(store.usage({ cluster, ...query }));
     unreadable.push(...rows.unreadable);
-    return rows.items;
+    return rows.items.filter((point) => volumeOf(point) === undefined);
   };
 
   const readEvents = async (

@@ -10,6 +10,7 @@ import {
   SERIES_NAMES,
   USAGE_SERIES,
   byFigureSeries,
+  digitsOf,
 } from '#core/wire/usage-series.ts';
 import type { MemoryPeak, Steps, UsagePoint } from '../store.ts';
 import { coveringSteps, meansOf, peaksOf } from './steps.ts';
@@ -93,6 +94,9 @@ const totalOf = (name: FigureSeriesName, points: readonly UsagePoint[]): number 
     points.reduce((sum, point) => sum + ((point[name] ?? 0) * (point.runningMs ?? point.stepMs)) / 1000, 0),
   );
 
+const measuredMsOf = (name: FigureSeriesName, points: readonly UsagePoint[]): number =>
+  points.reduce((sum, point) => sum + (point[name] === undefined ? 0 : (point.runningMs ?? point.stepMs)), 0);
+
 /** Uses a coarser step than the range's own if that is all that is still stored. */
 export function instanceSeriesOf(
   range: SeriesRange,
@@ -107,20 +111,21 @@ export function instanceSeriesOf(
   const { means, peaks, limits } = memoryColumnsOf(steps, points);
   const shown = points.filter((point) => point.atMs >= steps.fromMs);
   const isMeasured = (name: FigureSeriesName): boolean => shown.some((point) => point[name] !== undefined);
+  const hasTotal = (name: FigureSeriesName): boolean =>
+    USAGE_SERIES[name].kind === 'rate' && isMeasured(name);
   return {
     nowMs: atMs,
     stepMs,
     fromMs: steps.fromMs,
-    cpuCores: meansOf(steps, points, ({ cpuCores }) => cpuCores, 3),
+    cpuCores: meansOf(steps, points, ({ cpuCores }) => cpuCores, digitsOf('cpuCores')),
     cpuLimitCores: cpuLimitsOf(steps, points),
     memoryBytes: means,
     memoryMaxBytes: peaks.map((peak) => peak?.bytes ?? null),
     memoryLimitBytes: limits,
     ...byFigureSeries((name) =>
-      isMeasured(name) ? meansOf(steps, points, (point) => point[name] ?? null, 0) : undefined,
+      isMeasured(name) ? meansOf(steps, points, (point) => point[name] ?? null, digitsOf(name)) : undefined,
     ),
-    totals: byFigureSeries((name) =>
-      USAGE_SERIES[name].kind === 'rate' && isMeasured(name) ? totalOf(name, shown) : undefined,
-    ),
+    totals: byFigureSeries((name) => (hasTotal(name) ? totalOf(name, shown) : undefined)),
+    measuredMs: byFigureSeries((name) => (hasTotal(name) ? measuredMsOf(name, shown) : undefined)),
   };
 }

@@ -30,6 +30,7 @@ import {
 } from '../store.ts';
 import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { readMemoryRises, readPoolRises } from './breakdown/rises.ts';
 import { readStorageBreakdown } from './breakdown/storage.ts';
 import { readUsageBreakdown } from './breakdown/usage.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
@@ -330,9 +331,22 @@ export function createHistoryReader({
           query,
           (pools.get(query.member)?.value ?? []).map((pool) => ({
             ...pool,
-            usedBytes: readings.pool(query.member, pool.name),
+            usedBytes: query.live?.usedBytes.get(pool.name) ?? readings.pool(query.member, pool.name),
           })),
         );
+      }),
+    rises: (query) =>
+      readMember(query.member, query.atMs, ['pools'], async ({ pools }, past, unreadable) => {
+        const deps = { store, cluster, trailingGap, unreadable };
+        const readings = await readingsAt(past.atMs, query.member);
+        const pool = pools.get(query.member)?.value?.find(({ name }) => name === query.pool);
+        const usedBytes =
+          query.pool === null
+            ? readings.of(query.member, 'memoryUsed')
+            : readings.pool(query.member, query.pool);
+        if (usedBytes === null) return [];
+        if (query.pool === null) return readMemoryRises(deps, query, usedBytes);
+        return pool === undefined ? [] : readPoolRises(deps, query, { ...pool, usedBytes });
       }),
     trends: (members, atMs, name) =>
       read(async (unreadable) => {

@@ -23,6 +23,7 @@ const KINDS = [
   'lane',
   'instance-state',
   'addresses',
+  'volume',
   'placement',
   'shutdown',
 ];

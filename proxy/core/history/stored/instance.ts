@@ -69,6 +69,7 @@ export const InstanceFact = z.object({
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),
   volumes: z.exactOptional(z.array(z.string())),
+  hasProxy: z.exactOptional(z.literal(true)),
   macs: z.exactOptional(z.array(z.string())),
   snapshotPolicy: z.exactOptional(
     z.object({ schedule: z.string(), expiry: z.string(), whenStopped: z.boolean() }),

@@ -44,6 +44,7 @@ import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stor
 import { PlacementFact } from '../stored/placement.ts';
 import { ProblemFact } from '../stored/problem.ts';
 import { InstanceStateFact } from '../stored/transitions.ts';
+import { VolumeFact } from '../stored/volume.ts';
 import { WarningFact } from '../stored/warning.ts';
 import { StoredWatchChoice, WATCH_CHOICE_KIND } from '../stored/watch-choice.ts';
 
@@ -62,6 +63,7 @@ const FACTS = new Map<string, z.ZodMiniType>([
   ['problem', ProblemFact],
   ['instance-state', InstanceStateFact],
   ['addresses', AddressesFact],
+  ['volume', VolumeFact],
   ['placement', PlacementFact],
   ['warning', WarningFact],
 ]);

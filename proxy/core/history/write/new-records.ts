@@ -24,6 +24,7 @@ import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stor
 import { PlacementFact } from '../stored/placement.ts';
 import { ProblemFact } from '../stored/problem.ts';
 import { InstanceStateFact } from '../stored/transitions.ts';
+import { VolumeFact, volumeFactName } from '../stored/volume.ts';
 import { WarningFact } from '../stored/warning.ts';
 import {
   frameFact,
@@ -48,6 +49,8 @@ export type MemberDataSource = {
   instanceRecords?(): readonly InstanceRecord[];
   /** Returns the same array until an entry changes. */
   expectedAddresses?(): readonly AddressesFact[];
+  /** Returns the same array until an entry changes, and null until the volumes have been listed. */
+  listedVolumes?(): readonly VolumeFact[] | null;
   /** Null until the settings have been read. */
   placement?(): PlacementFact | null;
 };
@@ -126,6 +129,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const intervals = createLedger('problem', ProblemFact, emit);
   const states = createLedger<InstanceRecord>('instance-state', InstanceStateFact, emit);
   const addresses = createLedger('addresses', AddressesFact, emit);
+  const volumes = createLedger('volume', VolumeFact, emit);
   const placement = createLedger('placement', PlacementFact, emit);
   const memberLedgers = [members, hosts, pools, counts, servers, hardware];
   const all = [
@@ -138,6 +142,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     intervals,
     states,
     addresses,
+    volumes,
     placement,
   ];
   const operations = createOperationTracker();
@@ -146,6 +151,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
 
   let isFirst = true;
   let writtenAddresses: readonly AddressesFact[] | undefined;
+  let writtenVolumes: readonly VolumeFact[] | null = null;
   let hasWarningList = false;
   let slowPollsAtMs = Number.NEGATIVE_INFINITY;
   /**
@@ -290,6 +296,10 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       if (expected && (expected !== writtenAddresses || isFirst))
         replaceEntries(addresses, expected, instanceName, snapshot.observedAtMs);
       writtenAddresses = expected;
+      const listed = memberData.listedVolumes?.() ?? null;
+      if (listed && (listed !== writtenVolumes || isFirst))
+        replaceEntries(volumes, listed, volumeFactName, snapshot.observedAtMs);
+      writtenVolumes = listed;
       isFirst = false;
       return { facts: drainFacts(), occurrences };
     },

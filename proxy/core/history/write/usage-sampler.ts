@@ -1,6 +1,7 @@
 /** Takes one sample per minute of the usage of every instance, and keeps the final reading of one that stops. */
 
 import { instanceId } from '#core/domain/instances/instance.ts';
+import { NOT_RUNNING } from '#core/domain/resources/sizes.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { InstanceUsage } from '#core/wire/instance-usage.ts';
 import type { UsageSample } from '../store.ts';
@@ -11,6 +12,8 @@ export type UsageSource = {
   stopped(members: readonly string[], nowMs: number): InstanceUsage[];
   /** Returns the same array until the member's readings or instances change. */
   ongoing(member: string): readonly InstanceUsage[];
+  /** Returns the same array until a size changes. The `member` of a shared volume is empty. */
+  volumes?(): readonly InstanceUsage[];
 };
 
 const minuteOf = (atMs: number): number => Math.floor(atMs / MINUTE_MS) * MINUTE_MS;
@@ -34,6 +37,7 @@ export function createUsageSampler(source: UsageSource | undefined): (nowMs: num
   let minuteMs = 0;
   const sampled = new Set<string>();
   let ongoing = new Map<string, readonly InstanceUsage[]>();
+  let volumes: readonly InstanceUsage[] = [];
   return (nowMs) => {
     if (source === undefined) return [];
     const fresh = source.freshMembers(nowMs);
@@ -43,13 +47,43 @@ export function createUsageSampler(source: UsageSource | undefined): (nowMs: num
       .flatMap(([member, readings]) => endedSince(readings, ongoing.get(member) ?? []))
       .map((reading) => sampleOf(reading, minuteOf(Math.min(reading.observedAtMs, nowMs))));
     const atMs = minuteOf(nowMs);
+    const earlierVolumes = volumes;
+    volumes = source.volumes?.() ?? volumes;
+    const firstSizes = [
+      ...[...previous].flatMap(([member, readings]) => sizedSince(readings, ongoing.get(member) ?? [])),
+      ...sizedSince(earlierVolumes, volumes),
+    ];
     if (atMs !== minuteMs) sampled.clear();
     minuteMs = atMs;
-    const due = fresh.filter((member) => !sampled.has(member));
+    const due = (fresh.length > 0 ? [...fresh, ''] : []).filter((member) => !sampled.has(member));
     for (const member of due) sampled.add(member);
-    const current = [...source.readings(due, nowMs), ...source.stopped(due, nowMs)];
+    const current = [
+      ...firstSizes,
+      ...source.readings(due, nowMs),
+      ...source.stopped(due, nowMs),
+      ...(due.length > 0 ? volumes.filter(({ member }) => due.includes(member)) : []),
+    ];
     return [...finals, ...current.map((reading) => sampleOf(reading, atMs))];
   };
+}
+
+/** A first size is stored at once, because growth counts from it and a full pool can replace it within the minute. */
+function sizedSince(before: readonly InstanceUsage[], after: readonly InstanceUsage[]): InstanceUsage[] {
+  if (before === after) return [];
+  const sized = new Set(before.flatMap((each) => (each.sizeBytes === undefined ? [] : instanceId(each))));
+  return after.flatMap(({ project, name, member, observedAtMs, sizeBytes, sizeMeasure }) =>
+    sizeBytes === undefined || sized.has(instanceId({ project, name }))
+      ? []
+      : {
+          project,
+          name,
+          member,
+          observedAtMs,
+          ...NOT_RUNNING,
+          sizeBytes,
+          ...(sizeMeasure && { sizeMeasure }),
+        },
+  );
 }
 
 function endedSince(before: readonly InstanceUsage[], after: readonly InstanceUsage[]): InstanceUsage[] {

@@ -60,10 +60,7 @@ function snapshotNameOf(url: string): string {
 }
 
 /** The server sorts the list by creation time. See `GetInstanceSnapshotsNames` in db/instances.go. */
-const NewestName = responseListOf(z.string()).transform((urls) => {
-  const url = urls.at(-1);
-  return url === undefined ? null : snapshotNameOf(url);
-});
+const SnapshotNames = responseListOf(z.string()).transform((urls) => urls.map(snapshotNameOf));
 
 const CreationTime = z.object({ created_at: instant.pipe(z.number()) }).transform((each) => each.created_at);
 
@@ -79,15 +76,15 @@ export const fetchInstanceState = (
 ): ReadResult<StateReading> => read(client, origin, pathOf(instance, 'state'), Reading, options);
 
 /**
- * Resolves to null if there is no snapshot. A recursive list would make the server measure every snapshot, which
+ * Resolves to the names, oldest first. A recursive list would make the server measure every snapshot, which
  * it continues to do after the client has left.
  */
-export const fetchNewestSnapshotName = (
+export const fetchSnapshotNames = (
   client: Pick<LxdClient, 'get'>,
   origin: string,
   instance: InstanceRef,
   options: GetOptions,
-): ReadResult<string | null> => read(client, origin, pathOf(instance, 'snapshots'), NewestName, options);
+): ReadResult<string[]> => read(client, origin, pathOf(instance, 'snapshots'), SnapshotNames, options);
 
 /** Resolves to the creation time. The server measures the snapshot's size for this request. */
 export const fetchSnapshotTime = (

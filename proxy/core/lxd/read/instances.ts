@@ -37,6 +37,8 @@ const Device = z.object({
   source: option,
   size: option,
   readonly: option,
+  listen: option,
+  nat: option,
   hwaddr: option,
   'ipv4.address': option,
   'ipv6.address': option,
@@ -109,6 +111,10 @@ const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(Options.shape));
 /** Accepts the same spellings as the server. */
 const isTrue = (value: string): boolean => /^(?:true|1|yes|on)$/i.test(value);
 const isFalse = (value: string): boolean => /^(?:false|0|no|off)$/i.test(value);
+
+/** Without NAT, the proxy connects from inside the container, so its traffic is on `lo`. */
+const hidesTraffic = ({ type, listen, nat }: Device): boolean =>
+  type === 'proxy' && !listen.startsWith('unix:') && !isTrue(nat);
 
 const GENERATED_SOURCE = /^(?:cloud-init:config|agent:config|tmpfs:|tmpfs-overlay:)/;
 
@@ -285,6 +291,7 @@ const InstanceSchema = z
         ...(pools.length > 0 && { pools: internNames(pools) }),
         ...(networks.length > 0 && { networks: internNames(networks) }),
         ...(volumes.length > 0 && { volumes }),
+        ...(expanded_devices.some(hidesTraffic) && { hasProxy: true }),
         ...(disks.length > 0 && { disks }),
         ...(macs.length > 0 && { macs }),
         ...(placement && { placement }),

@@ -137,3 +137,12 @@ test('reads the declared series by device, without loopback, nested links and vi
     processes: new Map([['', 1_500_000]]),
   });
 });
+
+test.each([
+  ['virtual-machine', 0],
+  ['container', null],
+])('reads the available memory of a %s that has wrapped around as %s', async (type, memoryAvailableBytes) => {
+  const labels = `{name="a",type="${type}"}`;
+  const body = `lxd_memory_MemTotal_bytes${labels} 5\nlxd_memory_MemAvailable_bytes${labels} 1.8446744073692774e+19`;
+  expect(await fetchBody(body)).toMatchObject({ value: [{ memoryAvailableBytes }] });
+});

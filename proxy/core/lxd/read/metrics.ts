@@ -37,6 +37,8 @@ export type InstanceCounters = {
   /** When the instance last started, according to the instance list at the time of this reading. */
   startedAtMs?: number;
   rootDisk?: Disk;
+  /** The least that `rootDisk` has held in the readings since that start. */
+  leastFileBytes?: number;
   /** The other writable file systems. */
   mounts?: Mount[];
   isVm?: true;
@@ -182,7 +184,10 @@ function createMetricsParser(): MetricsParser {
     }
     const [, metric = '', labelList = '', text = ''] = sample;
     const field = FIELDS.get(metric) ?? DECLARED.get(metric);
-    const value = Number(text);
+    // QEMU can hold more than a VM's limit. The server's unsigned difference then wraps around.
+    const hasWrapped =
+      field === 'memoryAvailableBytes' && Number(text) > 2 ** 63 && line.includes('"virtual-machine"');
+    const value = hasWrapped ? 0 : Number(text);
     if (field === undefined || !(value >= 0 && value <= Number.MAX_SAFE_INTEGER)) return;
     const labels = labelsOf(labelList);
     const [project = 'default', name] = [labels.get('project'), labels.get('name')];

@@ -65,7 +65,7 @@ const POSSIBLE_DENIALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'lx
  * deny that to a restricted certificate, so the fallback queries the projects sequentially.
  */
 export async function readAllProjects<T>(
-  client: LxdClient,
+  client: Pick<LxdClient, 'get'>,
   origin: string,
   options: GetOptions,
   fetchIn: (project: string | null) => ReadResult<T[]>,

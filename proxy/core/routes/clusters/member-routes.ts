@@ -8,6 +8,7 @@ import * as z from 'zod/mini';
 import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import type { HistoryReader } from '#core/history/history.ts';
+import type { StorageQuery } from '#core/history/read/breakdown/storage.ts';
 import { unknownMember } from '#core/http/plugins/errors.ts';
 import { compressResponse } from '#core/http/request/compress.ts';
 import {
@@ -32,8 +33,23 @@ const BreakdownParams = z.object({ range: z._default(SeriesRange, 'day'), at: Si
 /** Functions that read one member's live or historical data. */
 type MemberReaders<T> = {
   live(cluster: Cluster, member: string): ReturnType<LiveOrHistoricalReaders<T>['live']>;
-  past(past: HistoryReader, member: string, atMs: number): ReturnType<LiveOrHistoricalReaders<T>['past']>;
+  past(
+    past: HistoryReader,
+    member: string,
+    atMs: number,
+    cluster: Cluster,
+  ): ReturnType<LiveOrHistoricalReaders<T>['past']>;
 };
+
+/** History is up to two minutes behind the instance list, with which the breakdown must agree. */
+function liveSizesOf({ members }: Cluster, member: string, nowMs: number): NonNullable<StorageQuery['live']> {
+  const { value, stopped = [] } = members.usage.list(nowMs);
+  const pools = members.detail(member)?.pools.value ?? [];
+  return {
+    sizes: [...(value ?? []), ...stopped, ...members.volumes.sizes()],
+    usedBytes: new Map(pools.flatMap(({ name, space }) => (space === null ? [] : [[name, space.used]]))),
+  };
+}
 
 export function registerMembers(app: FastifyInstance, { clusters, now }: MemberRoutesDeps): void {
   const base = '/api/clusters/:cluster/members/:member';
@@ -66,7 +82,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
       { clusters, now },
       {
         live: (cluster) => read.live(cluster, member),
-        past: ({ history }, atMs) => read.past(history, member, atMs),
+        past: (cluster, atMs) => read.past(cluster.history, member, atMs, cluster),
         unknown: ({ key }) => unknownMember(member, key),
       },
     );
@@ -155,10 +171,13 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
       onSend: compressResponse,
     },
     (request, reply) => {
-      const { range } = BreakdownParams.parse(request.query);
+      const { range, at } = BreakdownParams.parse(request.query);
       return respond(request, reply, {
         live: () => null,
-        past: (past, member, atMs) => past.storageBreakdown({ member, range, atMs, signal: request.signal }),
+        past: (past, member, atMs, cluster) => {
+          const live = at === undefined && { live: liveSizesOf(cluster, member, atMs) };
+          return past.storageBreakdown({ member, range, atMs, signal: request.signal, ...live });
+        },
       });
     },
   );

@@ -7,23 +7,25 @@ import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import type { Use } from '#core/domain/resources/top-user.ts';
 import { leadUpBounds, subjectKey, subjectsOf } from '#core/domain/summary/lead-up.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { readStays } from '#core/history/read/breakdown/stays.ts';
 import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
 import type { HistoryStore, UsagePoint } from '#core/history/store.ts';
 import type { Range } from '#core/http/request/range.ts';
 import type { Incident, ProblemSubject } from '#core/wire/incident.ts';
-import type {
-  LeadUpChart,
-  LeadUpLine,
-  LeadUpRange,
-  LeadUpResponse,
-  TopInstance,
-} from '#core/wire/lead-up.ts';
+import type { LeadUpChart, LeadUpLine, LeadUpRange, LeadUpResponse } from '#core/wire/lead-up.ts';
 import type { ClusterSnapshot, PartState } from '#core/wire/snapshot.ts';
 import { type Capacity, readCapacity } from './capacity.ts';
 import { readFigures } from './figures.ts';
-import { hostedInstances } from './hosted-instances.ts';
 import { type IoFigure, ioColumnOf, sharpRiseOf } from './io.ts';
-import { type HostedUsage, READING_LAG_MS, topByCpu, topByMemory, topBySize } from './top-instances.ts';
+import {
+  type HostedUsage,
+  READING_LAG_MS,
+  type TopOfLine,
+  followInstances,
+  topByCpu,
+  topByMemory,
+  topInPool,
+} from './top-instances.ts';
 import { type Track, hasAllPeaks, readInstanceTrack, readMemberTrack } from './tracks.ts';
 
 /** The charts have this many line styles. */
@@ -241,8 +243,7 @@ async function readLines(
     const own = leadOf(subject, context, kind.laterCause);
     const line = await readLine(subject, (range) => readMemberTrack(cluster, query, range), own, context);
     const whole = wholeOf(kind, line, source.capacity, own);
-    const topInstance = await readTopInstance(kind, subject, { ...own, whole }, context);
-    return { ...line, ...(topInstance && { topInstance }) };
+    return { ...line, ...(await readTop(kind, { subject, ...source }, { ...own, whole }, context)) };
   });
   return { unit: shares.length > 0 ? 'share' : kind.unit, lines: await Promise.all(lines) };
 }
@@ -269,34 +270,32 @@ function wholeOf(
     : undefined;
 }
 
-async function readTopInstance(
+/** `member` is the one whose figures the line has. */
+async function readTop(
   { metric }: ChartKind,
-  subject: ProblemSubject,
+  { subject, member }: { subject: ProblemSubject; member: string },
   usage: Omit<HostedUsage, 'points'>,
-  { cluster: { history }, snapshot, usageOn }: LeadUpContext,
-): Promise<TopInstance | undefined> {
-  if (metric === 'latency') return undefined;
-  const [{ lead }, { member }] = [usage, subject];
-  const hosts = member === null ? snapshot.members.map(({ server_name }) => server_name) : [member];
-  const points = (await Promise.all(hosts.map((host) => usageOn(host, lead)))).flat();
-  if (metric === 'load') return topByCpu({ ...usage, points });
-  const measured = points.filter((point) =>
-    metric === 'pool' ? point.sizeBytes !== undefined : point.memoryBytes !== null,
+  { cluster: { key: cluster, history }, store, usageOn, nowMs }: LeadUpContext,
+): Promise<TopOfLine> {
+  const { lead } = usage;
+  if (metric === 'latency') return {};
+  if (metric === 'pool') {
+    const atMs = Math.min(nowMs, Math.floor(lead.toMs) + READING_LAG_MS);
+    return topInPool(
+      (await unwrap(history.rises({ member, pool: subject.name, atMs }))) ?? [],
+      member,
+      usage,
+    );
+  }
+  const isLoad = metric === 'load';
+  const points = (await usageOn(member, lead)).filter(
+    (each) => (isLoad ? each.cpuCores : each.memoryBytes) !== null,
   );
-  if (measured.length === 0) return undefined;
-  const startMs = measured.reduce(
-    (min, { atMs, stepMs }) => Math.min(min, Math.max(lead.fromMs, atMs + stepMs)),
-    lead.toMs,
-  );
-  const [first, last] = await Promise.all([
-    unwrap(history.placement(startMs)),
-    unwrap(history.placement(lead.toMs)),
-  ]);
-  const lists = { startMs, earlier: first.instances.value, listed: last.instances.value ?? [] };
-  return (metric === 'pool' ? topBySize : topByMemory)({
-    ...usage,
-    ...hostedInstances(subject, measured, lists),
-  });
+  if (points.length === 0) return {};
+  const range = { cluster, member, fromMs: Math.floor(lead.fromMs), toMs: Math.floor(lead.toMs) + 1 };
+  const followed = followInstances(points, await readStays(store, range, []), lead);
+  const topInstance = (isLoad ? topByCpu : topByMemory)({ ...usage, ...followed });
+  return topInstance ? { topInstance } : {};
 }
 
 /** Every member reports the same usage for a shared pool. */

@@ -1,10 +1,11 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { toStoredValue } from '#core/domain/resources/metrics.ts';
 import { formatTopFigures } from '#core/domain/summary/lead-up-figures.ts';
-import { snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { Batch, UsageSample } from '#core/history/store.ts';
-import { DAY, DAY_0, MIB, MINUTE, batch, sample, usageSample } from '#core/history/testing/batches.ts';
+import { DAY, DAY_0, MIB, MINUTE, batch, fact, sample, usageSample } from '#core/history/testing/batches.ts';
 import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
 import { ok } from '#core/util/result.ts';
 import type { Incident, ProblemSubject } from '#core/wire/incident.ts';
@@ -50,7 +51,7 @@ async function review(
   const usage = async (query: Partial<Parameters<typeof store.usage>[0]>, fromMs: number, toMs: number) =>
     ok((await unwrap(store.usage({ cluster: 'prod', fromMs, toMs, ...query }))).items);
   const history = await makeHistory({
-    instanceUsage: (instance, fromMs, toMs) => usage({ instance }, fromMs, toMs),
+    instanceUsage: (ref, fromMs, toMs) => usage({ instance: ref }, fromMs, toMs),
     usageOnMember: (member, fromMs, toMs) => usage({ member }, fromMs, toMs),
   });
   const { store } = history;
@@ -133,7 +134,8 @@ describe.each([0, 3])('the instance beside a member after %d days', (days) => {
       'did not grow after the outage',
       SHORT_OUTAGE,
       [...DB, ...course('web', 10, 10, 10, null, 900)],
-      { name: 'db', rank: 'largest' },
+      // Once only the peak of the step is kept, it may have been before the outage.
+      days === 0 ? { name: 'db', rank: 'largest' } : undefined,
     ],
     [
       'can be read just after the onset if the member stayed up',
@@ -167,10 +169,24 @@ describe.each([0, 3])('the instance beside a member after %d days', (days) => {
   });
 });
 
-it('does not say which instance grew most if a peak after the outage may hide another', async () => {
+it('names nobody if a peak after the outage may hide the instance that grew most', async () => {
   const usage = [...course('db', 4000, 4000, 4200), ...course('hog', 10, 10, 820, null, 900)];
   const top = (await review(SHORT_OUTAGE, { usage }, 3)).memory?.topInstance;
-  expect(top).toMatchObject({ name: 'db', rank: 'largest' });
+  expect(top).toBeUndefined();
+});
+
+it('follows an instance through a rename', async () => {
+  const renamed = course('idle', 900, 900, 900).map((each) =>
+    each.atMs < at(10) ? each : { ...each, name: 'new' },
+  );
+  const formerly = { project: 'default', name: 'idle', atMs: at(10) };
+  const facts = [fact('default/new', at(10), instance('new', 'node-1', { formerly }), 'instance@node-1')];
+  const { memory } = await review(
+    LONG_OUTAGE,
+    { usage: [...course('db', 4000, 4000, 4000), ...renamed], facts },
+    0,
+  );
+  expect(memory?.topInstance).toMatchObject({ name: 'db', rank: 'largest' });
 });
 
 it('names no busiest instance if a mean mixes the time before and after the outage', async () => {
@@ -178,12 +194,12 @@ it('names no busiest instance if a mean mixes the time before and after the outa
   expect((await review(SHORT_OUTAGE, { usage }, 3)).load?.topInstance).toBeUndefined();
 });
 
-it('names no instance whose CPU is a small part of the load', async () => {
+it('names no instance whose CPU is at most half of the load', async () => {
   const samples = [sample(at(10), { metric: 'load1', min: 13_500, sum: 13_500, max: 13_500 })];
   const nameOf = async (mib: number) =>
     (await review(LONG_OUTAGE, { samples, usage: course('worker', mib, mib, mib) }, 0)).load?.topInstance
       ?.name;
-  expect([await nameOf(10), await nameOf(60_000)]).toEqual([undefined, 'worker']);
+  expect([await nameOf(60_000), await nameOf(70_000)]).toEqual([undefined, 'worker']);
 });
 
 describe('a problem that joins an open incident', () => {
@@ -204,7 +220,11 @@ describe('a problem that joins an open incident', () => {
     ['of an instance', CRASH],
     ['of the same member', SHORT_OUTAGE],
   ])('has its own figures after a problem %s', async (_title, first) => {
-    const { memory } = await review(joining(first), { usage }, 0);
+    const samples = Object.entries({ 15: 4500, 19: 13_500 }).map(([minute, mib]) => {
+      const sum = toStoredValue('memoryUsed', mib * MIB);
+      return sample(at(Number(minute)), { metric: 'memoryUsed', min: sum, sum, max: sum });
+    });
+    const { memory } = await review(joining(first), { usage, samples }, 0);
     expect(memory).toMatchObject({ onsetMs: at(20), topInstance: { name: 'hog', rank: 'grew-most' } });
   });
 });

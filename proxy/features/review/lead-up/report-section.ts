@@ -68,7 +68,7 @@ function itemOf({ title, lines, unit, missing }: LeadUpChart, clock: Clock): str
 }
 
 function figuresOf(
-  { before, beforeBasis, onsetMs, topInstance: top }: LeadUpLine,
+  { before, beforeBasis, onsetMs, topInstance, topVolume }: LeadUpLine,
   unit: LeadUpChart['unit'],
   clock: Clock,
 ): string {
@@ -77,5 +77,8 @@ function figuresOf(
       ? 'too few values'
       : `${formatFigure(before.first, unit)} to ${formatFigure(before.last, unit)}${basisSuffix(beforeBasis, true)}`;
   const own = onsetMs === undefined ? values : `${values} before its problem began at ${clock.both(onsetMs)}`;
-  return top ? `${own}. ${RANK_LABELS[top.rank]}: ${instanceLabel(top)}, ${formatTopFigures(top)}` : own;
+  const top = topInstance ?? topVolume;
+  return top
+    ? `${own}. ${RANK_LABELS[top.rank]}: ${topVolume ? 'volume ' : ''}${instanceLabel(top)}, ${formatTopFigures(top)}`
+    : own;
 }

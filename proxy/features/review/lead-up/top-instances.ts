@@ -1,13 +1,16 @@
 /** Finds the instances that stand out on a member or in a pool before an incident. That shows no cause. */
 
 import { instanceId } from '#core/domain/instances/instance.ts';
-import { type Use, highest, topUsers } from '#core/domain/resources/top-user.ts';
+import { volumeOf } from '#core/domain/resources/sizes.ts';
+import { type Rise, type Use, highest, topHolder, topUsers } from '#core/domain/resources/top-user.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
+import { instanceName } from '#core/history/facts.ts';
+import { type Stay, type Stays, isRunning, wasAbsent } from '#core/history/read/breakdown/stays.ts';
 import { peakOf } from '#core/history/read/past-usage.ts';
 import type { UsagePoint } from '#core/history/store.ts';
 import type { Range } from '#core/http/request/range.ts';
 import type { Problem } from '#core/wire/incident.ts';
-import type { FigureBasis, TopInstance } from '#core/wire/lead-up.ts';
+import type { FigureBasis, LeadUpLine, TopInstance } from '#core/wire/lead-up.ts';
 import { lastsThrough } from './figures.ts';
 
 /** A member's own figures can show a rise a minute before those of its instances, which are stored a minute later. */
@@ -28,6 +31,8 @@ export type HostedUsage = {
   /** Whether there is an instance without any figure. */
   hasUnmeasured?: boolean;
 };
+
+export type TopOfLine = Pick<LeadUpLine, 'topInstance' | 'topVolume'>;
 
 type Figure = { point: UsagePoint; value: number };
 
@@ -116,10 +121,12 @@ export function topByMemory(usage: HostedUsage): TopInstance | undefined {
   const known = all.filter(
     ({ point }) => !reachesPastOutage(point, usage) || (peakOf(point)?.atMs ?? onsetMs) <= onsetMs,
   );
+  // Without the whole, an instance without a figure could be of any size.
+  if (usage.whole === undefined && usage.hasUnmeasured) return undefined;
   // A peak after the outage hides what the instance used just before it, which can have been as much.
   const [{ grown, largest }, atMost] = [
-    topUsers(coursesOf(known, onsetMs, usage.existed), usage.whole, usage.hasUnmeasured),
-    topUsers(coursesOf(all, onsetMs, usage.existed), usage.whole, usage.hasUnmeasured),
+    topUsers(coursesOf(known, onsetMs, usage.existed), usage.whole),
+    topUsers(coursesOf(all, onsetMs, usage.existed), usage.whole),
   ];
   if (grown !== undefined && isSameInstance(grown.last, atMost.grown?.last))
     return describe('grew-most', grown.isNew ? { last: grown.last } : grown, basis, onsetMs);
@@ -128,34 +135,63 @@ export function topByMemory(usage: HostedUsage): TopInstance | undefined {
   return undefined;
 }
 
-/** Like `topByMemory`, for root disks. */
-export function topBySize(usage: HostedUsage): TopInstance | undefined {
-  const onsetMs = usage.lead.toMs;
-  const figures = pointsOf(usage).flatMap((point) =>
-    point.sizeBytes === undefined ? [] : { point, value: point.sizeBytes },
-  );
-  const { grown, largest } = topUsers(
-    coursesOf(figures, onsetMs, usage.existed),
-    usage.whole,
-    usage.hasUnmeasured,
-  );
-  const top = grown ?? largest;
-  if (top === undefined) return undefined;
-  const shown = grown === undefined || grown.isNew ? { last: top.last } : grown;
+/** Returns what stands out in a pool. Somebody may have freed space since the onset, so `whole` is the least rise. */
+export function topInPool(
+  rises: readonly Rise[],
+  reporter: string,
+  { lead, whole }: Omit<HostedUsage, 'points'>,
+): TopOfLine {
+  const top = topHolder(rises.map((rise) => ({ ...rise, last: Math.max(rise.last, whole?.amount ?? 0) })));
+  if (top === undefined) return {};
+  const { member, first, last, growth } = top;
+  const volume = volumeOf(top);
+  const named: TopInstance = {
+    ...(volume ?? { project: top.project, name: top.name }),
+    rank: growth === undefined ? 'largest' : 'grew-most',
+    ...(growth !== undefined && first?.amount && { first: first.amount }),
+    last: last.amount,
+    atMs: Math.floor(lead.toMs) - 1,
+    member: member || reporter,
+  };
+  return volume ? { topVolume: named } : { topInstance: named };
+}
+
+/** Gives the points the last names of their instances, and drops those of a deleted namesake. */
+export function followInstances(
+  points: readonly UsagePoint[],
+  stays: Stays,
+  { fromMs, toMs }: Range,
+): Required<Pick<HostedUsage, 'points' | 'existed' | 'hasUnmeasured'>> {
+  const own = points.flatMap((point) => {
+    const { key, ref } = stays.identify(point, point.atMs);
+    return key === instanceName(ref) ? { ...point, ...ref } : [];
+  });
+  const startMs = own.reduce((min, point) => Math.min(min, Math.max(fromMs, endOf(point))), toMs);
+  const measured = new Set(own.map(instanceName));
+  const runsOf = (key: string): Stay[] => stays.byInstance.get(key)?.filter(isRunning) ?? [];
   return {
-    ...describe(grown ? 'grew-most' : 'largest', shown, 'mean', onsetMs),
-    member: top.last.point.member,
+    points: own,
+    existed(point) {
+      const key = instanceName(point);
+      return stays.byInstance.has(key) && !wasAbsent(stays, key, runsOf(key), startMs);
+    },
+    hasUnmeasured: [...stays.byInstance.keys()].some(
+      (key) => !measured.has(key) && runsOf(key).some((stay) => stay.toMs > toMs),
+    ),
   };
 }
 
-/** Returns the instance that used the most CPU at the onset. */
+/** Returns the instance that used most of the CPU at the onset. */
 export function topByCpu(usage: HostedUsage): TopInstance | undefined {
   const onsetMs = usage.lead.toMs;
   const all = pointsOf(usage).flatMap((point) =>
     point.cpuCores === null ? [] : { point, value: point.cpuCores },
   );
   const busiestOf = (figures: readonly Figure[]): Figure | undefined =>
-    topUsers(coursesOf(figures, onsetMs), usage.whole).largest?.last;
+    topUsers(
+      coursesOf(figures, onsetMs).map(({ amount, last }) => ({ amount, last })),
+      usage.whole,
+    ).largest?.last;
   const last = busiestOf(all.filter(({ point }) => !reachesPastOutage(point, usage)));
   if (last === undefined || last.value < MIN_CORES) return undefined;
   // If another instance leads in the step of the outage, that may have been before or after it.

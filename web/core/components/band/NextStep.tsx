@@ -45,7 +45,7 @@ function OwnStepButton({ board, item, look }: NextStepButtonProps) {
     );
   const records = item.problems.flatMap((key) => openWithKey(key, snapshot) ?? []);
   const isMemory = records.some(({ code }) => code === 'memory-full');
-  const named = records.find(({ params }) => params.topInstance);
+  const named = records.find(({ params }) => params.topInstance ?? params.topVolume);
   const host = (named ?? records[0])?.subject.member ?? item.members[0] ?? snapshot.members[0]?.server_name;
   if ((pool === undefined && !isMemory) || host === undefined || action) return null;
   const tab = pool === undefined ? 'usage' : 'storage';

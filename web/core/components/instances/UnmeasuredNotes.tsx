@@ -1,8 +1,9 @@
+import { UNSHARED_NOTE, isUnshared } from '~domain/resources/sizes.ts';
 import type { UnsizedPool } from '~wire/instance-usage.ts';
 import { FIGURE_NAMES, USAGE_FIGURES } from '~wire/usage-series.ts';
 import type { InstanceColumn } from '#web/core/url/instances.ts';
 import type { InstanceRow } from './instance-rows.ts';
-import { isHiddenByZfs } from './row-figures.ts';
+import { isHiddenByZfs, readingOf } from './row-figures.ts';
 import { UnsizedPoolsNote } from './UnsizedPoolsNote.tsx';
 
 type UnmeasuredNotesProps = {
@@ -26,6 +27,9 @@ export function UnmeasuredNotes({ rows, columns, unsizedPools }: UnmeasuredNotes
           {USAGE_FIGURES[figure].label} of containers is not measured on ZFS.
         </p>
       ))}
+      {columns.includes('size') && rows.some((row) => isUnshared(readingOf(row, 'size') ?? {})) && (
+        <p className={NOTE}>{UNSHARED_NOTE}</p>
+      )}
       <UnsizedPoolsNote pools={unsizedPools} className={NOTE} />
     </>
   );

@@ -1,4 +1,5 @@
-import { processLimitOf } from '~domain/resources/instance-limits.ts';
+import { hasVmDefaults, processLimitOf } from '~domain/resources/instance-limits.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
@@ -19,7 +20,8 @@ type InstanceFactsProps = {
   instance: Instance;
   usage: InstanceUsage | undefined;
   stopped: InstanceUsage | undefined;
-  isUsageLoading: boolean;
+  /** Why no usage can be read. Null if it can, and undefined while it is loading. */
+  unavailable: string | null | undefined;
   history: InstanceHistory;
   nowMs: number;
 };
@@ -35,14 +37,13 @@ const DECIDERS = {
   default: 'No setting includes it',
 } as const;
 
-export function InstanceFacts({
-  instance,
-  usage,
-  stopped,
-  isUsageLoading,
-  history,
-  nowMs,
-}: InstanceFactsProps) {
+/** Usage is read once a minute. */
+const whyUnread = ({ lastUsedAtMs }: Instance, nowMs: number): string =>
+  nowMs - (lastUsedAtMs ?? 0) < 2 * MINUTE_MS
+    ? 'It has just started, and its usage has not been read yet.'
+    : 'The latest reading of the server does not include it.';
+
+export function InstanceFacts({ instance, usage, stopped, unavailable, history, nowMs }: InstanceFactsProps) {
   const { snapshots, watched, decidedBy = 'default', choice, userConfig = {} } = history;
   const { location, evacuatedFrom, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
   const terms = useTerms();
@@ -82,10 +83,12 @@ export function InstanceFacts({
         {instance.description !== '' && <TextFact label="Description" text={instance.description} />}
         <AddressFact instance={instance} nowMs={nowMs} />
         <UsageFacts instance={instance} usage={usage} stopped={stopped} nowMs={nowMs} />
-        {live && !isUsageLoading && instance.status === 'Running' && unmonitored.length > 0 && (
+        {live && unavailable !== undefined && instance.status === 'Running' && unmonitored.length > 0 && (
           <Fact label="Not monitored">
             {unmonitored.join(', ')}
-            <span className="block text-sm text-faint">Not available from the server.</span>
+            <span className="block text-sm text-faint">
+              {usage ? 'Not available from the server.' : (unavailable ?? whyUnread(instance, nowMs))}
+            </span>
           </Fact>
         )}
         <Fact label="CPU limit">
@@ -96,7 +99,9 @@ export function InstanceFacts({
             </>
           ) : null}
         </Fact>
-        <Fact label="Memory limit">{limit(limits?.memory)}</Fact>
+        <Fact label="Memory limit">
+          {limit(limits?.memory ?? (hasVmDefaults(instance) ? '1GiB (default)' : undefined))}
+        </Fact>
         {processLimitOf(instance) !== null && usage?.processes === undefined && (
           <Fact label="Process limit">{limit(limits?.processes)}</Fact>
         )}

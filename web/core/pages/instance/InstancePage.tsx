@@ -128,7 +128,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
             instance={instance}
             range={range}
             history={history}
-            unmeasured={{ isOnZfs: usage?.isOnZfs === true, unsizedPools }}
+            unmeasured={{ isOnZfs: usage?.isOnZfs === true, hasProxy: row?.hasProxy === true, unsizedPools }}
             unavailable={whyNoUsage(readings, at === 'live')}
             isDenied={readings.data?.part.status === 'refused'}
             nowMs={nowMs}
@@ -142,7 +142,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
             instance={row}
             usage={usage}
             stopped={stopped}
-            isUsageLoading={readings.isPending}
+            unavailable={readings.isPending ? undefined : whyNoUsage(readings, at === 'live')}
             history={history}
             nowMs={nowMs}
           />

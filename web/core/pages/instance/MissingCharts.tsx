@@ -1,10 +1,11 @@
 import type { UnsizedPool } from '~wire/instance-usage.ts';
 import { FIGURE_SERIES, type UsageSeries, seriesOfFigure } from '~wire/usage-series.ts';
 import { UnsizedPoolsNote } from '#web/core/components/instances/UnsizedPoolsNote.tsx';
+import { PROXY_NOTE } from '#web/lib/text/proxy-traffic.ts';
 import type { InstanceChart } from './instance-charts.ts';
 
 /** What keeps the server from measuring an instance. */
-export type Unmeasured = { isOnZfs: boolean; unsizedPools: readonly UnsizedPool[] };
+export type Unmeasured = { isOnZfs: boolean; hasProxy: boolean; unsizedPools: readonly UnsizedPool[] };
 
 function reasonOf(
   { figure }: InstanceChart,
@@ -31,6 +32,7 @@ export function MissingCharts({
     <>
       {unknown && <p>{titlesOf(unknown)}: no data for this time range.</p>}
       {zfs && <p>{titlesOf(zfs)}: not measured on ZFS.</p>}
+      {unmeasured.hasProxy && <p>{PROXY_NOTE}</p>}
       {pool && <UnsizedPoolsNote pools={unmeasured.unsizedPools} />}
     </>
   );

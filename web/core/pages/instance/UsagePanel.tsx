@@ -50,7 +50,11 @@ type UsageChartsProps = Omit<UsagePanelProps, 'cluster' | 'instance' | 'range'> 
 
 function UsageCharts({ series, history, unmeasured, unavailable, isDenied, nowMs }: UsageChartsProps) {
   const [crosshair, setCrosshair] = useState<number | null>(null);
-  const { timesMs, charts } = useMemo(() => instanceCharts(series, history.spans), [series, history.spans]);
+  const { hasProxy } = unmeasured;
+  const { timesMs, charts } = useMemo(
+    () => instanceCharts(series, history.spans, hasProxy),
+    [series, history.spans, hasProxy],
+  );
   const marks = useMemo(() => marksOf(history, timesMs[0] ?? Infinity), [history, timesMs]);
   const { drawn, missing = [] } = Object.groupBy(charts, (chart) => (hasValues(chart) ? 'drawn' : 'missing'));
   if (drawn === undefined)

@@ -1,10 +1,15 @@
-import { allowedCoresOf, cpuLimitOf, isAllowanceUnknown } from '~domain/resources/instance-limits.ts';
+import {
+  allowedCoresOf,
+  cpuLimitOf,
+  hasVmDefaults,
+  isAllowanceUnknown,
+} from '~domain/resources/instance-limits.ts';
 import type { Instance } from '~wire/instance.ts';
 import { formatCpu } from '#web/lib/text/units.ts';
 
 export function describeCpuLimit(instance: Instance): { text: string | undefined; note?: string } {
   const { type, limits, cpuAllowance } = instance;
-  const cpus = limits?.cpu;
+  const cpus = limits?.cpu ?? (hasVmDefaults(instance) ? '1 (default)' : undefined);
   if (isAllowanceUnknown(instance)) return { text: cpus ?? 'all CPUs', note: 'An allowance may also apply.' };
   // A VM can inherit an allowance from a profile, and ignores it.
   if (type !== 'container' || cpuAllowance === undefined) return { text: cpus };

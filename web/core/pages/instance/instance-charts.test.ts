@@ -12,6 +12,7 @@ const SERIES: InstanceSeries = {
   memoryBytes: [131],
   memoryMaxBytes: [850],
   totals: {},
+  measuredMs: {},
   memoryLimitBytes: [1024],
 };
 
@@ -50,4 +51,23 @@ it('the axis includes the time in which a stopped instance had only a size', () 
   ];
   const { timesMs } = instanceCharts({ ...SERIES, cpuCores, memoryBytes, sizeBytes: [5, 5, 5] }, []);
   expect(timesMs[0]).toBe(0);
+});
+
+it.each([
+  [5, /sent$/],
+  [3, /sent; 2\smin not measured$/],
+])('a total over %d of 5 minutes says what it lacks', (minutes, note) => {
+  const sent = { sentBytesPerSecond: [1], totals: { sentBytesPerSecond: 300 } };
+  const series = { ...SERIES, ...sent, nowMs: 300_000, measuredMs: { sentBytesPerSecond: minutes * 60_000 } };
+  const span = {
+    fromMs: 0,
+    toMs: 300_000,
+    state: 'observed',
+    status: 'Running',
+    member: 'a',
+    condition: 'up',
+  } as const;
+  expect(instanceCharts(series, [span]).charts.find(({ figure }) => figure === 'network')?.note).toMatch(
+    note,
+  );
 });

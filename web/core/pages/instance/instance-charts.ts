@@ -1,6 +1,7 @@
 /** Builds the usage charts of an instance. */
 
 import { outagesOf } from '~domain/instances/spans.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpan } from '~wire/instance-history.ts';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
@@ -21,12 +22,37 @@ export type InstanceChart = ChartData & { figure?: FigureName };
 
 const CHARTED = FIGURE_NAMES.filter((figure) => USAGE_FIGURES[figure].hasChart);
 
-function describeTotals(figure: FigureName, { totals }: InstanceSeries): string | null {
-  const amounts = seriesOfFigure(figure).flatMap((name) => {
-    const [{ unit, label }, total] = [FIGURE_SERIES[name], totals[name]];
+/** Returns the time since the first recorded step in which the instance ran, or may have. */
+function possibleRunMs(
+  { fromMs, stepMs, nowMs, memoryBytes }: InstanceSeries,
+  spans: readonly InstanceSpan[],
+): number {
+  const startMs =
+    fromMs +
+    stepMs *
+      Math.max(
+        0,
+        memoryBytes.findIndex((value) => value !== null),
+      );
+  return spans
+    .filter(({ condition }) => condition === 'up' || condition === 'unknown')
+    .reduce((sum, span) => sum + Math.max(0, Math.min(span.toMs, nowMs) - Math.max(span.fromMs, startMs)), 0);
+}
+
+function describeTotals(
+  figure: FigureName,
+  series: InstanceSeries,
+  spans: readonly InstanceSpan[],
+): string | null {
+  const names = seriesOfFigure(figure);
+  const amounts = names.flatMap((name) => {
+    const [{ unit, label }, total] = [FIGURE_SERIES[name], series.totals[name]];
     return total === undefined || unit !== 'bytesPerSecond' ? [] : `${formatBytes(total)} ${label}`;
   });
-  return amounts.length === 0 ? null : `Total: ${amounts.join(', ')}`;
+  if (amounts.length === 0) return null;
+  const measuredMs = Math.max(...names.map((name) => series.measuredMs[name] ?? 0));
+  const lackingMs = Math.floor((possibleRunMs(series, spans) - measuredMs) / MINUTE_MS) * MINUTE_MS;
+  return `Total: ${amounts.join(', ')}${lackingMs > 0 ? `; ${formatDuration(lackingMs)} not measured` : ''}`;
 }
 
 const optional = (line: ChartLine): ChartLine[] =>
@@ -35,6 +61,7 @@ const optional = (line: ChartLine): ChartLine[] =>
 export function instanceCharts(
   series: InstanceSeries,
   spans: readonly InstanceSpan[],
+  hasProxy = false,
 ): {
   timesMs: number[];
   charts: InstanceChart[];
@@ -68,7 +95,7 @@ export function instanceCharts(
         return optional({ ...line, ...LINE_STYLES[index % LINE_STYLES.length], filled: index === 0 });
       }),
       ...axisOf(unit),
-      note: describeTotals(figure, series),
+      note: figure === 'network' && hasProxy ? 'incomplete' : describeTotals(figure, series, spans),
     };
   };
   return {

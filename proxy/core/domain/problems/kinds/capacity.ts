@@ -5,12 +5,7 @@ import { isReadingFresh } from '#core/domain/freshness.ts';
 import { isEvacuatedByOperator } from '#core/domain/maintenance/maintenance.ts';
 import { hasNoRoute } from '#core/domain/members/member-status.ts';
 import { isZfsCache } from '#core/domain/resources/member-memory.ts';
-import {
-  describeNamedUsers,
-  lacksFigures,
-  nameUser,
-  namedUserOf,
-} from '#core/domain/resources/named-user.ts';
+import { describeNamedUsers, isNamedIn, nameUser, namedUserOf } from '#core/domain/resources/named-user.ts';
 import {
   EXT4_RESERVE,
   REPLICAS_NOTE,
@@ -46,15 +41,17 @@ function findUsage(subject: ProblemSubject, used: number, limits: UsageLimits, m
   ];
 }
 
-/** Adds the instance that stands out. Its figures have no effect on the level or on a notification. */
+/** Adds the instance or volume that stands out. Its figures have no effect on the level or on a notification. */
 function withNamedUser(code: ReasonCode, finding: Finding, { snapshot, nowMs }: Situation): Finding {
   if (finding.params?.isCache === true) return finding;
   const recorded = openRecordsOf(code, finding.subject, snapshot)[0]?.params ?? {};
-  const uses = snapshot.usesOf?.(finding.subject);
-  // After a start of Rollcall, the member can be read before its instances.
+  const rises = snapshot.risesOf?.(finding) ?? [];
+  // After a start of Rollcall, the member is read before its instances.
   const isStarting = nowMs - snapshot.watchedSinceMs < GRACE_MS.unread;
-  const isKept = isStarting && (!uses || lacksFigures(uses, recorded));
-  const named = isKept ? namedUserOf(recorded) : uses && nameUser(uses, recorded);
+  const earlier = namedUserOf(recorded);
+  const lacksFigure =
+    'topBytes' in earlier && !rises[0]?.holders.some((holder) => isNamedIn(earlier, holder));
+  const named = isStarting && lacksFigure ? earlier : nameUser(rises, earlier);
   return { ...finding, params: { ...finding.params, ...named } };
 }
 
@@ -77,14 +74,14 @@ function explainUsage(group: ProblemGroup): string | undefined {
   } = group.first.params;
   if (hasReplicas === true) return REPLICAS_NOTE;
   if (isEstimated === true)
-    return `It counts as almost full, because ext4 reserves another ${percentOf(EXT4_RESERVE)}% by default.`;
+    return `The pool counts as almost full, because ext4 reserves another ${percentOf(EXT4_RESERVE)}% by default.`;
   if (assumedPercent !== null)
-    return `It counts as almost full, because btrfs usually reserves about ${assumedPercent}% of a pool of this size.`;
+    return `The pool counts as almost full, because btrfs usually reserves about ${assumedPercent}% of a pool of this size.`;
   const percent = Math.round(reservedPercent ?? 0);
   if (percent === 0) return undefined;
   return isOutOfSpace === true
-    ? `It is ${percentRange(group)} full, and its file system reserves the rest.`
-    : `Its file system reserves another ${percent}%, which instances cannot use.`;
+    ? `The pool is ${percentRange(group)} full, and its file system reserves the rest.`
+    : `The pool's file system reserves another ${percent}%, which instances cannot use.`;
 }
 
 const memoryTitle = (group: ProblemGroup): string =>
@@ -262,8 +259,12 @@ export const poolFull: ProblemKind = {
   title: poolTitle,
   detail: (group) => detailOf(group, explainUsage(group)),
   sentence: (group) => [`${poolTitle(group)}.`, detailOf(group, explainUsage(group)) ?? []].flat().join(' '),
-  nextStep: ({ subject: { name, member } }) =>
-    `Delete unused snapshots, images or volumes in pool ${name}${member === null ? '' : ` on ${member}`}, or enlarge it.`,
+  nextStep({ subject: { name, member }, params: { topInstance, topVolume } }) {
+    const pool = `pool ${name}${member === null ? '' : ` on ${member}`}`;
+    return topInstance || topVolume
+      ? `Free space in ${topInstance ?? `volume ${topVolume}`}, or enlarge ${pool}.`
+      : `Check what uses ${pool}. Then free space in it, or enlarge it.`;
+  },
 };
 
 const openRecordsOf = (

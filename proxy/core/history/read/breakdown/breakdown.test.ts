@@ -86,6 +86,97 @@ async function historyWith({ facts = [], ...records }: Partial<Batch>, pool: Par
   };
 }
 
+describe('a name that is reused', () => {
+  const facts = [placed('job'), removed('job', at(20)), placed('job', at(30), { createdAtMs: at(30) })];
+
+  it('has a row for each instance', async () => {
+    const usage = [...ran('job', 0, 20, { cpuCores: 4 }), ...ran('job', 30, 60)];
+    const { instances } = await (await historyWith({ facts, usage })).usage();
+    expect(
+      instances.map((each) => [each.gone, Math.max(...(each.usage.cpuCores ?? []).map(Number))]),
+    ).toEqual([
+      ['deleted', 4],
+      [undefined, 1],
+    ]);
+  });
+});
+
+describe('custom volumes', () => {
+  const volume = (name: string, member = 'node-1'): Fact =>
+    fact(
+      `tank/default/${name}@${member}`,
+      START_MS,
+      { pool: 'tank', project: 'default', name, member },
+      'volume',
+    );
+  const samples = measured('pool:tank', 1000 * MIB);
+
+  it('are listed with their growth and their instances, and count once', async () => {
+    const facts = [
+      volume('uploads'),
+      volume('old'),
+      ...['a', 'b'].map((name) => placed(name, START_MS, { volumes: ['tank/uploads'] })),
+    ];
+    const usage = [
+      ...held('tank/uploads', 0, 30, 100),
+      ...held('tank/uploads', 30, 60, 700),
+      ...held('tank/old', 0, 60, 50),
+    ];
+    expect(await (await historyWith({ facts, usage, samples })).pool()).toMatchObject({
+      volumes: [
+        {
+          name: 'uploads',
+          sizeBytes: 700 * MIB,
+          growthBytes: 600 * MIB,
+          usedBy: [{ name: 'a' }, { name: 'b' }],
+        },
+        { name: 'old', sizeBytes: 50 * MIB, usedBy: [] },
+      ],
+      rest: { sizeBytes: 250 * MIB },
+    });
+  });
+
+  it('belong to no member in a shared pool', async () => {
+    const history = await historyWith(
+      { facts: [volume('iso', '')], usage: held('tank/iso', 0, 60, 9, ''), samples },
+      { remote: true },
+    );
+    expect((await history.pool())?.volumes).toMatchObject([{ name: 'iso', sizeBytes: 9 * MIB }]);
+  });
+
+  it('are not among the instances of a past time', async () => {
+    const { reader } = await historyWith({
+      facts: [volume('old')],
+      usage: [...held('tank/old', 0, 60, 50), ...ran('db', 0, 60)],
+    });
+    expect(await unwrap(reader.usage(at(30)))).not.toHaveProperty('stopped');
+  });
+
+  it('say if they may not be read', async () => {
+    const facts = [fact('tank', START_MS, { pool: 'tank', isDenied: true }, 'volume')];
+    expect(await (await historyWith({ facts })).pool()).toMatchObject({ areVolumesDenied: true });
+  });
+});
+
+it('counts no growth from before the history began', async () => {
+  const store = { facts: [placed('db', at(30), { createdAtMs: at(29) })], usage: held('db', 30, 60, 500) };
+  const gap = fact('', START_MS, { state: 'blind', cause: 'not-running' }, 'watch');
+  const watching = fact('', at(30), { state: 'watching' }, 'watch');
+  const pool = await (await historyWith({ ...store, facts: [...store.facts, gap, watching] })).pool();
+  expect(pool?.instances).toMatchObject([{ growthBytes: 0 }]);
+});
+
+it('counts no growth across a change of what a size measures', async () => {
+  const measuring = (sizeMeasure: number, samples: UsageSample[]) =>
+    samples.map((each) => ({ ...each, sizeMeasure }));
+  const usage = [
+    ...measuring(7, held('db', 0, 30, 1)),
+    ...measuring(9, [...held('db', 30, 50, 400), ...held('db', 50, 60, 410)]),
+  ];
+  const pool = await (await historyWith({ facts: [placed('db')], usage })).pool();
+  expect(pool?.instances).toMatchObject([{ sizeBytes: 410 * MIB, growthBytes: 10 * MIB, sizeMeasure: 9 }]);
+});
+
 describe('usage by instance', () => {
   it.each([
     ['alone', [], []],
@@ -198,14 +289,14 @@ describe('usage by instance', () => {
 
   it.each([
     [150, 50],
-    [90, 0],
-  ])('leaves of %i MiB of used memory %i unaccounted', async (used, rest) => {
+    [90, null],
+  ])('leaves of %i MiB of used memory %s unaccounted', async (used, rest) => {
     const history = await historyWith({
       facts: [placed('db')],
       usage: ran('db', 0, 60),
       samples: measured('memoryUsed', used * MIB),
     });
-    expect((await history.usage()).unaccountedMemoryBytes.at(-1)).toBe(rest * MIB);
+    expect((await history.usage()).unaccountedMemoryBytes.at(-1)).toBe(rest && rest * MIB);
   });
 
   it('omits a limit that changed during the range', async () => {

@@ -2,13 +2,12 @@
 
 import { type Metric, fromStoredValue } from '#core/domain/resources/metrics.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
-import { instanceName } from '#core/history/facts.ts';
 import type { HistoryStore, Steps, UsageMeans } from '#core/history/store.ts';
 import type { UnreadableRow } from '#core/history/stored/read.ts';
 import type { DataGap } from '#core/wire/history-point.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { SeriesRange } from '#core/wire/series.ts';
-import type { SeriesName } from '#core/wire/usage-series.ts';
+import type { StoredSeriesName } from '#core/wire/usage-series.ts';
 import { readFollowedSamples } from '../member-names.ts';
 import { dataGapsOf } from '../status-history.ts';
 import { coveringSteps } from '../steps.ts';
@@ -19,7 +18,7 @@ import { type Stays, readStays } from './stays.ts';
 /** The store serves other requests between two slices. A multiple of every step. */
 const SLICE_MS = 6 * HOUR_MS;
 /** A member's memory and pools can be polled less often than once per step. */
-const SAMPLE_VALID_MS = 5 * MINUTE_MS;
+export const SAMPLE_VALID_MS = 5 * MINUTE_MS;
 
 export type BreakdownDeps = {
   store: HistoryStore;
@@ -36,7 +35,7 @@ export type BreakdownSources = {
   steps: Steps;
   atMs: number;
   stays: Stays;
-  /** By the last name of the instance, oldest slice first. */
+  /** By the key from `Stays.identify`, oldest slice first. */
   instances: Map<string, { ref: InstanceRef; readings: Reading[] }>;
   /** For how long history was recorded in each step. */
   watchedMs: number[];
@@ -45,8 +44,8 @@ export type BreakdownSources = {
 };
 
 type Selection = {
-  stepsMs: Readonly<Record<SeriesRange, number>>;
-  series: readonly SeriesName[];
+  stepMs: number;
+  series: readonly StoredSeriesName[];
   metrics: readonly Metric[];
   ofAllMembers: boolean;
 };
@@ -74,9 +73,8 @@ async function readInstances(
         const startMs = fromMs + index * stepMs;
         const on = stays.lastMember(slice.member, { fromMs: startMs, toMs: startMs + stepMs });
         if (on === null || (!ofAllMembers && on !== member)) continue;
-        const { project, name } = stays.lastRef(slice, startMs);
-        const key = instanceName({ project, name });
-        const own = instances.get(key) ?? { ref: { project, name }, readings: [] };
+        const { key, ref } = stays.identify(slice, startMs);
+        const own = instances.get(key) ?? { ref, readings: [] };
         if (own.readings.length === 0) instances.set(key, own);
         own.readings.push({ step: (startMs - steps.fromMs) / stepMs, member: on, slice, index });
       }
@@ -122,12 +120,13 @@ export async function readSources(
   deps: BreakdownDeps,
   query: BreakdownQuery,
   selection: Selection,
-  steps = breakdownSteps(query.range, selection.stepsMs[query.range], query.atMs),
+  steps = breakdownSteps(query.range, selection.stepMs, query.atMs),
 ): Promise<BreakdownSources> {
   const { store, cluster, unreadable } = deps;
   const { atMs, signal } = query;
   const member = selection.ofAllMembers ? undefined : query.member;
-  const range = { cluster, fromMs: steps.fromMs, toMs: atMs + 1, member, signal };
+  const withVolumes = selection.series.includes('sizeBytes');
+  const range = { cluster, fromMs: steps.fromMs, toMs: atMs + 1, member, signal, withVolumes };
   const stays = await readStays(store, range, unreadable);
   const found = await readInstances(deps, query, selection, stays, steps);
   if ('coarser' in found) return readSources(deps, query, selection, found.coarser);

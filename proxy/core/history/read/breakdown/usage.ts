@@ -5,14 +5,9 @@ import { cpuLimitOf, memoryLimitOf } from '#core/domain/resources/instance-limit
 import { type ChartPeaks, mostNotable } from '#core/domain/resources/notable.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { PoolsFact } from '#core/history/stored/member.ts';
-import {
-  BreakdownChart,
-  CHART_SERIES,
-  MAX_NAMED,
-  type UsageBreakdown,
-  type UsageShare,
-} from '#core/wire/breakdown.ts';
+import { MAX_NAMED, type UsageBreakdown, type UsageShare } from '#core/wire/breakdown.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import { BREAKDOWN_CHARTS, type BreakdownChart, digitsOf, seriesOfChart } from '#core/wire/usage-series.ts';
 import { type Column, addAt, durationsOf, filled, rounded } from './axis.ts';
 import {
   type BreakdownDeps,
@@ -21,17 +16,21 @@ import {
   type Reading,
   readSources,
 } from './sources.ts';
-import { goneOf, rootPoolOf } from './stays.ts';
+import { goneOf, isRunning, rootPoolOf } from './stays.ts';
 
 /** Longer steps would flatten a nightly job. */
 const STEPS_MS = { hour: MINUTE_MS, day: 10 * MINUTE_MS, week: 30 * MINUTE_MS, month: 2 * HOUR_MS };
-const CHARTS = BreakdownChart.options;
-const SHARES = CHARTS.flatMap((chart) => CHART_SERIES[chart]);
+const SHARES = BREAKDOWN_CHARTS.flatMap(seriesOfChart);
 /** A memory limit in percent is known only from the total. */
 const SERIES = [...SHARES, 'memoryTotalBytes' as const];
 const MAX_UNMEASURED_NAMED = 3;
 
 type User = { key: string; ref: InstanceRef; readings: Reading[] };
+
+const namedAmong = (users: readonly User[]): UsageBreakdown['withProxy'] => ({
+  count: users.length,
+  instances: users.slice(0, MAX_UNMEASURED_NAMED).map(({ ref }) => ref),
+});
 
 const ranMsOf = ({ slice, index }: Reading): number => slice.runningMs[index] ?? 0;
 const meanOf = ({ slice, index }: Reading, name: (typeof SERIES)[number]): number | null =>
@@ -66,12 +65,7 @@ function recordedMsOf({ steps, stays, instances, watchedMs, metric }: BreakdownS
   };
   const measured = highest(Array.from(instances.values(), ({ readings }) => sumsByStep(readings, ranMsOf)));
   const expected = highest(
-    Array.from(stays.byInstance.values(), (own) =>
-      durationsOf(
-        steps,
-        own.filter(({ instance }) => instance.status !== 'Stopped'),
-      ),
-    ),
+    Array.from(stays.byInstance.values(), (own) => durationsOf(steps, own.filter(isRunning))),
   );
   const answered = metric('answered');
   return measured.map((measuredMs, step) => {
@@ -87,7 +81,7 @@ export async function readUsageBreakdown(
   pools: NonNullable<PoolsFact['value']>,
 ): Promise<UsageBreakdown> {
   const sources = await readSources(deps, query, {
-    stepsMs: STEPS_MS,
+    stepMs: STEPS_MS[query.range],
     series: SERIES,
     metrics: ['memoryUsed', 'answered'],
     ofAllMembers: false,
@@ -120,7 +114,8 @@ export async function readUsageBreakdown(
     const usage: UsageShare = {};
     for (const name of SHARES) {
       const column = columnOf(some, name);
-      if (column.some((value) => value !== null)) usage[name] = rounded(column, name === 'cpuCores' ? 4 : 0);
+      if (column.some((value) => value !== null))
+        usage[name] = rounded(column, digitsOf(name) + Number(name === 'cpuCores'));
     }
     return usage;
   };
@@ -128,7 +123,7 @@ export async function readUsageBreakdown(
     const totals = filled(steps, 0);
     const peaks = new Map<User, number>();
     for (const user of users)
-      for (const [step, share] of sumsByStep(user.readings, (each) => shareOf(each, CHART_SERIES[chart]))) {
+      for (const [step, share] of sumsByStep(user.readings, (each) => shareOf(each, seriesOfChart(chart)))) {
         addAt(totals, step, share);
         peaks.set(user, Math.max(peaks.get(user) ?? 0, share));
       }
@@ -141,6 +136,8 @@ export async function readUsageBreakdown(
     const instance = lastStayOf(user)?.instance;
     return instance?.type === 'container' && zfsPools.has(rootPoolOf(instance) ?? '');
   };
+  const hasProxy = ({ key }: User): boolean =>
+    stays.byInstance.get(key)?.some(({ instance }) => instance.hasProxy) === true;
   const describe = (user: User): UsageBreakdown['instances'][number] => {
     const last = lastStayOf(user);
     const totalBytes = user.readings
@@ -159,10 +156,11 @@ export async function readUsageBreakdown(
       ...(cpuLimitCores !== null && { cpuLimitCores }),
       ...(memoryLimitBytes !== null && { memoryLimitBytes: Math.round(memoryLimitBytes) }),
       ...(isOnZfs(user) && { isOnZfs: true }),
+      ...(hasProxy(user) && { hasProxy: true }),
     };
   };
 
-  const charts = CHARTS.map((chart) => ({ chart, ...peaksOf(chart) }));
+  const charts = BREAKDOWN_CHARTS.map((chart) => ({ chart, ...peaksOf(chart) }));
   const named = mostNotable(charts, MAX_NAMED);
   const others = users.filter((user) => !named.includes(user));
   const instanceMemory = columnOf(users, 'memoryBytes');
@@ -173,21 +171,19 @@ export async function readUsageBreakdown(
     recorded: recordedMs.map((ms) => ms > 0),
     instances: named.map(describe),
     others: { count: others.length, usage: usageOf(others) },
-    unaccountedMemoryBytes: sources
-      .metric('memoryUsed')
-      .map((used, step) =>
-        used === null || recordedMs[step] === 0
-          ? null
-          : Math.max(0, Math.round(used - (instanceMemory[step] ?? 0))),
-      ),
+    unaccountedMemoryBytes: sources.metric('memoryUsed').map((used, step) => {
+      const rest = used === null || recordedMs[step] === 0 ? null : used - (instanceMemory[step] ?? 0);
+      // The two are read at different times, and some servers leave out what the instances count.
+      return rest === null || rest < 0 ? null : Math.round(rest);
+    }),
+    withProxy: namedAmong(users.filter(hasProxy)),
     unmeasured: charts.flatMap(({ chart, peaks }) => {
       const missing = users.filter((user) => !peaks.has(user));
       if (missing.length === 0) return [];
       return {
         chart,
-        count: missing.length,
+        ...namedAmong(missing),
         onZfs: chart === 'disk' ? missing.filter(isOnZfs).length : 0,
-        instances: missing.slice(0, MAX_UNMEASURED_NAMED).map(({ ref }) => ref),
       };
     }),
   };

@@ -3,7 +3,7 @@
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { UsageMeans, UsageMeansQuery, UsageMeansResult } from '#core/history/store.ts';
 import type { UnreadableRow } from '#core/history/stored/read.ts';
-import { USAGE_SERIES } from '#core/wire/usage-series.ts';
+import { STORED_SERIES } from '#core/wire/usage-series.ts';
 import type { Sql } from '../tables.ts';
 import type { Tier } from './tiers.ts';
 import { MINUTES_COLUMN, type TrackOwner, USAGE_METRIC, USAGE_TIERS } from './usage-format.ts';
@@ -21,11 +21,11 @@ const zeros = (length: number): number[] => Array<number>(length).fill(0);
 export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<UsageMeansResult> {
   const { fromMs, toMs, stepMs, members, series } = query;
   const length = Math.ceil((toMs - fromMs) / stepMs);
-  const resolutions = series.map((name) => USAGE_SERIES[name].stored.resolution);
+  const resolutions = series.map((name) => STORED_SERIES[name].stored.resolution);
   // A size is also known while the instance is stopped.
-  const sizeIndex = series.indexOf('sizeBytes');
+  const [sizeIndex, measureIndex] = [series.indexOf('sizeBytes'), series.indexOf('sizeMeasure')];
   const scan = createUsageScanner(
-    [...series.map((name) => USAGE_SERIES[name].stored.name), MINUTES_COLUMN],
+    [...series.map((name) => STORED_SERIES[name].stored.name), MINUTES_COLUMN],
     members,
   );
   const tracks = new Map<TrackOwner, TrackTotals>();
@@ -51,7 +51,7 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
       for (let index = 0; index < series.length; index += 1) {
         const value = (columns[index]?.[step] ?? Number.NaN) * (resolutions[index] ?? 1);
         if (Number.isNaN(value)) continue;
-        const weight = index === sizeIndex ? tier.stepMs : ranMs;
+        const weight = index === sizeIndex || index === measureIndex ? tier.stepMs : ranMs;
         const slot = index * length + at;
         sums[slot] = (sums[slot] ?? 0) + value * weight;
         weights[slot] = (weights[slot] ?? 0) + weight;
@@ -59,7 +59,7 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
         if (index === sizeIndex) {
           track.firstSizeBytes ??= value;
           track.lastSizeBytes = value;
-        } else hasRun = true;
+        } else hasRun ||= index !== measureIndex;
       }
       if (hasRun) runningMs[at] = (runningMs[at] ?? 0) + ranMs;
     }

@@ -5,7 +5,7 @@ import { MINUTE_MS } from '#core/domain/time.ts';
 import type { ParsedRows, UsagePoint, UsageQuery } from '#core/history/store.ts';
 import type { UnreadableRow } from '#core/history/stored/read.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
-import { type SeriesName, USAGE_SERIES, byFigureSeries } from '#core/wire/usage-series.ts';
+import { STORED_SERIES, type StoredSeriesName, byFigureSeries } from '#core/wire/usage-series.ts';
 import type { Sql } from '../tables.ts';
 import { type Tier, floorTo } from './tiers.ts';
 import {
@@ -19,8 +19,8 @@ import {
   unpackUsage,
 } from './usage-format.ts';
 
-function valueAt(track: UsageTrack, series: SeriesName, step: number): number | undefined {
-  const { name, resolution } = USAGE_SERIES[series].stored;
+function valueAt(track: UsageTrack, series: StoredSeriesName, step: number): number | undefined {
+  const { name, resolution } = STORED_SERIES[series].stored;
   const units = track.columns.get(name)?.[step];
   // Dividing avoids the rounding error of a fraction such as 0.001.
   if (typeof units === 'number') return resolution < 1 ? units / (1 / resolution) : units * resolution;
@@ -49,6 +49,8 @@ function pointAt(track: UsageTrack, step: number, atMs: number, stepMs: number):
   const [peak, minutes] = [peaks[0][step], columnOf(track, MINUTES_COLUMN)[step]];
   if (typeof peak === 'number')
     point.memoryPeak = { bytes: peak * MEMORY.resolution, atMs: atMs + (peaks[1][step] ?? 0) * MINUTE_MS };
+  const sizeMeasure = valueAt(track, 'sizeMeasure', step);
+  if (sizeMeasure !== undefined) point.sizeMeasure = sizeMeasure;
   if (typeof minutes === 'number') point.runningMs = minutes * MINUTE_MS;
   return point;
 }

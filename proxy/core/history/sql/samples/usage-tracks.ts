@@ -2,7 +2,7 @@
 
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { UsageSample } from '#core/history/store.ts';
-import { FIGURE_SERIES, SERIES_NAMES, USAGE_SERIES } from '#core/wire/usage-series.ts';
+import { FIGURE_SERIES, STORED_SERIES, STORED_SERIES_NAMES, USAGE_SERIES } from '#core/wire/usage-series.ts';
 import { isStorable } from './packing.ts';
 import type { Tier } from './tiers.ts';
 import { MEMORY, MINUTES_COLUMN, type UsageColumn, type UsageTrack, columnOf } from './usage-format.ts';
@@ -30,8 +30,8 @@ function raisePeak({ peaks: [highest, minutes] }: UsageTrack, step: number, { un
 
 export function setStep(track: UsageTrack, step: number, sample: UsageSample): void {
   const replaced = columnOf(track, MEMORY.name)[step];
-  for (const series of SERIES_NAMES) {
-    const [value, { name, resolution }] = [sample[series], USAGE_SERIES[series].stored];
+  for (const series of STORED_SERIES_NAMES) {
+    const [value, { name, resolution }] = [sample[series], STORED_SERIES[series].stored];
     if (typeof value !== 'number') continue;
     const units = Math.round(value / resolution);
     // One value that the reader rejects would lose the whole row, with its other instances.

@@ -1,6 +1,7 @@
-import { type ReactNode, useRef } from 'react';
+import { Fragment, type ReactNode, useRef } from 'react';
 import { useLocation } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 import { Swatch } from '#web/core/components/charts/Swatch.tsx';
 import { Unknown } from '#web/core/components/FactList.tsx';
 import { InstanceLink } from '#web/core/components/instances/InstanceLink.tsx';
@@ -15,7 +16,13 @@ import { formatRelative } from '#web/lib/time/relative.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useMember } from '../member-context.tsx';
-import { type HolderRow, type PoolHistory, type PoolInstance, formatGrowth } from './pool-history.ts';
+import {
+  type HolderRow,
+  type PoolHistory,
+  type PoolInstance,
+  type PoolVolume,
+  formatGrowth,
+} from './pool-history.ts';
 
 type HolderTableProps = {
   pool: PoolHistory;
@@ -36,14 +43,14 @@ const GROWTH = `${FIGURE} max-md:col-start-3`;
 export function HolderTable({ pool, at, growthHead, onPoint }: HolderTableProps) {
   const isStacked = pool.areas.length > 0;
   const table = useRef<HTMLTableElement>(null);
-  const named = pool.rows.filter(({ kind }) => kind === 'instance');
+  const named = pool.rows.filter(({ kind }) => kind === 'instance' || kind === 'volume');
   const order = useHeldOrder(
     named.map(({ key }) => key),
     usePanelInUse(table),
   );
   const rows = [
     ...order.flatMap((key) => named.find((row) => row.key === key) ?? []),
-    ...pool.rows.filter(({ kind }) => kind !== 'instance'),
+    ...pool.rows.filter((row) => !named.includes(row)),
   ];
   const heads = [
     ['Used by', ''],
@@ -86,9 +93,11 @@ export function HolderTable({ pool, at, growthHead, onPoint }: HolderTableProps)
               </th>
               <Cell className={`max-md:row-start-2 max-md:text-sm ${isStacked ? 'max-md:pl-5' : ''}`}>
                 {instance && <Status instance={instance} />}
+                {row.kind === 'volume' && <Attachments volume={row.volume} />}
+                <SizeAge atMs={row.sizeAtMs} />
               </Cell>
               <Cell className={SIZE}>{size === null ? <Unknown /> : formatBytes(size)}</Cell>
-              <Cell className={`${GROWTH} ${row.key === pool.grewMost ? 'font-semibold' : ''}`}>
+              <Cell className={`${GROWTH} ${row.grewMost ? 'font-semibold' : ''}`}>
                 {row.growthBytes === null ? <Unknown /> : formatGrowth(row.growthBytes)}
               </Cell>
               <Cell className="text-right max-md:col-span-2 max-md:row-start-2 max-md:text-sm max-md:text-soft">
@@ -111,11 +120,21 @@ const Cell = ({ className, children }: { className: string; children: ReactNode 
 function HolderName({ row, pool }: { row: HolderRow; pool: PoolHistory }) {
   const { view } = useMember();
   if (row.kind === 'others') return <OthersLink count={row.count} isShared={pool.isShared} />;
-  if (row.kind === 'rest') {
+  if (row.kind === 'other-volumes')
+    return `${formatCount(row.count)} other ${row.count === 1 ? 'volume' : 'volumes'}`;
+  if (row.kind === 'volume')
+    return (
+      <>
+        <UntrustedText text={qualifiedName(row.volume)} className="font-semibold" />{' '}
+        <span className="text-faint">volume</span>
+      </>
+    );
+  if (row.kind !== 'instance') {
     const unsized = `${formatCount(pool.unsized)} ${pool.unsized === 1 ? 'instance' : 'instances'} without a size, snapshots`;
     return (
       <span className="text-soft">
-        {pool.unsized > 0 ? unsized : 'Snapshots'}, images, volumes and other files
+        {pool.unsized > 0 ? unsized : 'Snapshots'}, images
+        {(pool.areVolumesDenied || pool.unsizedVolumes > 0) && ', volumes'} and other files
       </span>
     );
   }
@@ -167,6 +186,34 @@ function Status({ instance: { gone, status, lastUsedAtMs } }: { instance: PoolIn
       )}
     </>
   );
+}
+
+const MAX_ATTACHMENTS = 3;
+
+function Attachments({ volume: { gone, usedBy } }: { volume: PoolVolume }) {
+  if (gone !== undefined) return <span className="text-soft">Removed</span>;
+  if (usedBy.length === 0) return <span className="text-soft">Not attached</span>;
+  return (
+    <>
+      Attached to{' '}
+      {usedBy.slice(0, MAX_ATTACHMENTS).map((instance, index) => (
+        <Fragment key={qualifiedName(instance)}>
+          {index > 0 && ', '}
+          <InstanceLink instance={instance} label={qualifiedName(instance)} />
+        </Fragment>
+      ))}
+      {usedBy.length > MAX_ATTACHMENTS && ` and ${formatCount(usedBy.length - MAX_ATTACHMENTS)} more`}
+    </>
+  );
+}
+
+/** The other figures on the page are at most this old. */
+const RECENT_MS = 2 * MINUTE_MS;
+
+function SizeAge({ atMs }: { atMs: number | undefined }) {
+  const { nowMs } = useMember();
+  const isOld = atMs !== undefined && nowMs - atMs > RECENT_MS;
+  return isOld && <span className="text-faint"> · size read {formatRelative(atMs, nowMs)}</span>;
 }
 
 function Quota({ instance: { quotaBytes, status } }: { instance: PoolInstance }) {

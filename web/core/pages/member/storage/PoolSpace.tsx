@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { UNSHARED_NOTE, isUnshared } from '~domain/resources/sizes.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import { BINARY_STEPS, valueAt } from '#web/core/components/charts/chart-data.ts';
 import { StackedChart } from '#web/core/components/charts/StackedChart.tsx';
@@ -75,16 +76,23 @@ export function PoolSpace({ pool, timesMs, range, cursor, unsizedNote }: PoolSpa
   );
 }
 
-/** Explains a missing stack, and counts the instances that neither the table nor another note accounts for. */
-function describeLimits({ rows, areas, hasValues, unsized }: PoolHistory, hasUnsizedNote: boolean): string {
-  if (areas.length > 0) return '';
+/** Explains a missing stack and the sizes, and counts what neither the table nor another note accounts for. */
+function describeLimits(pool: PoolHistory, hasUnsizedNote: boolean): string {
+  const { rows, areas, hasValues, unsized, unsizedVolumes, areVolumesDenied } = pool;
+  const isUnstacked = areas.length === 0;
   const notes = [
-    hasValues &&
+    isUnstacked &&
+      hasValues &&
       rows.length > 0 &&
       'The sizes add up to more than the pool uses, as they can with clones, compression or thin volumes.',
-    unsized > 0 &&
+    isUnstacked &&
+      unsized > 0 &&
       !hasUnsizedNote &&
       `No size is known for ${formatCount(unsized)} ${unsized === 1 ? 'instance' : 'instances'} on this pool.`,
+    unsizedVolumes > 0 &&
+      `No size is known for ${formatCount(unsizedVolumes)} custom ${unsizedVolumes === 1 ? 'volume' : 'volumes'}.`,
+    areVolumesDenied && "Custom volumes are not listed, because Rollcall's certificate may not read them.",
+    rows.some(isUnshared) && `${UNSHARED_NOTE} Growth counts from the latest change of its snapshots.`,
   ];
   return notes.filter(Boolean).join(' ');
 }

@@ -26,6 +26,9 @@ function historyOf(changes: Partial<PoolBreakdown>): PoolHistory {
     instances: [instance('log', holding([5, 5, 15, 35], 30)), instance('db', holding([40, 40, 40, 40]))],
     others: { count: 2, ...holding([5, 5, 5, 5]) },
     unsized: 0,
+    volumes: [],
+    otherVolumes: { count: 0, ...holding(NONE) },
+    unsizedVolumes: 0,
     rest: holding([10, 10, 10, 10]),
     ...changes,
   };
@@ -74,10 +77,12 @@ describe('the history of a pool', () => {
     expect(rows.slice(0, 2).map(({ values }) => values.at(-1))).toEqual([0, null]);
   });
 
-  it('marks the instance that grew most, and none if none grew', () => {
-    const history = historyOf({});
-    expect(history.grewMost).toBe(history.rows[1]?.key);
-    expect(historyOf({ instances: [instance('db', holding([9, 9, 9, 4], -5))] }).grewMost).toBeNull();
+  it('sorts a volume among the instances, with a color of its own', () => {
+    const volumes = [{ project: 'default', name: 'db', usedBy: [], ...holding([1, 1, 1, 38]) }];
+    const history = historyOf({ volumes });
+    expect(namesOf(history)).toEqual(['db', 'volume', 'log', 'others', 'rest']);
+    expect(new Set(history.rows.map(({ color }) => color)).size).toBe(5);
+    expect(new Set(history.rows.map(({ key }) => key)).size).toBe(5);
   });
 
   it('says if the sizes cover only part of the range', () => {

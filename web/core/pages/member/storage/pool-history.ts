@@ -8,19 +8,24 @@ import { formatBytes } from '#web/lib/text/units.ts';
 import type { ChartArea, ChartLine, ChartValue } from '#web/ui/Chart.tsx';
 
 export type PoolInstance = PoolBreakdown['instances'][number];
+export type PoolVolume = PoolBreakdown['volumes'][number];
 
 type Holder =
   | { kind: 'instance'; instance: PoolInstance }
-  | { kind: 'others'; count: number }
+  | { kind: 'volume'; volume: PoolVolume }
+  | { kind: 'others' | 'other-volumes'; count: number }
   | { kind: 'rest' };
 
 /** A row of the table, and its area in the chart. */
-export type HolderRow = Holder & ChartArea & Omit<Holding, 'sizes'>;
+export type HolderRow = Holder &
+  ChartArea &
+  Omit<Holding, 'sizes'> &
+  Pick<PoolVolume, 'grewMost' | 'sizeAtMs' | 'sizeMeasure'>;
 
 export type PoolHistory = {
   name: string;
   isShared: boolean;
-  /** The instances, largest first, then their sum and the rest. Empty if no instance has a size. */
+  /** The instances and volumes, largest first, then the others and the rest. Empty if none has a size. */
   rows: HolderRow[];
   /** Empty if the sizes cannot be stacked. */
   areas: ChartArea[];
@@ -28,8 +33,8 @@ export type PoolHistory = {
   hasValues: boolean;
   atLeast: number;
   unsized: number;
-  /** The key of the instance that grew most, if any grew. */
-  grewMost: string | null;
+  unsizedVolumes: number;
+  areVolumesDenied: boolean;
   /** True if the sizes begin after the start of the range. */
   isPartlySized: boolean;
 };
@@ -38,35 +43,30 @@ export type StorageHistory = { timesMs: number[]; stepMs: number; pools: PoolHis
 
 const isNumber = (value: unknown): value is number => typeof value === 'number';
 
-function holdersOf({
-  instances,
-  others,
-  rest,
-}: PoolBreakdown): (Holder & Holding & Omit<ChartArea, 'values'>)[] {
-  const named = instances
+function holdersOf(pool: PoolBreakdown): (Holder & Holding & Omit<ChartArea, 'values'>)[] {
+  const { instances, others, volumes, otherVolumes, rest } = pool;
+  const named = [
     // Colors go by name, so that they stay when one instance outgrows another.
-    .toSorted(compareInstances)
-    .map((instance, index) => {
-      const { sizes, sizeBytes, growthBytes, gone } = instance;
+    ...instances
+      .toSorted(compareInstances)
+      .map((instance) => ({ ...instance, kind: 'instance' as const, instance })),
+    ...volumes.map((volume) => ({ ...volume, kind: 'volume' as const, volume })),
+  ]
+    .map((holder, index) => ({
+      ...holder,
       // A new instance can have the name of a deleted one.
-      const key = gone === undefined ? instanceId(instance) : `${instanceId(instance)} ${index}`;
-      return {
-        kind: 'instance' as const,
-        instance,
-        key,
-        color: instanceColor(index),
-        sizes,
-        sizeBytes,
-        growthBytes,
-      };
-    })
+      key: `${holder.kind} ${instanceId(holder)}${holder.gone === undefined ? '' : ` ${index}`}`,
+      color: instanceColor(index),
+    }))
     // Sizes are never negative, so an unknown one comes last.
     .toSorted((a, b) => (b.sizeBytes ?? -1) - (a.sizeBytes ?? -1));
+  const sums = [
+    { kind: 'others' as const, ...others },
+    { kind: 'other-volumes' as const, ...otherVolumes },
+  ].flatMap((sum) => (sum.count === 0 ? [] : { ...sum, key: sum.kind, color: OTHERS_COLOR }));
   return [
     ...named,
-    ...(others.count === 0
-      ? []
-      : [{ kind: 'others' as const, key: 'others', color: OTHERS_COLOR, ...others }]),
+    ...sums,
     ...(rest === null ? [] : [{ kind: 'rest' as const, key: 'rest', color: REST_COLOR, ...rest }]),
   ];
 }
@@ -74,9 +74,9 @@ function holdersOf({
 /** All pools share one time axis. `everyMs` is the interval at which they are read. */
 export function storageHistoryOf(breakdown: StorageBreakdown, everyMs: number): StorageHistory {
   const { fromMs, stepMs } = breakdown;
-  const columns = breakdown.pools.flatMap(({ usedBytes, instances }) => [
+  const columns = breakdown.pools.flatMap(({ usedBytes, instances, volumes }) => [
     usedBytes,
-    ...instances.map(({ sizes }) => sizes),
+    ...[...instances, ...volumes].map(({ sizes }) => sizes),
   ]);
   const axis = timeAxisOf(breakdown, columns, []);
   // Old history can have a single step in a short range. It needs a second point to have a width.
@@ -85,19 +85,21 @@ export function storageHistoryOf(breakdown: StorageBreakdown, everyMs: number): 
   const lineOf = (column: Holding['sizes']): ChartValue[] =>
     isOneStep ? [...column, ...column] : axis.lineOf(column, everyMs);
   const pools = breakdown.pools.map((pool): PoolHistory => {
-    const { name, isShared, unsized, usedBytes, totalBytes, instances } = pool;
+    const { name, isShared, unsized, unsizedVolumes, usedBytes, totalBytes, instances, volumes } = pool;
     const rows = holdersOf(pool).map(({ sizes, ...holder }): HolderRow => {
       const line = lineOf(sizes);
       return { ...holder, values: line.map((_, index) => valueAt(line, index)) };
     });
-    const growths = rows.map((row) => (row.kind === 'instance' ? (row.growthBytes ?? 0) : 0));
-    const most = Math.max(0, ...growths);
-    const firstSized = usedBytes.findIndex((_, step) => instances.some(({ sizes }) => isNumber(sizes[step])));
+    const firstSized = usedBytes.findIndex((_, step) =>
+      [...instances, ...volumes].some(({ sizes }) => isNumber(sizes[step])),
+    );
     const peak = Math.max(0, ...usedBytes.filter(isNumber));
     return {
       name,
       isShared,
       unsized,
+      unsizedVolumes,
+      areVolumesDenied: pool.areVolumesDenied === true,
       rows,
       areas: pool.rest === null ? [] : rows,
       lines: [
@@ -111,7 +113,6 @@ export function storageHistoryOf(breakdown: StorageBreakdown, everyMs: number): 
       hasValues: usedBytes.some(isNumber),
       // The capacity of a mostly empty pool would flatten its areas.
       atLeast: totalBytes !== null && peak >= totalBytes / 2 ? totalBytes : 1024,
-      grewMost: most > 0 ? (rows[growths.indexOf(most)]?.key ?? null) : null,
       // The first step of a range is incomplete, and may have no reading.
       isPartlySized: firstSized > 1,
     };

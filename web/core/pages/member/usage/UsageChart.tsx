@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { BreakdownChart, UsageBreakdown } from '~wire/breakdown.ts';
 import type { Member } from '~wire/snapshot.ts';
+import { type BreakdownChart, USAGE_FIGURES, USAGE_SERIES, seriesOfChart } from '~wire/usage-series.ts';
 import { StackedChart } from '#web/core/components/charts/StackedChart.tsx';
 import { Swatch } from '#web/core/components/charts/Swatch.tsx';
 import { axisOf } from '#web/core/components/charts/usage-axis.ts';
@@ -10,39 +10,33 @@ import { sumColumns } from '#web/lib/stack.ts';
 import { formatBytes, formatCount } from '#web/lib/text/units.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useMember } from '../member-context.tsx';
-import { describeUnmeasured } from './describe-unmeasured.ts';
 import { formatStepTime } from './step-time.ts';
-import { type UsageRows, areasOf, largestIn, peakOf } from './usage-rows.ts';
+import { type UsageRows, areasOf, largestIn, peakOf, withGaps } from './usage-rows.ts';
 
-const CHARTS = {
-  cpu: { title: 'CPU', unit: 'cores' },
-  memory: { title: 'Memory', unit: 'bytes' },
-  network: { title: 'Network', unit: 'bytesPerSecond' },
-  disk: { title: 'Disk I/O', unit: 'bytesPerSecond' },
-} as const;
+const titleOf = (chart: BreakdownChart): string =>
+  chart === 'cpu' ? 'CPU' : chart === 'memory' ? 'Memory' : USAGE_FIGURES[chart].label;
 
 /** Below this share of the member's memory, an axis up to the total would flatten the instances. */
 const MIN_MEMORY_SHARE = 0.25;
 
 function noteOf(chart: BreakdownChart, { cpuThreads, memory }: Member['vitals']): string {
-  switch (chart) {
-    case 'cpu':
-      return cpuThreads && cpuThreads > 1
-        ? `instances only; 100% is one of ${formatCount(cpuThreads)} threads`
-        : 'instances only; 100% is one thread';
-    case 'memory':
-      return memory ? formatBytes(memory.totalBytes) : '';
-    case 'network':
-      return 'received and sent';
-    case 'disk':
-      return 'read and written';
-  }
+  if (chart === 'cpu')
+    return cpuThreads && cpuThreads > 1
+      ? `instances only; 100% is one of ${formatCount(cpuThreads)} threads`
+      : 'instances only; 100% is one thread';
+  if (chart === 'memory') return memory ? formatBytes(memory.totalBytes) : '';
+  return seriesOfChart(chart)
+    .map((name) => USAGE_SERIES[name].label)
+    .join(' and ');
 }
 
 type UsageChartProps = {
   chart: BreakdownChart;
   usage: UsageRows;
-  unmeasured: UsageBreakdown['unmeasured'][number] | undefined;
+  /** Names the instances that it lacks, wholly or in part. */
+  lacking: string;
+  /** Longer steps are means of the readings that exist, so only a real stop leaves them empty. */
+  hasSingleReadings: boolean;
   highlighted: string | null;
   cursor: TimeCursor;
 };
@@ -50,24 +44,28 @@ type UsageChartProps = {
 export function UsageChart({
   chart,
   usage: { timesMs, recorded, rows },
-  unmeasured,
+  lacking,
+  hasSingleReadings,
   highlighted,
   cursor,
 }: UsageChartProps) {
   const { member, nowMs } = useMember();
   const zone = useZone();
-  const { title, unit } = CHARTS[chart];
-  const axis = axisOf(unit);
+  const [title, [series = 'cpuCores']] = [titleOf(chart), seriesOfChart(chart)];
+  const axis = axisOf(USAGE_SERIES[series].unit);
   const { areas, peak } = useMemo(() => {
     const layers = areasOf(rows, chart);
-    return { areas: layers, peak: peakOf(sumColumns(layers.map(({ values }) => values))) };
-  }, [rows, chart]);
+    return {
+      areas: hasSingleReadings ? withGaps(layers) : layers,
+      peak: peakOf(sumColumns(layers.map(({ values }) => values))),
+    };
+  }, [rows, chart, hasSingleReadings]);
   const capacity = chart === 'memory' ? (member.vitals.memory?.totalBytes ?? 0) : 0;
   const largest = largestIn(rows, chart, cursor.at);
   const awaitsRate = areas.length === 0 && chart !== 'memory' && recorded.filter(Boolean).length === 1;
   const whyEmpty = awaitsRate
     ? 'Too little history. A rate takes two readings, which are a minute apart.'
-    : unmeasured === undefined && 'No data for this time range.';
+    : lacking === '' && 'No data for this time range.';
   return (
     <figure aria-label={title} className="flex min-w-0 flex-col gap-1">
       <figcaption className="flex flex-wrap items-baseline gap-x-2">
@@ -106,9 +104,9 @@ export function UsageChart({
           />
         </>
       )}
-      {unmeasured && !awaitsRate && (
+      {lacking !== '' && !awaitsRate && (
         <p className="text-sm wrap-anywhere text-soft">
-          <UntrustedText text={describeUnmeasured(unmeasured)} />
+          <UntrustedText text={lacking} />
         </p>
       )}
     </figure>

@@ -1,6 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useRef, useState } from 'react';
-import type { BreakdownChart, UsageBreakdown } from '~wire/breakdown.ts';
+import { MINUTE_MS } from '~domain/time.ts';
+import type { UsageBreakdown } from '~wire/breakdown.ts';
+import { BREAKDOWN_CHARTS } from '~wire/usage-series.ts';
 import { usageQuery } from '#web/core/api/instance-queries.ts';
 import { usageBreakdownQuery } from '#web/core/api/member-queries.ts';
 import { MissingUsage } from '#web/core/components/charts/MissingUsage.tsx';
@@ -12,13 +14,13 @@ import { useParam } from '#web/core/url/param.ts';
 import { EmptyState } from '#web/ui/EmptyState.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { describeLacking } from './describe-unmeasured.ts';
 import { assignSlots, instanceKeys, usageRows } from './usage-rows.ts';
 import { UsageChart } from './UsageChart.tsx';
 import { UsageHeading } from './UsageHeading.tsx';
 import { UsageTable } from './UsageTable.tsx';
 
 const PANEL = 'panel min-w-0 rounded-md border border-line bg-surface';
-const CHARTS: readonly BreakdownChart[] = ['cpu', 'memory', 'network', 'disk'];
 
 /** Shows which instances used the member's CPU, memory, network and disks. */
 export function UsageTab() {
@@ -58,7 +60,7 @@ function Breakdown({ latest }: { latest: UsageBreakdown }) {
   // New data can reorder the rows, change their height and shift the axis, so it waits for the pointer.
   if (shown.breakdown !== latest && !isInUse)
     setShown({ breakdown: latest, slots: assignSlots(instanceKeys(latest), shown.slots) });
-  const { stepMs, unmeasured } = shown.breakdown;
+  const { stepMs } = shown.breakdown;
   const usage = useMemo(() => usageRows(shown.breakdown, shown.slots), [shown]);
   const cursor = useTimeCursor(usage.timesMs, stepMs);
   const [pointed, setPointed] = useState<string | null>(null);
@@ -66,12 +68,13 @@ function Breakdown({ latest }: { latest: UsageBreakdown }) {
   return (
     <section ref={section} aria-label="Usage" className="flex flex-col gap-3">
       <div className={`${PANEL} grid gap-x-8 gap-y-2 px-5 py-3 md:grid-cols-2`}>
-        {CHARTS.map((chart) => (
+        {BREAKDOWN_CHARTS.map((chart) => (
           <UsageChart
             key={chart}
             chart={chart}
             usage={usage}
-            unmeasured={unmeasured.find((each) => each.chart === chart && each.count > 0)}
+            lacking={describeLacking(shown.breakdown, chart)}
+            hasSingleReadings={stepMs === MINUTE_MS}
             highlighted={highlighted}
             cursor={cursor}
           />

@@ -1,23 +1,28 @@
 import { useMemo } from 'react';
-import { USAGE_SERIES } from '~wire/usage-series.ts';
+import { type FigureName, USAGE_SERIES, seriesOfFigure } from '~wire/usage-series.ts';
 import { axisOf } from '#web/core/components/charts/usage-axis.ts';
 import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useZone } from '#web/core/url/display.tsx';
+import { formatPartialTraffic } from '#web/lib/text/proxy-traffic.ts';
 import { formatUsage } from '#web/lib/text/usage-units.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { useMember } from '../member-context.tsx';
 import { formatStepTime } from './step-time.ts';
-import { type ShareSeries, type UsageRow, type UsageRows, burstsOf, meanOf, peakOf } from './usage-rows.ts';
+import {
+  SERIES,
+  type ShareSeries,
+  type UsageRow,
+  type UsageRows,
+  burstsOf,
+  meanOf,
+  peakOf,
+} from './usage-rows.ts';
 import { UsageRowName } from './UsageRowName.tsx';
 
-const COLUMNS = [
-  { name: 'cpuCores', head: 'CPU' },
-  { name: 'memoryBytes', head: 'Memory' },
-  { name: 'receivedBytesPerSecond', head: 'Received' },
-  { name: 'sentBytesPerSecond', head: 'Sent' },
-  { name: 'readBytesPerSecond', head: 'Read' },
-  { name: 'writtenBytesPerSecond', head: 'Written' },
-] as const;
+const COLUMNS = SERIES.map((name) => {
+  const { label } = USAGE_SERIES[name];
+  return { name, head: label.charAt(0).toUpperCase() + label.slice(1) };
+});
 
 const CELL = 'md:px-2 md:py-1.5 md:first:pl-5 md:last:pr-5';
 const PHONE_LABEL =
@@ -29,9 +34,12 @@ function limitOf(row: UsageRow, name: ShareSeries): number | undefined {
   return name === 'memoryBytes' ? row.instance.memoryLimitBytes : undefined;
 }
 
+const isOf = (figure: FigureName, name: ShareSeries): boolean =>
+  seriesOfFigure(figure).some((each) => each === name);
+
 function describeMissing(row: UsageRow, name: ShareSeries): string {
   if (row.usage[name] !== undefined) return '–';
-  const isDisk = name === 'readBytesPerSecond' || name === 'writtenBytesPerSecond';
+  const isDisk = isOf('disk', name);
   return isDisk && row.kind === 'instance' && row.instance.isOnZfs ? 'not measured on ZFS' : 'not measured';
 }
 
@@ -89,7 +97,9 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
               if (row.kind === 'rest' && name !== 'memoryBytes')
                 return <td key={name} className="max-md:hidden" />;
               const [value = null, limit, burst] = [values[index], limitOf(row, name), bursts.get(row.key)];
-              const format = (amount: number): string => formatUsage(USAGE_SERIES[name].unit, amount);
+              const isPartial = row.kind === 'instance' && row.instance.hasProxy && isOf('network', name);
+              const format = (amount: number): string =>
+                isPartial ? formatPartialTraffic(amount) : formatUsage(USAGE_SERIES[name].unit, amount);
               const emphasize = (amount: number, top: number, color: string) =>
                 row.kind === 'instance' &&
                 amount === top &&

@@ -12,6 +12,7 @@ import {
   linkStepOf,
   meanOf,
   usageRows,
+  withGaps,
 } from './usage-rows.ts';
 
 const named = (name: string, usage: UsageShare): NamedUsage => ({ project: 'default', name, usage });
@@ -26,6 +27,7 @@ function rowsOf(instances: NamedUsage[], rest: Partial<UsageBreakdown> = {}): Us
     others: { count: 0, usage: {} },
     unaccountedMemoryBytes: [],
     unmeasured: [],
+    withProxy: { count: 0, instances: [] },
     ...rest,
   };
   return usageRows(breakdown, assignSlots(instanceKeys(breakdown), []));
@@ -111,4 +113,13 @@ it("names a chart's highest instance, also if the total peaks at another time", 
   expect(largestIn(rows, 'memory', null)).toMatchObject({ row: { label: 'leak' }, value: 9, at: 2 });
   expect(largestIn(rows, 'memory', 0)?.row.label).toBe('db');
   expect(largestIn(rows, 'cpu', null)).toBeUndefined();
+});
+
+it.each([
+  ['a missing reading of a large instance', [9, null, 9, 9, 9], [1, null, 1, 1, 1]],
+  ['none of a small one', [0.01, null, 0.01, 0.01, 0.01], [1, 1, 1, 1, 1]],
+  ['no longer stop', [9, null, null, null, 9], [1, 1, 1, 1, 1]],
+])('shows as a gap in the stack %s', (_title, values, expected) => {
+  const steady = { key: 'steady', color: '', values: [1, 1, 1, 1, 1] };
+  expect(withGaps([{ ...steady, key: 'other', values }, steady])[1]?.values).toEqual(expected);
 });

@@ -1,14 +1,8 @@
 /** Turns a member's usage into the rows that its charts stack and its table lists. */
 
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import {
-  type BreakdownChart,
-  CHART_SERIES,
-  MAX_NAMED,
-  type UsageBreakdown,
-  type UsageShare,
-} from '~wire/breakdown.ts';
-import { USAGE_SERIES } from '~wire/usage-series.ts';
+import { MAX_NAMED, type UsageBreakdown, type UsageShare } from '~wire/breakdown.ts';
+import { BREAKDOWN_CHARTS, type BreakdownChart, USAGE_SERIES, seriesOfChart } from '~wire/usage-series.ts';
 import { OTHERS_COLOR, REST_COLOR, instanceColor } from '#web/core/components/charts/Swatch.tsx';
 import { axisOf } from '#web/core/components/charts/usage-axis.ts';
 import { sumColumns } from '#web/lib/stack.ts';
@@ -33,7 +27,7 @@ const BURST_FACTOR = { rate: 2.5, gauge: 1.5 };
 /** Smaller bursts are hardly visible beside the highest value of the column. */
 const MIN_BURST_SHARE = 0.25;
 
-const SERIES = Object.values(CHART_SERIES).flat();
+export const SERIES = BREAKDOWN_CHARTS.flatMap(seriesOfChart);
 
 /** A deleted instance can have the name of its successor. */
 export const instanceKeys = ({ instances }: Pick<UsageBreakdown, 'instances'>): string[] =>
@@ -90,9 +84,36 @@ export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | n
 
 export const areasOf = (rows: readonly UsageRow[], chart: BreakdownChart): ChartArea[] =>
   rows.flatMap(({ key, color, usage }) => {
-    const columns = CHART_SERIES[chart].map((name) => usage[name]).filter((column) => column !== undefined);
+    const columns = seriesOfChart(chart)
+      .map((name) => usage[name])
+      .filter((column) => column !== undefined);
     return columns.length === 0 ? [] : { key, color, values: sumColumns(columns) };
   });
+
+/** A restart costs one reading, or two of a rate. */
+const MAX_HOLE_STEPS = 2;
+/** The lack of a smaller part does not show in the stack. */
+const MIN_HOLE_SHARE = 0.05;
+
+/** Leaves a gap where a visible area briefly has no reading, which would otherwise look like a dip in the usage. */
+export function withGaps(areas: readonly ChartArea[]): ChartArea[] {
+  const totals = sumColumns(areas.map(({ values }) => values));
+  const gaps = new Set<number>();
+  for (const { values } of areas) {
+    let last = -1;
+    for (const [at, value] of values.entries()) {
+      if (value === null) continue;
+      const isVisible = (values[last] ?? 0) > MIN_HOLE_SHARE * (totals[last] ?? 0);
+      if (isVisible && at - last - 1 <= MAX_HOLE_STEPS)
+        for (let step = last + 1; step < at; step += 1) gaps.add(step);
+      last = at;
+    }
+  }
+  return areas.map((area) => ({
+    ...area,
+    values: area.values.map((value, at) => (gaps.has(at) ? null : value)),
+  }));
+}
 
 /** An instance adds nothing while it does not run. While it runs, as the host always does, a missing value is unknown. */
 function samplesOf({ kind, usage }: UsageRow, name: ShareSeries, recorded: readonly boolean[]): number[] {

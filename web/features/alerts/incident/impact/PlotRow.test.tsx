@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import { renderLinks } from '#web/testing/render-component.tsx';
-import { TopInstanceNote } from './PlotRow.tsx';
+import { TopNote } from './PlotRow.tsx';
 
 const TOP = {
   project: 'shop',
@@ -19,6 +19,6 @@ it.each<[ProblemSubject, string]>([
   [{ kind: 'pool', name: 'ceph', member: null }, 'h2/storage'],
 ])('links %o to one hour of %s', (subject, tab) => {
   const bounds = { fromMs: NOW_MS - 60 * MINUTE, toMs: NOW_MS };
-  const links = renderLinks(<TopInstanceNote cluster="prod" top={TOP} subject={subject} bounds={bounds} />);
+  const links = renderLinks(<TopNote cluster="prod" line={{ subject, topInstance: TOP }} bounds={bounds} />);
   expect(links[1]).toContain(`/members/${tab}?range=1h&`);
 });

@@ -3,7 +3,7 @@ import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { RANK_LABELS, basisSuffix, formatFigure, formatTopFigures } from '~domain/summary/lead-up-figures.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
-import type { FigureBasis, TopInstance } from '~wire/lead-up.ts';
+import type { FigureBasis } from '~wire/lead-up.ts';
 import { LIMIT, LINE_STYLES } from '#web/core/components/charts/chart-data.ts';
 import { useDisplay, useZone } from '#web/core/url/display.tsx';
 import { pagePaths } from '#web/core/url/paths.ts';
@@ -90,14 +90,7 @@ export function PlotRow({ cluster, plot, view: { bounds, cursorMs }, subjects, i
                 }
               />
             </Reading>
-            {line.topInstance && named.includes(line) && (
-              <TopInstanceNote
-                cluster={cluster}
-                top={line.topInstance}
-                subject={line.subject}
-                bounds={bounds}
-              />
-            )}
+            {named.includes(line) && <TopNote cluster={cluster} line={line} bounds={bounds} />}
             <LimitNote line={line} />
           </div>
         ))}
@@ -118,19 +111,30 @@ export const MissingPlot = ({ title, reason }: { title: string; reason: string }
   </li>
 );
 
-type TopInstanceNoteProps = { cluster: string; top: TopInstance; subject: ProblemSubject; bounds: Bounds };
+type TopNoteProps = {
+  cluster: string;
+  line: Pick<PlotLine, 'subject' | 'topInstance' | 'topVolume'>;
+  bounds: Bounds;
+};
 
-export function TopInstanceNote({ cluster, top, subject, bounds }: TopInstanceNoteProps) {
-  const paths = pagePaths(useDisplay(), top.atMs);
+export function TopNote({ cluster, line: { subject, topInstance, topVolume }, bounds }: TopNoteProps) {
+  const display = useDisplay();
+  const top = topInstance ?? topVolume;
+  if (top === undefined) return null;
+  const paths = pagePaths(display, top.atMs);
   const path = paths.instance(cluster, top.project, top.name);
   const tab = subject.kind === 'pool' ? 'storage' : 'usage';
   const member = subject.member ?? top.member ?? null;
   return (
     <p className="col-start-2 -col-end-1 wrap-anywhere">
       {RANK_LABELS[top.rank]}:{' '}
-      <TextLink look="inline" to={path}>
-        <UntrustedText text={qualifiedName(top)} />
-      </TextLink>
+      {topVolume ? (
+        <UntrustedText prefix="volume " text={qualifiedName(top)} />
+      ) : (
+        <TextLink look="inline" to={path}>
+          <UntrustedText text={qualifiedName(top)} />
+        </TextLink>
+      )}
       , <span className="whitespace-nowrap">{formatTopFigures(top)}</span>
       {member !== null && (
         <>

@@ -68,7 +68,7 @@ export const linesWithInstance = (lines: readonly PlotLine[]): readonly PlotLine
   lines.length <= MAX_NAMED_INSTANCES
     ? lines
     : lines
-        .filter(({ topInstance }) => topInstance !== undefined)
+        .filter(({ topInstance, topVolume }) => (topInstance ?? topVolume) !== undefined)
         .toSorted((a, b) => (b.before?.last ?? 0) - (a.before?.last ?? 0))
         .slice(0, 1);
 
