@@ -31,6 +31,9 @@ async function openWithHistory(page: Page, changes: object = {}): Promise<void> 
     ],
     others: { count: 8, ...holding(40, 40) },
     unsized: 0,
+    volumes: [],
+    otherVolumes: { count: 0, ...holding(0, 0) },
+    unsizedVolumes: 0,
     rest: holding(60, 60),
     ...changes,
   };

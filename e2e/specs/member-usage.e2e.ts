@@ -40,6 +40,7 @@ async function serveHistory(page: Page, changes: object = {}): Promise<string> {
     others: { count: 198, usage: { cpuCores: column(0.5) } },
     unaccountedMemoryBytes: column(2 ** 29),
     unmeasured: [{ chart: 'disk', count: 1, onZfs: 1, instances: [db] }],
+    withProxy: { count: 0, instances: [] },
     ...changes,
   };
   await page.route('**/api/clusters/prod/members/node-2/usage?*', (route) => route.fulfill({ json }));

@@ -14,6 +14,7 @@ import { cutOffBlamesNobody } from './invariants/cut-off-blames-nobody.ts';
 import { doesNoHarm } from './invariants/does-no-harm.ts';
 import { everyNotificationArrives } from './invariants/every-notification-arrives.ts';
 import { everythingRecovers } from './invariants/everything-recovers.ts';
+import { exportsAgree } from './invariants/exports-agree.ts';
 import { instanceHistoryIsTrue } from './invariants/instance-history-is-true.ts';
 import { maintenanceSparesRollcall } from './invariants/maintenance-spares-rollcall.ts';
 import { chatMessagesOf, messagesAreNews } from './invariants/messages-are-news.ts';
@@ -51,6 +52,7 @@ const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'problems-have-incidents': problemsHaveIncidents,
   'messages-are-news': messagesAreNews,
   'views-agree': viewsAgree,
+  'exports-agree': exportsAgree,
   'causes-are-true': causesAreTrue,
   'availability-is-true': availabilityIsTrue,
   'instance-history-is-true': instanceHistoryIsTrue,

@@ -26,6 +26,7 @@ const HARM_OF_KIND: Readonly<Record<string, Harm>> = {
   'upgrade-outages-are-notified/not-in-resolution': 'c',
   'problems-have-incidents': 'a',
   'messages-are-news': 'd',
+  'exports-agree': 'c',
   'views-agree': 'd',
   'views-agree/history-lost': 'c',
   'views-agree/message-duration': 'c',

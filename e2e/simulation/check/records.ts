@@ -10,6 +10,7 @@ import type { ExportResponse } from '#features/review/wire/export.ts';
 import type { Api } from '../checker.ts';
 import { inTrueTime, wallClock } from '../clock.ts';
 import type { InstanceTruth } from '../truth.ts';
+import { type AllExports, readAllExports } from './exports.ts';
 import type { Span } from './spans.ts';
 import { CLUSTER_PATH, type View, read } from './views.ts';
 
@@ -24,6 +25,7 @@ export type Records = {
   histories: Map<string, InstanceHistory | null>;
   /** The instances that have a lane on the timeline. */
   lanes: InstanceSpans;
+  exports: AllExports;
   replays: { live: View; past: ClusterResponse }[];
 };
 
@@ -78,7 +80,7 @@ export async function readRecords(
 ): Promise<Records> {
   const earliestMs = Math.min(fromMs, ...views.map(({ wallAtMs }) => wallAtMs));
   const range = `from=${iso(earliestMs)}&to=${iso(toMs + wallClock.aheadMs)}`;
-  const records: Records = {
+  const records: Omit<Records, 'exports'> = {
     incidents: [],
     statedIncidents: [],
     report: JSON.parse(await read(api, `${CLUSTER_PATH}/export?format=json&${range}`)),
@@ -99,5 +101,6 @@ export async function readRecords(
     records.histories.set(id, status === 200 ? JSON.parse(inTrueTime(text)) : null);
   }
   for (const live of viewsToReplay(views)) records.replays.push({ live, past: await replay(api, live) });
-  return records;
+  const run = { fromMs: earliestMs, toMs: toMs + wallClock.aheadMs };
+  return { ...records, exports: await readAllExports(api, run, records.statedIncidents) };
 }

@@ -326,8 +326,17 @@ export type HistoryStore = {
   usage(query: UsageQuery): StoreResult<ParsedRows<UsagePoint>>;
   /** Summarizes instance usage in the query's steps. It blocks the store, so ask for a few hours at a time. */
   usageMeans(query: UsageMeansQuery): StoreResult<UsageMeansResult>;
-  /** Returns the notes that overlap the range, sorted by start time. */
-  notes(cluster: string, fromMs: number, toMs: number, deleted: boolean): StoreResult<Note[]>;
+  /**
+   * Returns the notes that overlap the range, sorted by start time. With `incident`, it returns all notes of that
+   * incident, and none of another.
+   */
+  notes(
+    cluster: string,
+    fromMs: number,
+    toMs: number,
+    deleted: boolean,
+    incident?: string,
+  ): StoreResult<Note[]>;
   addNote(cluster: string, note: Omit<Note, 'id' | 'revision' | 'deleted'>): StoreResult<Note>;
   /** Fails with `conflict` unless `basedOn` is the latest revision. */
   reviseNote(

@@ -114,7 +114,7 @@ export function openInThread(
     samplesAt: (cluster, atMs, withinMs, member) => call('samplesAt', cluster, atMs, withinMs, member),
     usage: (query) => call('usage', query),
     usageMeans: (query) => call('usageMeans', query),
-    notes: (cluster, fromMs, toMs, deleted) => call('notes', cluster, fromMs, toMs, deleted),
+    notes: (...query) => call('notes', ...query),
     addNote: (cluster, note) => call('addNote', cluster, note),
     reviseNote: (cluster, id, basedOn, revision) => call('reviseNote', cluster, id, basedOn, revision),
     revisions: (cluster, id) => call('revisions', cluster, id),

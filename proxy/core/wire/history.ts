@@ -76,6 +76,8 @@ export const Note = z.object({
   createdAtMs: z.number(),
   editedAtMs: z.number(),
   deleted: z.boolean(),
+  /** The ID of the incident that the note belongs to, whatever its time. */
+  incident: z.exactOptional(z.string()),
 });
 export type Note = z.infer<typeof Note>;
 

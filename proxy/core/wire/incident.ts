@@ -110,7 +110,7 @@ export type LiveIncident = z.infer<typeof LiveIncident>;
 
 export const IncidentEntry = z.object({
   atMs: z.number(),
-  kind: z.enum(['opened', 'updated', 'flapping', 'acknowledged', 'resolved']),
+  kind: z.enum(['opened', 'updated', 'flapping', 'silenced', 'acknowledged', 'resolved']),
   text: z.string(),
 });
 export type IncidentEntry = z.infer<typeof IncidentEntry>;

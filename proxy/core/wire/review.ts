@@ -81,6 +81,8 @@ export const AffectedInstance = z.object({
   effect: z.enum(['unknown', 'probably-running', 'stopped', 'dependent', 'problem', 'degraded']),
   /** What became of the instance in its member's outage. Omitted if that is unknown. */
   outcome: z.exactOptional(z.enum(['keptRunning', 'restarted', 'healed', 'failed', 'removed'])),
+  /** The bounds of the time for which it is known to have been down, within the range. `maxMs` is null without one. */
+  downtime: z.exactOptional(z.object({ minMs: z.number(), maxMs: z.nullable(z.number()) })),
 });
 export type AffectedInstance = z.infer<typeof AffectedInstance>;
 
@@ -189,6 +191,8 @@ export const ReviewResponse = z.object({
   /** The cluster first, then each member with what it hosts, longest downtime first. */
   lanes: z.array(ReviewLane),
   facts: z.exactOptional(IncidentFacts),
+  /** The alert's sentence about the last edit before an instance failed. */
+  recentEdit: z.exactOptional(z.string()),
   moments: z.exactOptional(IncidentMoments),
   /** Up to five changes that can have preceded an incident, and the commands before a stop, oldest first. */
   earlierChanges: z.exactOptional(z.array(ReviewLogEntry)),

@@ -10,7 +10,7 @@ import type { StoreResult } from '#core/history/store.ts';
 import type { StoredAcknowledgment } from '#core/history/stored/alert-records.ts';
 import { INCIDENT_KIND, PastIncident } from '#core/history/stored/incident-records.ts';
 import type { Acknowledgment, Incident } from '#core/wire/incident.ts';
-import { hasAcknowledgment } from './model/record.ts';
+import { keepsAcknowledgment } from './model/record.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { acknowledgmentRecord, deleted } from './records.ts';
 
@@ -66,6 +66,6 @@ export function createAcknowledgments(buffer: RecordBuffer, parse: RecordParser)
 }
 
 const withAcknowledgment = <T extends Incident>(incident: T, { atMs, by, comment }: Acknowledgment): T =>
-  hasAcknowledgment(incident, { by, comment })
+  keepsAcknowledgment(incident, { by, comment })
     ? incident
     : { ...incident, acknowledgment: { atMs, by, comment } };

@@ -59,7 +59,7 @@ export const readEarlierIncidents = (
       const { cluster, startedAtMs, startedAfterMs = startedAtMs, endedAtMs } = match;
       // The range excludes its end, where a note can be pinned. The time columns are integers.
       const [fromMs, toMs] = [Math.floor(startedAfterMs), Math.ceil(endedAtMs ?? startedAtMs) + 1];
-      const notes = await unwrap(sources.store.notes(cluster, fromMs, toMs, false));
+      const notes = await unwrap(sources.store.notes(cluster, fromMs, toMs, false, match.id));
       items.push({ ...withImpact(match, impact, ''), noteCount: notes.length });
     }
     return { subjects: subjectsOf(incident), items };

@@ -196,7 +196,7 @@ export function registerIncidents(
       schema: {
         tags: ['alerts'],
         summary: 'Acknowledge an open incident',
-        description: `For operators. Stops the reminders and shows who is working on the incident. Repeating the current acknowledgment sends no notification. Returns 409 if the incident is resolved.${CSRF_NOTE}`,
+        description: `For operators. Stops the reminders and shows who is working on the incident. If someone else has acknowledged it, theirs stays in the response. Neither that nor a repetition sends a notification. Returns 409 if the incident is resolved.${CSRF_NOTE}`,
         body: AcknowledgmentDraft,
         response: { 200: IncidentResponse, 400: ApiError, 404: ApiError, 409: ApiError, 503: ApiError },
       },

@@ -24,6 +24,7 @@ const NoteParams = z.object({ cluster: z.string(), id: z.string() });
 const NotesQuery = z.object({
   from: SingleParam,
   to: SingleParam,
+  incident: SingleParam,
   deleted: z.optional(z.enum(['true', 'false'])),
 });
 const DeleteQuery = z.object({ revision: SingleParam });
@@ -76,7 +77,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
         tags: ['notes'],
         summary: 'List notes that overlap a time range, ordered by start time',
         description:
-          'The `from` and `to` parameters (RFC 3339) default to the last 24 hours. Set deleted=true to include deleted notes.',
+          'The `from` and `to` parameters (RFC 3339) default to the last 24 hours. Set deleted=true to include deleted notes. With `incident`, the list has all notes of that incident, and none of another.',
         querystring: NotesQuery,
         response: { 200: NotesResponse, 304: z.null(), ...ERROR_RESPONSES },
       },
@@ -84,11 +85,11 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
     async (request, reply) => {
       const cluster = clusterOf(request);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const { deleted, ...bounds } = NotesQuery.parse(request.query);
+      const { deleted, incident, ...bounds } = NotesQuery.parse(request.query);
       const range = parseRangeParams(bounds, now());
       if (!range.ok) return reply.code(400).send(range.error);
       const { fromMs, toMs } = range.value;
-      const found = await store.notes(cluster.value, fromMs, toMs, deleted === 'true');
+      const found = await store.notes(cluster.value, fromMs, toMs, deleted === 'true', incident);
       if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
       return sendWithEtag(request, reply, jsonBody({ notes: found.value } satisfies NotesResponse));
     },
@@ -124,7 +125,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       schema: {
         tags: ['notes'],
         summary: 'Create a note',
-        description: `The text is Markdown. The note covers a time range, or a point in time if the \`toMs\` field is null.${WRITE_NOTE}`,
+        description: `The text is Markdown. The note covers a time range, or a point in time if the \`toMs\` field is null. With the ID of an \`incident\`, it is always in that incident's log and report.${WRITE_NOTE}`,
         body: NoteDraft,
         response: { 201: Note, ...ERROR_RESPONSES },
       },
@@ -243,7 +244,7 @@ function parseRevision(revision: string | undefined): ApiResult<number> {
   return err(apiError('bad-revision', given, 'Specify the latest revision, such as ?revision=1.'));
 }
 
-function validateDraft({ fromMs, toMs, text }: NoteDraft): ApiResult<NoteDraft> {
+function validateDraft({ fromMs, toMs, text, ...rest }: NoteDraft): ApiResult<NoteDraft> {
   if (!isTimestamp(fromMs) || (toMs !== null && !isTimestamp(toMs))) {
     return err(
       apiError(
@@ -260,5 +261,5 @@ function validateDraft({ fromMs, toMs, text }: NoteDraft): ApiResult<NoteDraft> 
   }
   if (text.trim() === '') return err(apiError('bad-text', 'The note is empty.', 'Enter some text.'));
   // Replace lone surrogates, which cannot be stored.
-  return ok({ fromMs, toMs, text: text.toWellFormed() });
+  return ok({ ...rest, fromMs, toMs, text: text.toWellFormed() });
 }

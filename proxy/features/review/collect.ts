@@ -45,7 +45,7 @@ export async function collectExportData(
   if (statusHistory === undefined) return err(NO_HISTORY);
   return catchStoreErrors(async () => {
     const { cut, ...lists } = await readLists(history, { fromMs, toMs }, listsEvents, signal);
-    const notes = await unwrap(store.notes(key, fromMs, toMs, false));
+    const notes = await unwrap(store.notes(key, fromMs, toMs, false, incident?.id));
     const start = await verdictAt(history, Math.min(fromMs, nowMs));
     const end = await verdictAt(history, Math.min(toMs, nowMs));
     const incidents = incident === null ? await unwrap(incidentsDuring(store, key, range)) : [incident];

@@ -2,15 +2,23 @@
 
 import { isLimitedToProjects } from '#core/domain/access/grant.ts';
 import { accountOfEpisode, listsInstances } from '#core/domain/account/recorded.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { isReported, problemsWithin } from '#core/domain/problems/interval.ts';
 import { endOf, isMemberOutage } from '#core/domain/problems/record.ts';
 import { withoutRepeats } from '#core/domain/problems/repeats.ts';
 import type { Situation } from '#core/domain/problems/situation.ts';
+import {
+  type CountedOutage,
+  type DownInstance,
+  downInstancesIn,
+  totalOf,
+} from '#core/domain/summary/downtime.ts';
 import { type Episode, episodeOfIncident, episodesOf } from '#core/domain/summary/episodes.ts';
+import { distinctInstances } from '#core/domain/summary/incident-impact.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import { instanceName } from '#core/history/facts.ts';
 import type { HistoryReader } from '#core/history/history.ts';
-import { distinctInstances, readMemberImpact, readProblemImpact } from '#core/history/read/impact.ts';
+import { readMemberImpact, readProblemImpact } from '#core/history/read/impact.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { Interruption } from '#core/history/read/transitions.ts';
 import type { Range } from '#core/http/request/range.ts';
@@ -30,6 +38,8 @@ export type Findings = {
   accounts: Account[];
   /** Every affected instance once, including those of the other episodes. */
   instances: AffectedInstance[];
+  /** By qualified name. They are those of the timeline. */
+  outages: ReadonlyMap<string, CountedOutage[]>;
   /** What may have caused the first episode, as a clause. */
   preceding: string | null;
   instanceAccess: ReviewResponse['instanceAccess'];
@@ -38,8 +48,10 @@ export type Findings = {
 
 type Past = Pick<
   HistoryReader,
-  'view' | 'instances' | 'allInstances' | 'transitions' | 'changes' | 'occurrences'
+  'view' | 'instances' | 'allInstances' | 'transitions' | 'changes' | 'occurrences' | 'spans'
 >;
+
+const ALL_TIME: Range = { fromMs: -Infinity, toMs: Infinity };
 
 /** A reboot is detected within this time after the member's return. */
 const RESTART_DETECTION_MS = MINUTE_MS;
@@ -88,10 +100,16 @@ export async function investigate(
     const rebooted = [...accounts[0].rebooted, ...hosts, ...(await readReboots(past, worst, nowMs))];
     accounts[0] = { ...accounts[0], rebooted: [...new Set(rebooted)] };
   }
+  const spans = await unwrap(past.spans({ ...range, toMs: Math.min(range.toMs, nowMs), instances: null }));
   return {
     episodes,
     accounts,
-    instances: distinctInstances(affected),
+    // An instance can have gone down before the incident's first problem, as in a shutdown of its host.
+    ...withOutages(
+      distinctInstances(affected),
+      downInstancesIn(spans, incident ? ALL_TIME : range),
+      incident === null,
+    ),
     preceding:
       first?.since.witnessed === true && first.params.operation === undefined
         ? await readPreceding(past, first)
@@ -104,7 +122,33 @@ export async function investigate(
   };
 }
 
-/** Returns the recorded interruptions of the instances in the range. They give each instance its own downtime. */
+/** With `addsOthers`, the result also has the instances that were down without a recorded problem. */
+function withOutages(
+  affected: readonly AffectedInstance[],
+  down: readonly DownInstance[],
+  addsOthers: boolean,
+): Pick<Findings, 'instances' | 'outages'> {
+  const namesOf = (each: DownInstance): string[] => [...each.formerNames, each].map(qualifiedName);
+  const outages = new Map(down.flatMap((each) => namesOf(each).map((name) => [name, each.outages])));
+  const listed = new Set(affected.map(qualifiedName));
+  const others = down
+    .filter((each) => addsOthers && !namesOf(each).some((name) => listed.has(name)))
+    .map(({ project, name, member }): AffectedInstance => ({ project, name, member, effect: 'problem' }));
+  const instances = [...affected, ...others].map((each): AffectedInstance => {
+    const own = outages.get(qualifiedName(each));
+    if (own === undefined) return each;
+    const { project, name, member } = each;
+    // It survived its member's outage, but was down at another time.
+    const isContradicted = each.outcome === 'keptRunning' || each.effect === 'degraded';
+    return {
+      ...(isContradicted ? { project, name, member, effect: 'problem' } : each),
+      downtime: totalOf(own),
+    };
+  });
+  return { instances, outages };
+}
+
+/** Returns the recorded interruptions of the instances in the range. They give each instance its own bars. */
 export async function readInterruptions(
   past: Past,
   instances: readonly AffectedInstance[],

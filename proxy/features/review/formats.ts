@@ -3,7 +3,10 @@
 import { describeAction } from '#core/domain/activity/action.ts';
 import { type ChronicleEntry, chronicle } from '#core/domain/activity/chronicle.ts';
 import { foldMoveOccurrences } from '#core/domain/instances/instance-events.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { problemsWithin } from '#core/domain/problems/interval.ts';
+import { impactLabel } from '#core/domain/summary/incident-impact.ts';
+import { formatBounds } from '#core/domain/summary/incident-span.ts';
 import { problemsIn, summarizeAll } from '#core/domain/summary/summary.ts';
 import { type Csv, csvOf, timeCell } from '#core/domain/text/csv.ts';
 import { inTurn } from '#core/util/take-turns.ts';
@@ -56,7 +59,7 @@ function toExportResponse(report: Report): ExportResponse {
 }
 
 /** Returns one CSV row per entry. The `data` column contains the full record as JSON. */
-function csvOfEntries({ rangeHistory, fromMs, toMs, cut }: Report): Csv {
+function csvOfEntries({ rangeHistory, fromMs, toMs, cut, findings }: Report): Csv {
   const rows = chronicle(rangeHistory, fromMs, toMs).map((entry) => [
     timeCell(entry.atMs),
     timeCell(entry.untilMs),
@@ -80,6 +83,19 @@ function csvOfEntries({ rangeHistory, fromMs, toMs, cut }: Report): Csv {
       period.detail,
       JSON.stringify(period),
     ]);
+  const instanceRows = findings.instances.flatMap((instance) => {
+    const outages = findings.outages.get(qualifiedName(instance)) ?? [];
+    return outages.map(({ fromMs: atMs, toMs: untilMs, length }) => [
+      timeCell(atMs),
+      timeCell(untilMs),
+      'instance',
+      'down',
+      instance.member,
+      `${qualifiedName(instance)} was down for ${formatBounds(length)}`,
+      impactLabel(instance),
+      JSON.stringify({ ...instance, downtime: length }),
+    ]);
+  });
   const truncationRow = [
     timeCell(fromMs),
     null,
@@ -92,7 +108,7 @@ function csvOfEntries({ rangeHistory, fromMs, toMs, cut }: Report): Csv {
   ];
   return {
     header: ['at', 'until', 'source', 'kind', 'member', 'what', 'evidence', 'data'],
-    rows: [...(cut ? [truncationRow] : []), ...earlierRows, ...rows],
+    rows: [...(cut ? [truncationRow] : []), ...earlierRows, ...rows, ...instanceRows],
   };
 }
 
@@ -130,6 +146,7 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
     ...(report.otherChanges && { otherChanges: report.otherChanges }),
     ...(report.otherLaterChanges && { otherLaterChanges: report.otherLaterChanges }),
     ...(moments && { moments }),
+    ...(report.recentEdit && { recentEdit: report.recentEdit }),
     ...(incident &&
       account && {
         facts: factsOf(account, lanes, findings, nowMs),

@@ -10,7 +10,14 @@ it.each([
   [false, '03:12:07 UTC or earlier | ongoing'],
 ])('gives the start of a problem as exact only if it was observed: %s', (witnessed, cells) => {
   const problem = { ...problemOf('offline'), since: { atMs: NOW_MS, witnessed } };
-  expect(problemTable([problem], clockOf('UTC'), NOW_MS + MINUTE)).toContain(cells);
+  expect(
+    problemTable([problem], clockOf('UTC'), {
+      fromMs: NOW_MS,
+      toMs: NOW_MS + MINUTE,
+      madeAtMs: NOW_MS + MINUTE,
+      incident: null,
+    }),
+  ).toContain(cells);
 });
 
 it.each([
@@ -24,7 +31,12 @@ it.each([
     effect: 'unknown',
     outcome: 'removed',
   } as const;
-  expect(instanceTable([db], [], [{ kind: 'member-removed', member }], termsOf(false))).toContain(
-    `| ${label} |`,
-  );
+  expect(
+    instanceTable(
+      { instances: [db], outages: new Map() },
+      [],
+      [{ kind: 'member-removed', member }],
+      termsOf(false),
+    ),
+  ).toContain(`| ${label} |`);
 });

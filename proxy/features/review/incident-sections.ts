@@ -3,15 +3,20 @@
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { instanceLabel } from '#core/domain/instances/instance.ts';
 import type { Terms } from '#core/domain/members/terms.ts';
-import { formatLength, pastClause } from '#core/domain/problems/interval.ts';
+import { formatLength, pastClause, problemLengthWithin } from '#core/domain/problems/interval.ts';
+import { endOf } from '#core/domain/problems/record.ts';
+import { describeOutages } from '#core/domain/summary/downtime.ts';
 import type { EpisodeProblem } from '#core/domain/summary/episodes.ts';
+import { formatBounds } from '#core/domain/summary/incident-span.ts';
 import { counted } from '#core/domain/summary/phrases.ts';
 import type { Change } from '#core/wire/change.ts';
 import type { IncidentResponse } from '#core/wire/incident.ts';
 import type { ProblemEnd } from '#core/wire/problem.ts';
 import type { AffectedInstance, ReviewLane } from '#core/wire/review.ts';
+import type { Findings } from './findings.ts';
 import { type Clock, section, table } from './layout.ts';
 import { markdownText } from './markdown-text.ts';
+import type { Report } from './report-data.ts';
 
 const effectLabels = ({ member }: Terms): Readonly<Record<AffectedInstance['effect'], string>> => ({
   unknown: `Last seen running; state unknown while the ${member} was down`,
@@ -52,12 +57,14 @@ export const incidentSections = (incident: IncidentResponse, clock: Clock): stri
 export function problemTable(
   problems: readonly EpisodeProblem[],
   clock: Clock,
-  nowMs: number,
+  { fromMs, toMs, madeAtMs: nowMs, incident }: Pick<Report, 'fromMs' | 'toMs' | 'madeAtMs' | 'incident'>,
   omittedProblems = 0,
 ): string {
   if (problems.length === 0) return '';
   const rows = problems.map((problem) => {
     const { level, since, end, isRepeated } = problem;
+    const isCut = incident === null && (since.atMs < fromMs || Math.min(endOf(problem), nowMs) > toMs);
+    const part = formatBounds(problemLengthWithin(problem, fromMs, Math.min(toMs, nowMs)));
     return [
       markdownText(`${pastClause(problem)}${isRepeated === true ? ' (more than once)' : ''}`),
       level,
@@ -65,7 +72,7 @@ export function problemTable(
       end === undefined
         ? 'ongoing'
         : `${clock.both(end.atMs)}${end.afterMs === undefined ? '' : ' or earlier'}${END_NOTES[end.outcome]}`,
-      formatLength(problem, nowMs),
+      isCut ? `${part} in this range` : formatLength(problem, nowMs),
     ];
   });
   const omitted = omittedProblems === 0 ? '' : `\n\nNot listed: ${counted(omittedProblems, 'more problem')}.`;
@@ -100,21 +107,22 @@ function notifications({ deliveries }: IncidentResponse, clock: Clock): string {
   return table([...clock.titles, 'Channel', 'Title', 'Delivery'], rows);
 }
 
-/** The downtimes are those of the chart on the incident's page. */
+/** An incident can outlive the history of its instances. Its `lanes` then still have their downtimes. */
 export function instanceTable(
-  instances: readonly AffectedInstance[],
+  { instances, outages }: Pick<Findings, 'instances' | 'outages'>,
   lanes: readonly ReviewLane[],
   changes: readonly Pick<Change, 'kind' | 'member'>[],
   terms: Terms,
 ): string {
   const removed = new Set(changes.flatMap(({ kind, member }) => (kind === 'member-removed' ? [member] : [])));
-  const outages = new Map(
+  const ofLanes = new Map(
     lanes.flatMap(({ subject: { kind, name, project = 'default' }, outage }) =>
       kind === 'instance' && name !== null ? [[qualifiedName({ project, name }), outage]] : [],
     ),
   );
   const rows = instances.map((each) => {
-    const outage = outages.get(qualifiedName(each));
+    const [own, outage] = [outages.get(qualifiedName(each)), ofLanes.get(qualifiedName(each))];
+    const downtime = own && `${describeOutages(own)}${own.at(-1)?.toMs === null ? ', still down' : ''}`;
     const notDown = each.outcome === 'keptRunning' || each.effect === 'degraded' ? 'none' : 'unknown';
     return [
       markdownText(instanceLabel(each)),
@@ -122,7 +130,7 @@ export function instanceTable(
       each.outcome === 'removed' && removed.has(each.member)
         ? 'Lost when its member was removed'
         : effectLabel(each, terms),
-      outage === undefined ? notDown : (outage ?? 'still down'),
+      downtime ?? (outage === undefined ? notDown : (outage ?? 'still down')),
     ];
   });
   return rows.length === 0 ? '' : table(['Instance', terms.Member, 'Impact', 'Downtime'], rows);

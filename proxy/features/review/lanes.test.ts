@@ -9,7 +9,7 @@ const OUTAGE = problemInterval('offline', 'node-2', 0, 50);
 const DB: AffectedInstance = { project: 'default', name: 'db', member: 'node-2', effect: 'unknown' };
 
 type Sources = Partial<Parameters<typeof lanesOf>[0]>;
-const NONE = { records: [], instances: [], interruptions: [], groups: [], gaps: [] };
+const NONE = { records: [], instances: [], outages: new Map(), interruptions: [], groups: [], gaps: [] };
 const lanes = (sources: Sources) => lanesOf({ ...NONE, problems: [OUTAGE], nowMs: 100, ...sources });
 
 const chart = (sources: Sources): string[] =>
@@ -132,6 +132,9 @@ it('says that a user started an instance again, which did not cause its outage',
   expect(lanes({ problems, nowMs: 60_000 })).toMatchObject([{ label: '18 s, started again by ben' }]);
 });
 
+const outagesOfDb = (lengthsMs: number[]) =>
+  new Map([['db', lengthsMs.map((ms) => ({ fromMs: 0, toMs: ms, length: { minMs: ms, maxMs: ms } }))]]);
+
 it('adds up the outages of an instance that failed repeatedly', () => {
   const problems = Array.from({ length: 16 }, (_, index) =>
     problemInterval(
@@ -141,7 +144,8 @@ it('adds up the outages of an instance that failed repeatedly', () => {
       index * 60_000 + (index ? 20_000 : 24_000),
     ),
   );
-  expect(lanes({ problems, instances: [{ ...DB, effect: 'problem' }], nowMs: 1e6 })).toMatchObject([
+  const outages = outagesOfDb(problems.map((_, index) => (index ? 20_000 : 24_000)));
+  expect(lanes({ problems, instances: [{ ...DB, effect: 'problem' }], outages, nowMs: 1e6 })).toMatchObject([
     { label: '5 min 24 s in 16 outages', outage: '5 min 24 s in 16 outages (longest: 24 s)' },
   ]);
 });
@@ -150,7 +154,8 @@ it("adds an instance's own outage to that with its host", () => {
   const problems = [OUTAGE, problemInterval('instance-stopped', DB_SUBJECT, 50_000, 60_000)];
   const interruptions = [restart('db', 36_000, 'node-2')];
   const instances = [{ ...DB, outcome: 'restarted' } as const];
-  expect(lanes({ problems, instances, interruptions, nowMs: 1e5 })[1]?.outage).toBe(
-    '46 s in 2 outages (longest: 36 s)',
-  );
+  expect(
+    lanes({ problems, instances, interruptions, outages: outagesOfDb([36_000, 10_000]), nowMs: 1e5 })[1]
+      ?.outage,
+  ).toBe('46 s in 2 outages (longest: 36 s)');
 });

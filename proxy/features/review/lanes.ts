@@ -22,16 +22,10 @@ import { UPGRADE_KEY, endOf, knownUntil, isMemberOutage } from '#core/domain/pro
 import { KINDS } from '#core/domain/problems/registry.ts';
 import { isFromSensor } from '#core/domain/problems/sensor-reading.ts';
 import { POOL_USERS } from '#core/domain/resources/pool-users.ts';
-import { problemDowntime } from '#core/domain/summary/downtime.ts';
+import { type CountedOutage, describeOutages, totalOf } from '#core/domain/summary/downtime.ts';
 import { type EpisodeProblem, worstFirst } from '#core/domain/summary/episodes.ts';
 import { impactLabel } from '#core/domain/summary/incident-impact.ts';
-import {
-  type Length,
-  formatBounds,
-  formatSpan,
-  lengthOf as lengthOfSpan,
-  totalLength,
-} from '#core/domain/summary/incident-span.ts';
+import { formatBounds, formatSpan } from '#core/domain/summary/incident-span.ts';
 import { unrecordedIn } from '#core/domain/summary/intervals.ts';
 import { formatPreciseDuration } from '#core/domain/text/duration.ts';
 import { type TimeIndex, indexByTime } from '#core/domain/time-index.ts';
@@ -40,6 +34,7 @@ import type { InstanceGroup } from '#core/wire/account.ts';
 import type { ProblemSubject } from '#core/wire/incident.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { AffectedInstance, ReviewBar, ReviewLane } from '#core/wire/review.ts';
+import type { Findings } from './findings.ts';
 import type { Report } from './report-data.ts';
 
 /** `problems` are those of the incident, and `records` all that were recorded during it. */
@@ -47,6 +42,7 @@ type LaneSources = {
   problems: readonly EpisodeProblem[];
   records: readonly ProblemRecord[];
   instances: readonly AffectedInstance[];
+  outages: Findings['outages'];
   interruptions: readonly Interruption[];
   /** Those of the account, which knows whether the instances of a member that is still away are down. */
   groups: readonly InstanceGroup[];
@@ -152,6 +148,8 @@ function inheritedBars(
 
 /** A lane without its subject. */
 type Course = Omit<ReviewLane, 'subject'>;
+/** `word` is the label without a length. */
+type WordedCourse = Course & { word: string };
 
 const joined = (...parts: (string | null)[]): string => parts.filter(Boolean).join(', ');
 
@@ -191,7 +189,7 @@ function joinAdjacent(records: readonly ProblemRecord[]): ProblemRecord[] {
 }
 
 /** Returns undefined without problems. */
-function courseOfProblems(records: readonly ProblemRecord[], sources: LaneSources): Course | undefined {
+function courseOfProblems(records: readonly ProblemRecord[], sources: LaneSources): WordedCourse | undefined {
   const problems = joinAdjacent(records);
   const { nowMs } = sources;
   const [worst] = problems.toSorted(worstFirst(nowMs));
@@ -205,13 +203,14 @@ function courseOfProblems(records: readonly ProblemRecord[], sources: LaneSource
       count > 1
         ? `${KINDS[worst.code].label}, ${count} times`
         : joined(lengthOf(worst, sources), wordOf(worst)),
+    word: wordOf(worst),
     bars: records.flatMap((each) => barsOf(each)),
     ...(longest && { outage: lengthOf(longest, sources) }),
   };
 }
 
 /** Returns undefined unless the instance is known to have gone down with its host, and runs again. */
-function courseOfRestart(interruption: Interruption): Course | undefined {
+function courseOfRestart(interruption: Interruption): WordedCourse | undefined {
   const { by, state } = interruption.record;
   const [known] = hostDowntimeOf(interruption);
   if (known === undefined || state.is !== 'running' || by?.kind !== 'outage' || !by.downSince)
@@ -219,8 +218,10 @@ function courseOfRestart(interruption: Interruption): Course | undefined {
   const { atMs } = state.since;
   const downtime = downtimeOf(interruption.record);
   const outage = formatSpan(downtime);
+  const word = `restarted${state.result === 'healed' ? ` on ${state.on}` : ''}`;
   return {
-    label: `${outage}, restarted${state.result === 'healed' ? ` on ${state.on}` : ''}`,
+    label: `${outage}, ${word}`,
+    word,
     bars: [
       ...bar('unknown', downtime.startedAfterMs ?? known.fromMs, known.fromMs),
       ...bar('down', known.fromMs, known.toMs),
@@ -262,32 +263,15 @@ function courseOfMember(
   return { label: `${outage}, ${label}`, bars, outage };
 }
 
-/** Returns the length of each outage of an instance, from its own problems and the restarts with its host. */
-function outageLengths(
-  problems: readonly ProblemRecord[],
-  restarts: readonly Interruption[],
-  { gaps, nowMs }: LaneSources,
-): Length[] {
-  return [
-    ...joinAdjacent(problems.filter(isInstanceOutage)).map((each) =>
-      problemDowntime([each], gaps, { fromMs: 0, toMs: nowMs }),
-    ),
-    // One with a diagnosis is among the problems.
-    ...restarts.flatMap(({ record, diagnosis }) => (diagnosis ? [] : lengthOfSpan(downtimeOf(record)))),
-  ];
-}
-
-/** The timeline adds up the outages of an instance, so the longest one alone would contradict it. */
-function withTotal(course: Course, lengths: readonly Length[]): Course {
-  if (lengths.length < 2 || typeof course.outage !== 'string') return course;
-  const longest = formatBounds({
-    minMs: Math.max(...lengths.map(({ minMs }) => minMs)),
-    maxMs: lengths.some(({ maxMs }) => maxMs === null)
-      ? null
-      : Math.max(...lengths.map(({ maxMs }) => maxMs ?? 0)),
-  });
-  const total = `${formatBounds(totalLength(lengths))} in ${lengths.length} outages`;
-  return { ...course, label: total, outage: `${total} (longest: ${longest})` };
+/** States the downtime that the timeline has. Without one, the history has expired or never had the instance's state. */
+function withDowntime(
+  { word, ...course }: WordedCourse,
+  outages: readonly CountedOutage[] | undefined,
+): Course {
+  if (outages === undefined || course.outage === null) return course;
+  const total = formatBounds(totalOf(outages));
+  const label = outages.length > 1 ? `${total} in ${outages.length} outages` : joined(total, word);
+  return { ...course, label, outage: describeOutages(outages) };
 }
 
 const timeIn = ({ bars }: Pick<ReviewLane, 'bars'>, state: ReviewBar['state'], nowMs: number): number =>
@@ -304,7 +288,7 @@ export const byImpact =
 
 /** Returns the cluster's lanes first, and then each member followed by what it hosts, both sorted by impact. In a long list, watched instances come first. */
 export function lanesOf(sources: LaneSources): ReviewLane[] {
-  const { problems, records, instances, interruptions, groups, gaps, nowMs } = sources;
+  const { problems, records, instances, outages, interruptions, groups, gaps, nowMs } = sources;
   const recordsOf = indexByKey(records);
   const gapsIn = indexByTime(gaps, (gap) => gap);
   // An incident joins the occurrences of a problem, and does not store when an open one was last observed.
@@ -318,7 +302,7 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
   const bySubject = Map.groupBy(occurrences, ({ subject }) => laneKey(subject));
   for (const [key, own] of bySubject) {
     const course = courseOfProblems(own, sources);
-    if (own[0] && course) lanes.set(key, { subject: own[0].subject, ...course });
+    if (own[0] && course) lanes.set(key, { subject: own[0].subject, ...withDowntime(course, undefined) });
   }
   const byMember = Map.groupBy(
     [...occurrences, ...records.filter(isWorkload)],
@@ -343,7 +327,7 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
       ...inheritedBars(instance, ofMember, nowMs),
       ...storage.flatMap((each) => barsOf(each, 'degraded')),
     ];
-    const own = lanes.get(key) ?? courseOfProblems(recorded.get(key) ?? [], sources);
+    const own = courseOfProblems(bySubject.get(key) ?? recorded.get(key) ?? [], sources);
     const restarts = (interrupted.get(`${member} ${qualifiedName(instance)}`) ?? []).filter((each) =>
       courseOfRestart(each)?.bars.some(({ fromMs, toMs }) => problemsIn(fromMs, toMs ?? Infinity).length > 0),
     );
@@ -355,9 +339,8 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
       ? { ...own, bars: [...uncovered(inherited, own.bars), ...own.bars] }
       : restart
         ? { ...restart, bars: [restart, ...others].flatMap(({ bars }) => bars) }
-        : courseOfMember(instance, inherited, isDown, groups);
-    const lengths = outageLengths(bySubject.get(key) ?? recorded.get(key) ?? [], restarts, sources);
-    lanes.set(key, { ...withTotal(course, lengths), subject });
+        : { ...courseOfMember(instance, inherited, isDown, groups), word: impactLabel(instance) };
+    lanes.set(key, { ...withDowntime(course, outages.get(qualifiedName(instance))), subject });
     if (restart && !own) inferred.add(key);
   }
   const watched = watchedIn(groups);
@@ -406,6 +389,7 @@ export function lanesOfReport(report: Report): ReviewLane[] {
     problems: findings.episodes.flatMap((episode) => episode.problems),
     records: ownRecords(report),
     instances: findings.instances,
+    outages: findings.outages,
     interruptions,
     groups: findings.accounts[0]?.instances ?? [],
     gaps: unrecordedIn(rangeHistory.statusHistory, fromMs, toMs),

@@ -35,6 +35,7 @@ const NO_FINDINGS: Findings = {
   episodes: [],
   accounts: [],
   instances: [],
+  outages: new Map(),
   preceding: null,
   instanceAccess: 'all',
   hasEvents: true,
@@ -123,6 +124,7 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
     instances: async (member: string) =>
       ok({ part: well.parts.members, value: (RUNNING[member] ?? []).map((name) => instance(name, member)) }),
     allInstances: async () => ok({ part: well.parts.members, value: [] }),
+    spans: async () => ok({ fromMs, toMs, instances: [], omitted: 0 }),
     transitions: async () => ok({ interruptions: [], members: [] }),
     changes: async (query: Parameters<typeof within>[1]) => within(rangeHistory.changes, query),
     occurrences: async (query: Parameters<typeof within>[1]) => within(rangeHistory.occurrences, query),
@@ -135,7 +137,7 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
 
 it('renders the full incident report as Markdown', async () => {
   expect(await reportOf()).toBe(
-    `# prod: 2026-11-20 03:00 to 2026-11-20 03:30 UTC
+    `# prod: 2026-11-20 04:00 to 2026-11-20 04:30 Europe/Berlin
 
 **node-3 was offline for 7 min**. node-3 was offline from 04:12:00 CET on 20 Nov 2026 to 04:19:00. web was last seen running on node-3. The state of the instances on node-3 during the outage is unknown; there is no data for 3 min (Rollcall was stopped).
 
@@ -466,7 +468,9 @@ describe('the first paragraph', () => {
   });
 
   it('claims nothing about a range without data', async () => {
-    expect(await reportOf({ fromMs: at(26), toMs: at(27) })).toContain('UTC\n\nNo data for this time range.');
+    expect(await reportOf({ fromMs: at(26), toMs: at(27) })).toContain(
+      'Berlin\n\nNo data for this time range.',
+    );
   });
 });
 

@@ -26,14 +26,13 @@ import { summaryList } from '#core/domain/summary/rank.ts';
 import { type RangeHistory, summarize } from '#core/domain/summary/summary.ts';
 import { formatPreciseDuration } from '#core/domain/text/duration.ts';
 import { plainMessage } from '#core/domain/text/plain-message.ts';
-import { formatUtc } from '#core/domain/text/utc.ts';
 import { inTurn } from '#core/util/take-turns.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { Passage, SummaryEntry } from '#core/wire/review.ts';
 import type { Verdict } from '#core/wire/verdict.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { lanesOfReport } from './lanes.ts';
-import { type Clock, clockOf, section, table } from './layout.ts';
+import { type Clock, clockOf, section, table, zonedFormatter } from './layout.ts';
 import { countOf, describeUnseenTime, fullTextOf, leadUpSection } from './lead-up/report-section.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import { headlineOf, openingParagraph } from './opening.ts';
@@ -43,7 +42,8 @@ export async function incidentReport(report: Report): Promise<string> {
   const { fromMs, toMs, zone, rangeHistory, incident } = report;
   const clock = clockOf(zone);
   const terms = termsFor(report);
-  const range = `${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`;
+  const zoned = zonedFormatter(zone);
+  const range = `${zoned(fromMs).slice(0, 16)} to ${zoned(toMs).slice(0, 16)} ${markdownText(zone)}`;
   const sections = [
     `# ${markdownText(report.cluster.name)}: ${incident ? markdownText(headlineOf(report, 0)) : range}`,
     openingParagraph(report).map(formatPassage).join(' '),
@@ -54,8 +54,8 @@ export async function incidentReport(report: Report): Promise<string> {
     section(
       'Affected instances',
       instanceTable(
-        report.findings.instances,
-        await inTurn(() => lanesOfReport(report)),
+        report.findings,
+        incident === null ? [] : await inTurn(() => lanesOfReport(report)),
         rangeHistory.changes,
         terms,
       ),
@@ -112,13 +112,13 @@ export function summaryOf({ rangeHistory, fromMs, toMs, incident }: Report): Sum
     ({ key }) => !listed.has(key),
   );
   return summarize({ ...rangeHistory, statusHistory: { ...statusHistory, problems } }, fromMs, toMs).filter(
-    ({ kind }) => kind !== 'incident',
+    ({ kind }) => kind !== 'incident' && kind !== 'notes',
   );
 }
 
 /** The summary omits the problems that the two tables list. */
 function problemSections(report: Report, clock: Clock): string[] {
-  const { rangeHistory, fromMs, toMs, madeAtMs, incident, findings } = report;
+  const { rangeHistory, fromMs, toMs, incident, findings } = report;
   const all = withoutRepeats(problemsWithin(rangeHistory.statusHistory, fromMs, toMs));
   const problems = incident === null ? all.filter(isReported) : (findings.episodes[0]?.problems ?? []);
   const work = all.filter(({ planned }) => planned);
@@ -141,8 +141,8 @@ function problemSections(report: Report, clock: Clock): string[] {
       : '';
   return [
     section('Incidents', incidents.join('\n')),
-    section('Problems', problemTable(problems, clock, madeAtMs, Math.max(0, total - problems.length))),
-    section('Planned work', problemTable(work, clock, madeAtMs)),
+    section('Problems', problemTable(problems, clock, report, Math.max(0, total - problems.length))),
+    section('Planned work', problemTable(work, clock, report)),
     section(
       listed.size === 0 ? 'Summary' : 'Other activity',
       lines.length === 0 ? empty : summaryList(lines, ({ text }) => markdownText(text)),

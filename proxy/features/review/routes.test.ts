@@ -124,7 +124,7 @@ describe('an export', () => {
       url: `/api/clusters/prod/export?${RANGE}&zone=Asia/Kathmandu`,
       headers: { host: 'board.example', 'x-forwarded-proto': 'https' },
     });
-    expect(body).toContain('# prod: 2026-11-23 02:42 to 2026-11-23 02:52 UTC');
+    expect(body).toContain('# prod: 2026-11-23 08:27 to 2026-11-23 08:37 Asia/Kathmandu');
     expect(body).toContain('(2026-11-23 08:27:07 +05:45)');
     expect(body).toContain(
       String.raw`| 2026-11-23 02:42:07 | 2026-11-23 08:27:07 +05:45 | node-1 | Online → Offline | \=1+1 |`,

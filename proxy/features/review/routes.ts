@@ -21,8 +21,9 @@ import type { IncidentResponse } from '#core/wire/incident.ts';
 import { ReviewResponse } from '#core/wire/review.ts';
 import { collectExportData } from './collect.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
+import type { IncidentChanges } from './lead-up/change-line.ts';
 import { readLeadUp } from './lead-up/charts.ts';
-import { readIncidentChanges } from './lead-up/incident-changes.ts';
+import { readIncidentChanges, readRangeChanges } from './lead-up/incident-changes.ts';
 import { readIncidentScope } from './moments.ts';
 import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report-data.ts';
@@ -148,16 +149,15 @@ async function loadReport(
   if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
   const [account] = collected.value.findings.accounts;
   const problems = account ? [...account.open, ...account.ended] : [];
-  const changes =
-    incident && hasChart
-      ? await catchStoreErrors(() =>
-          readIncidentChanges(cluster.value.history, incident, {
-            toMs,
-            problems,
-            watch: cluster.value.monitoring()?.watch,
-          }),
-        )
-      : null;
+  const [{ history }, watch] = [cluster.value, cluster.value.monitoring()?.watch];
+  const { occurrences } = collected.value.rangeHistory;
+  const changes = hasChart
+    ? await catchStoreErrors<Partial<IncidentChanges>>(() =>
+        incident
+          ? readIncidentChanges(history, incident, { toMs, zone, problems, watch })
+          : readRangeChanges(history, hasFigures ? occurrences : [], Math.min(toMs, nowMs), watch),
+      )
+    : null;
   if (changes?.ok === false) return err({ status: 503, body: historyUnavailable(changes.error) });
   return ok({
     ...scope.value,

@@ -22,12 +22,17 @@ export const notesKey = (cluster: string) => ['cluster', cluster, 'notes'];
 
 export type NotesRange = { fromMs: number; toMs: number };
 
-/** The notes that overlap the range, ordered by start time. */
-export const notesQuery = (cluster: string, { fromMs, toMs }: NotesRange, deleted: boolean) =>
+/** The notes that overlap the range, ordered by start time. With `incident`, also its own, and none of another. */
+export const notesQuery = (
+  cluster: string,
+  { fromMs, toMs }: NotesRange,
+  deleted: boolean,
+  incident?: string,
+) =>
   queryOptions({
-    queryKey: [...notesKey(cluster), 'list', fromMs, toMs, deleted],
+    queryKey: [...notesKey(cluster), 'list', fromMs, toMs, deleted, incident],
     queryFn: async ({ signal }) => {
-      const path = reviewApiPaths.notesOf(cluster, { fromMs, toMs }, deleted);
+      const path = reviewApiPaths.notesOf(cluster, { fromMs, toMs }, deleted, incident);
       return (await get<NotesResponse>(path, signal)).notes;
     },
     refetchInterval: POLL_INTERVAL_MS,

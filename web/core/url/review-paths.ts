@@ -22,8 +22,12 @@ export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
 export const reviewApiPaths = {
   notes: (cluster: string): string => `${apiPaths.cluster(cluster)}/notes`,
-  notesOf: (cluster: string, range: ClosedRange, deleted: boolean): string =>
-    urlOf(reviewApiPaths.notes(cluster), { ...rangeParams(range), deleted: deleted ? 'true' : null }),
+  notesOf: (cluster: string, range: ClosedRange, deleted: boolean, incident?: string): string =>
+    urlOf(reviewApiPaths.notes(cluster), {
+      ...rangeParams(range),
+      deleted: deleted ? 'true' : null,
+      incident,
+    }),
   note: (cluster: string, id: number): string => `${reviewApiPaths.notes(cluster)}/${id}`,
   revisions: (cluster: string, id: number): string => `${reviewApiPaths.note(cluster, id)}/revisions`,
   /** The summary shows its times in `zone`. */

@@ -13,7 +13,7 @@ export function readDraft(name: string): string | null {
   }
 }
 
-function saveDraft(name: string, text: string | null): void {
+export function saveDraft(name: string, text: string | null): void {
   try {
     if (text === null) sessionStorage.removeItem(keyOf(name));
     else sessionStorage.setItem(keyOf(name), text);

@@ -6,7 +6,7 @@ import { INSTANCE_EVENT_MS, TICK_MS } from '../tolerances.ts';
 import { isSameState } from '../views.ts';
 import { chatMessagesOf } from './messages-are-news.ts';
 
-const qualifiedName = ({ project, name }: { project: string; name: string }): string =>
+export const qualifiedName = ({ project, name }: { project: string; name: string }): string =>
   project === 'default' ? name : `${project}/${name}`;
 
 const timeIn = (spans: readonly InstanceSpan[], condition: InstanceSpan['condition']): number =>
@@ -77,14 +77,14 @@ function pageHasProblems({ incidents }: Evidence, { name, spans }: InstanceHisto
 }
 
 const UNIT_S = { d: 86_400, h: 3600, min: 60, s: 1 };
-const LENGTH = /\d+ (?:d|h|min|s)\b(?: \d+ (?:h|min|s)\b)?/.source;
+export const LENGTH = /\d+ (?:d|h|min|s)\b(?: \d+ (?:h|min|s)\b)?/.source;
 const NAMES = /(?:[\w/-]+, )*(?:[\w/-]+ and )?[\w/-]+/.source;
 const DOWNTIME = new RegExp(
   `(${NAMES}) (?:was|were) down for (up to |at most |at least )?(${LENGTH})(?: to (${LENGTH}))?`,
   'g',
 );
 
-const parseLength = (text: string): number =>
+export const parseLength = (text: string): number =>
   Object.entries(UNIT_S).reduce(
     (ms, [unit, s]) => ms + Number(new RegExp(`(\\d+) ${unit}\\b`).exec(text)?.[1] ?? 0) * s * 1000,
     0,

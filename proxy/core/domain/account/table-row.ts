@@ -12,6 +12,7 @@ import { groupOfProblem, isInstanceOutage, isListedByProject, projectsOf, tally 
 import { lossesOf } from './losses.ts';
 import { actorClauses } from './outcome.ts';
 import { clusterOutageOf } from './past-title.ts';
+import { compareSeriousness } from './seriousness.ts';
 import { eventsOf } from './summary-events.ts';
 import { type Alike, clauseOfAlike, instanceClause, membersOf, pastPredicate } from './topics.ts';
 import { isUnexpectedStop } from './why-down.ts';
@@ -42,10 +43,12 @@ function eventClause(problems: Alike, account: Account): Clause {
     : clauseOfAlike(problems, predicate, nameList);
 }
 
-/** Names the event with which the incident began, and an outage of the whole cluster. Further events are counted. */
+/** Names the worst events, and an outage of the whole cluster. Further events are counted. */
 function causeOf(account: Account): string | null {
   const outage = clusterOutageOf([...account.open, ...account.ended]);
-  const events = eventsOf(account).filter(([first]) => first !== outage);
+  const events = eventsOf(account)
+    .filter(([first]) => first !== outage)
+    .toSorted(([a], [b]) => compareSeriousness(a, b));
   const clauses = new Map(events.map((each) => eventClause(each, account)).map((each) => [each.text, each]));
   const [first, ...others] = [
     ...[...clauses.values()].slice(0, outage ? 1 : 2),

@@ -68,8 +68,11 @@ export function chronicle(
     ),
     ...notes.filter((note) => !note.deleted).map(noteEntry),
   ];
+  const overlaps = (entry: ChronicleEntry): boolean =>
+    entry.atMs < toMs && (entry.atMs >= fromMs || extendsPast(entry, fromMs));
+  // The note of an incident can be from any time.
   return entries
-    .filter((entry) => entry.atMs < toMs && (entry.atMs >= fromMs || extendsPast(entry, fromMs)))
+    .filter((entry) => overlaps(entry) || (entry.source === 'note' && entry.item.incident !== undefined))
     .toSorted((a, b) => a.atMs - b.atMs);
 }
 

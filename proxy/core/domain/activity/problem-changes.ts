@@ -7,8 +7,10 @@ import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { UnavailableResource } from '#core/wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { operationNoun } from '../instances/instance-requests.ts';
+import { indexProblems } from '../problems/interval.ts';
 import { OUTCOMES } from '../problems/outcomes.ts';
 import { afterCause } from '../problems/phrases.ts';
+import { isMemberOutage } from '../problems/record.ts';
 import { isFromSensor } from '../problems/sensor-reading.ts';
 import { describeDependents, resourceKey } from '../resources/unavailable.ts';
 
@@ -37,7 +39,10 @@ export function problemOfChange(
     problems.filter((each) => !isFromSensor(each)),
     ({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }),
   );
+  const outagesIn = indexProblems(problems.filter(isMemberOutage));
   return ({ kind, before, after, member, atMs }) => {
+    if ((kind === 'answering' && after !== 'answering') || (kind === 'status' && after === 'Offline'))
+      return outagesIn(atMs, atMs + 1).find(({ subject }) => subject.member === member);
     const isEnd = after === INSTANCE_PROBLEM_PHASES.ended || after === RESOURCE_PHASES.ended;
     if (isEnd || !PROBLEM_CHANGES.includes(kind)) return undefined;
     return byName

@@ -307,6 +307,11 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
       );
       // A member still responds while it shuts down.
       const shutdowns = problems.filter((each) => isMemberOutage(each) && atWorst(each).params.isShutdown);
+      const statuses = classify(intervals, ({ ours: probe, status }) =>
+        probe === 'absent' ? 'absent' : statusClass(status),
+      );
+      // No other member reports a standalone server as offline.
+      const alone = problems.filter((each) => isMemberOutage(each) && each.level === 'critical');
       return {
         member,
         probe: withOutages(
@@ -314,9 +319,7 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
           memberOutages.filter(({ subject }) => subject.member === member),
           'silent',
         ),
-        lxd: classify(intervals, ({ ours: probe, status }) =>
-          probe === 'absent' ? 'absent' : statusClass(status),
-        ),
+        lxd: withOutages(statuses, alone, 'offline', 'unknown'),
       };
     }),
     levels,

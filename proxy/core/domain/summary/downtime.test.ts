@@ -14,7 +14,7 @@ const SPANS: InstanceSpan[] = [
 
 it.each([
   [0, 100, '4 s to 49 s'],
-  [0, 52, 'at least 2 s'],
+  [0, 52, '2 s to 47 s'],
   [60, 100, ''],
 ])('gives an instance that stopped unseen, from %i s to %i s, the downtime "%s"', (from, to, expected) => {
   expect(formatDowntime(instanceDowntime(SPANS, seconds(from, to)))).toBe(expected);

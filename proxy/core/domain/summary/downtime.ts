@@ -1,12 +1,20 @@
-/** Adds up the outages that the page of a member or an instance lists, for the timeline's Down column. */
+/** Adds up the outages of a member or an instance in a range. Pages, the timeline and reports all use these. */
 
-import type { InstanceSpan } from '#core/wire/instance-history.ts';
+import type { InstanceSpan, InstanceSpans, OmittedOutage } from '#core/wire/instance-history.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import { hostOutagesOf } from '../account/member-outages.ts';
 import { lengthOfOutage, outagesOf } from '../instances/spans.ts';
 import { overlaps, problemLengthWithin } from '../problems/interval.ts';
 import { endOf, isRetrospective, knownUntil } from '../problems/record.ts';
-import { type Length, formatBounds, totalLength } from './incident-span.ts';
+import {
+  type Length,
+  formatBounds,
+  lengthWithin,
+  longestOf,
+  spanWithin,
+  totalLength,
+} from './incident-span.ts';
 import { type Period, mergePeriods } from './intervals.ts';
 
 const timeWithin = (periods: readonly Period[], fromMs: number, toMs: number): number =>
@@ -63,17 +71,82 @@ export function memberDowntime(
   return totalLength([problemDowntime(outages, gaps, range), waitingTime(waits, outages, gaps, range)]);
 }
 
-export function instanceDowntime(spans: readonly InstanceSpan[], { fromMs, toMs }: Period): Length {
+/** `toMs` is null while the outage lasts. `length` counts only the time in the range. */
+export type CountedOutage = { fromMs: number; toMs: number | null; length: Length };
+
+function outagesWithin(spans: readonly InstanceSpan[], { fromMs, toMs }: Period): CountedOutage[] {
   const down = spans.filter(({ condition }) => condition === 'down');
-  const lengths = outagesOf(spans)
+  const endMs = spans.at(-1)?.toMs ?? toMs;
+  return outagesOf(spans)
     .filter((each) => each.condition === 'down' && each.fromMs < toMs && each.toMs > fromMs)
-    .map((outage): Length => {
-      const whole = lengthOfOutage(outage, spans.at(-1)?.toMs ?? toMs);
-      if (outage.fromMs >= fromMs && outage.toMs <= toMs) return whole;
-      const minMs = timeWithin(down, Math.max(fromMs, outage.fromMs), Math.min(toMs, outage.toMs));
-      return { minMs, maxMs: whole.minMs === whole.maxMs ? minMs : null };
+    .map((outage) => {
+      const { downtime, ending } = outage;
+      const part = { fromMs: Math.max(fromMs, outage.fromMs), toMs: Math.min(toMs, outage.toMs) };
+      const isOpen = ending === undefined && outage.toMs >= endMs;
+      // Without an end, nothing is known after the last span in which the instance was down.
+      const clipped = downtime && {
+        ...spanWithin(downtime, fromMs, toMs),
+        ...(downtime.endedAtMs === null && { endedAtMs: null }),
+      };
+      const knownMs = timeWithin(down, part.fromMs, part.toMs);
+      return {
+        fromMs: outage.fromMs,
+        toMs: isOpen ? null : (downtime?.endedAtMs ?? outage.toMs),
+        length: lengthOfOutage(
+          { ...outage, ...part, knownMs, ...(clipped && { downtime: clipped }) },
+          Math.min(toMs, endMs),
+        ),
+      };
     });
-  return totalLength(lengths);
+}
+
+export const totalOf = (outages: readonly CountedOutage[]): Length =>
+  totalLength(outages.map(({ length }) => length));
+
+export const instanceDowntime = (spans: readonly InstanceSpan[], range: Period): Length =>
+  totalOf(outagesWithin(spans, range));
+
+/** The same for an instance whose spans were omitted. */
+export const omittedWithin = (outages: readonly OmittedOutage[], { fromMs, toMs }: Period): CountedOutage[] =>
+  outages
+    .filter((each) => each.kind !== 'unknown' && each.startedAtMs < toMs && (each.endedAtMs ?? toMs) > fromMs)
+    .map((each) => ({
+      fromMs: each.startedAtMs,
+      toMs: each.endedAtMs,
+      length: lengthWithin(each, fromMs, toMs),
+    }));
+
+export type DownInstance = InstanceRef & {
+  member: string | null;
+  formerNames: readonly InstanceRef[];
+  outages: CountedOutage[];
+};
+
+/** Returns the instances that were down in the range. */
+export const downInstancesIn = (
+  { instances, omittedOutages = [] }: InstanceSpans,
+  range: Period,
+): DownInstance[] =>
+  [
+    ...instances.map(({ spans, formerNames = [], ...ref }) => ({
+      ...ref,
+      member: spans.findLast(({ condition }) => condition === 'down')?.member ?? null,
+      formerNames,
+      outages: outagesWithin(spans, range),
+    })),
+    ...omittedOutages.map(({ outages, ...ref }) => ({
+      ...ref,
+      member: null,
+      formerNames: [],
+      outages: omittedWithin(outages, range),
+    })),
+  ].filter(({ outages }) => outages.length > 0);
+
+/** Returns a phrase such as `46 s` or `3 min in 2 outages (longest: 2 min)`. */
+export function describeOutages(outages: readonly CountedOutage[]): string {
+  const total = formatBounds(totalOf(outages));
+  const longest = formatBounds(longestOf(outages.map(({ length }) => length)));
+  return outages.length === 1 ? total : `${total} in ${outages.length} outages (longest: ${longest})`;
 }
 
 /** Returns an empty text if the subject was not down. */

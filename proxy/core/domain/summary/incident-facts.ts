@@ -65,9 +65,10 @@ function describeCourse({ account, facts }: ReviewResponse): (string | null)[] {
 /** Returns the line below the title. It leaves out what the title, the next step or the paragraph says. */
 export function subtitleOf(incident: Incident, review: ReviewResponse | undefined): string {
   const hasCourse = review !== undefined && incident.endedAtMs !== null && !needsParagraph(review);
-  return [...(hasCourse ? describeCourse(review) : []), describeAcknowledgment(incident)]
-    .flatMap((text) => (text === null ? [] : `${text}.`))
-    .join(' ');
+  const sentences = [...(hasCourse ? describeCourse(review) : []), describeAcknowledgment(incident)].flatMap(
+    (text) => (text === null ? [] : `${text}.`),
+  );
+  return [review?.recentEdit, ...sentences].filter(Boolean).join(' ');
 }
 
 /** Returns a phrase such as `17:20:55 to 17:58:59 CET`. `zone` follows the last time, and can be empty. */

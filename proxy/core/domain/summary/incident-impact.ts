@@ -37,6 +37,16 @@ const LABELS: Readonly<Record<NonNullable<AffectedInstance['effect' | 'outcome']
 
 export const impactLabel = ({ effect, outcome }: AffectedInstance): string => LABELS[outcome ?? effect];
 
+const ORDER = Object.values(LABELS);
+
+/** Returns each instance once, with the worst that happened to it. */
+export const distinctInstances = (affected: readonly AffectedInstance[]): AffectedInstance[] =>
+  [...Map.groupBy(affected, qualifiedName).values()].map((same) =>
+    same.reduce((worst, each) =>
+      ORDER.indexOf(impactLabel(each)) < ORDER.indexOf(impactLabel(worst)) ? each : worst,
+    ),
+  );
+
 /** `account` is null if the history has nothing about the incident. */
 export function incidentImpactOf(
   members: string[],

@@ -24,19 +24,23 @@ export function lengthOf(span: IncidentSpan, nowMs = span.startedAtMs): Length {
   };
 }
 
-/** Counts only the time in the range. A span that is known to have begun before it has no doubt about its start. */
-export function lengthWithin(span: IncidentSpan, fromMs: number, toMs: number): Length {
+/** A span that is known to have begun before the range has no doubt about its start. */
+export function spanWithin<T extends IncidentSpan>(span: T, fromMs: number, toMs: number): T {
   const { startedAtMs, startedAfterMs, endedAtMs, endedAfterMs } = span;
   const clip = (atMs: number): number => Math.min(toMs, Math.max(fromMs, atMs));
-  return lengthOf({
+  return {
     ...span,
     startedAtMs: clip(startedAtMs),
     endedAtMs: clip(endedAtMs ?? toMs),
     ...(startedAtMs <= fromMs && { witnessed: true }),
     ...(startedAfterMs !== undefined && { startedAfterMs: clip(startedAfterMs) }),
     ...(endedAfterMs !== undefined && { endedAfterMs: clip(endedAfterMs) }),
-  });
+  };
 }
+
+/** Counts only the time in the range. */
+export const lengthWithin = (span: IncidentSpan, fromMs: number, toMs: number): Length =>
+  lengthOf(spanWithin(span, fromMs, toMs));
 
 export const totalLength = (lengths: readonly Length[]): Length =>
   lengths.reduce<Length>(

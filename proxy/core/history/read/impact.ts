@@ -2,7 +2,7 @@
 
 import { instanceKey } from '#core/domain/instances/instance-events.ts';
 import { DETECTION_MS } from '#core/domain/members/reboot.ts';
-import { indexByKey, knownDuration, overlaps } from '#core/domain/problems/interval.ts';
+import { indexByKey, overlaps } from '#core/domain/problems/interval.ts';
 import {
   UPGRADE_KEY,
   endOf,
@@ -11,6 +11,7 @@ import {
   isMemberOutage,
 } from '#core/domain/problems/record.ts';
 import { isFromSensor } from '#core/domain/problems/sensor-reading.ts';
+import { distinctInstances } from '#core/domain/summary/incident-impact.ts';
 import { mergePeriods } from '#core/domain/summary/intervals.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
@@ -26,14 +27,14 @@ type Past = Pick<HistoryReader, 'instances' | 'transitions'>;
 /** The results of an outage are recorded within this time after its last problem has ended. */
 const SETTLE_MS = 2 * MINUTE_MS;
 
-/** A member's longest outage, its workloads and reboots, and the period in which their results were recorded. */
-type LongestOutage = Period & { outage: ProblemRecord; downtime: Downtime; related: ProblemRecord[] };
+/** A member's outage, its workloads and reboots, and the period in which their results were recorded. */
+type MemberOutage = Period & { outage: ProblemRecord; downtime: Downtime; related: ProblemRecord[] };
 
-function longestOutages(
+function memberOutages(
   problems: readonly ProblemRecord[],
   records: readonly ProblemRecord[],
   nowMs: number,
-): LongestOutage[] {
+): MemberOutage[] {
   const problemsOf = indexByKey(problems);
   const workloads = records.filter(({ code }) => code === 'workload-down' || code === 'rebooted');
   // If all members fail together, only their workloads are recorded by member.
@@ -47,10 +48,8 @@ function longestOutages(
     ...problems.filter((each) => isMemberOutage(each) || each.code === 'rebooted'),
     ...ofCluster,
   ];
-  return [...Map.groupBy(outages, ({ subject }) => subject.member ?? '')].map(([member, own]) => {
-    const outage =
-      own.find(({ end }) => end?.outcome === 'removed') ??
-      own.reduce((a, b) => (knownDuration(b, nowMs) > knownDuration(a, nowMs) ? b : a));
+  return outages.map((outage) => {
+    const member = outage.subject.member ?? '';
     const fromMs = outage.since.atMs;
     // The instances of a host that rebooted in a data gap are first read after its return.
     const untilMs = endOf(outage) + (outage.code === 'rebooted' ? DETECTION_MS : 0);
@@ -62,27 +61,35 @@ function longestOutages(
   });
 }
 
-/** Reads each member at the time of its own longest downtime, because members rarely fail at once. */
+/** Returns one entry for each member, with the worst results of its outages. */
 export async function readMemberImpact(
   past: Past,
   problems: readonly ProblemRecord[],
   records: readonly ProblemRecord[],
   nowMs: number,
 ): Promise<MemberImpact[]> {
-  const outages = longestOutages(problems, records, nowMs);
-  const impacts = new Map<LongestOutage, MemberImpact>();
+  const outages = memberOutages(problems, records, nowMs);
+  const impacts = new Map<MemberOutage, MemberImpact>();
   // Outages that overlap share one read. The history between the others is skipped.
   for (const { fromMs, toMs } of mergePeriods(outages)) {
     const transitions = await unwrap(past.transitions(fromMs, toMs));
     for (const outage of outages.filter((each) => each.fromMs >= fromMs && each.toMs <= toMs))
       impacts.set(outage, await readOutageImpact(past, outage, transitions));
   }
-  return outages.flatMap((outage) => impacts.get(outage) ?? []);
+  const all = outages.flatMap((outage) => impacts.get(outage) ?? []);
+  return [...Map.groupBy(all, ({ member }) => member).values()].map((own) =>
+    own.reduce((a, b) => ({
+      member: a.member,
+      isDaemonOnly: a.isDaemonOnly && b.isDaemonOnly,
+      hostRebooted: a.hostRebooted === true || b.hostRebooted === true || (a.hostRebooted ?? b.hostRebooted),
+      instances: distinctInstances([...a.instances, ...b.instances]),
+    })),
+  );
 }
 
 async function readOutageImpact(
   past: Past,
-  { outage, downtime, related }: LongestOutage,
+  { outage, downtime, related }: MemberOutage,
   { interruptions, members }: Transitions,
 ): Promise<MemberImpact> {
   const { member } = downtime;
@@ -109,12 +116,6 @@ async function readOutageImpact(
   }
   return { ...impact, instances: [...instances.values()] };
 }
-
-/** Returns each instance once. Downtime takes precedence over other problems. */
-export const distinctInstances = (affected: readonly AffectedInstance[]): AffectedInstance[] =>
-  [...Map.groupBy(affected, instanceKey).values()].flatMap(
-    (same) => same.find(({ effect }) => effect !== 'degraded') ?? same.slice(0, 1),
-  );
 
 /** Returns the instances that had a problem of their own, or that use a pool or network that failed. */
 export async function readProblemImpact(

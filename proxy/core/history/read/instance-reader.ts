@@ -2,8 +2,11 @@
 
 import { hasFailed, isBackup } from '#core/domain/activity/operation.ts';
 import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
+import { withoutCopyFreezes } from '#core/domain/instances/copy-events.ts';
+import { downtimeOf } from '#core/domain/instances/downtime.ts';
 import { foldMoves, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { instanceNamesOf } from '#core/domain/instances/instance-requests.ts';
+import { DETECTION_MS } from '#core/domain/members/reboot.ts';
 import { volumeOf } from '#core/domain/resources/sizes.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Result } from '#core/util/result.ts';
@@ -34,6 +37,7 @@ import { weeklyFacts } from './weekly-facts.ts';
 
 /** Instances of other projects can have the same name, so one page may not be enough. */
 const EVENT_PAGES = { size: 1000, max: 10 };
+const EVENT_TOPICS = ['own', 'snapshots', 'backups'] as const;
 /** The samples of a minute are stored within this time after its start. */
 const USAGE_WRITE_DELAY_MS = 5000;
 
@@ -107,11 +111,16 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
   const readEvents = async (
     { project, name }: InstanceRef,
     range: { fromMs: number; toMs: number },
-    kind: 'lifecycle' | 'operation',
+    topic: (typeof EVENT_TOPICS)[number],
     unreadable: UnreadableRow[],
   ): Promise<{ events: RecordedEvent[]; hasMoreEvents: boolean }> => {
-    const text =
-      kind === 'lifecycle' ? `/1.0/instances/${encodeURIComponent(name)} ` : 'Backing up instance Failure';
+    const path = `/1.0/instances/${encodeURIComponent(name)}`;
+    const text = {
+      own: `${path} `,
+      snapshots: `created ${path}/snapshots/`,
+      backups: 'Backing up instance Failure',
+    }[topic];
+    const kind = topic === 'backups' ? ('operation' as const) : ('lifecycle' as const);
     const query = { cluster, ...range, kinds: [kind], text, limit: EVENT_PAGES.size };
     const found: RecordedEvent[] = [];
     let cursor: string | undefined;
@@ -119,7 +128,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       const page = await readJoinedEvents(store, { ...query, cursor });
       unreadable.push(...page.unreadable);
       for (const event of page.items.flatMap((item) => eventOf(item) ?? [])) {
-        const subject = instanceOf(event);
+        const subject = instanceOf(topic === 'snapshots' ? { ...event, source: path, subject: name } : event);
         if (subject?.project === project && subject.name === name) found.push(event);
       }
       cursor = page.next ?? undefined;
@@ -161,11 +170,14 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     return points.flat();
   };
 
-  /** Returns a function that reads an instance's spans. What all instances share is read once. */
-  const spanReader = async (fromMs: number, atMs: number, unreadable: UnreadableRow[]) => {
+  /**
+   * Returns a function that reads an instance's spans. What all instances share is read once. Whether an instance was
+   * down with its host shows only later, so the spans use what was known at `knownAtMs`.
+   */
+  const spanReader = async (fromMs: number, atMs: number, unreadable: UnreadableRow[], knownAtMs = atMs) => {
     const [last, context] = await Promise.all([
       unwrap(store.last(cluster)),
-      unwrap(store.over(cluster, ['lane', 'rings', 'watch'], fromMs, atMs + 1)),
+      unwrap(store.over(cluster, ['lane', 'rings', 'watch'], fromMs, knownAtMs + 1)),
     ]);
     const tail = last === null ? [] : trailingGap(last.atMs);
     const gaps = [...dataGapsOf(context, unreadable), ...tail].filter((gap) => gap.fromMs <= atMs);
@@ -175,7 +187,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         cluster,
         ['instance-state'],
         period.fromMs,
-        period.toMs,
+        period.toMs > atMs ? knownAtMs + 1 : period.toMs,
         instanceName(period.ref),
       );
       const interruptions = interruptionsOf(await unwrap(states), unreadable);
@@ -201,15 +213,31 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     };
   };
 
+  /** An outage that began before `atMs` is recorded soon, unless the instances could not be read then. */
+  const recordedBy = async (atMs: number, unreadable: UnreadableRow[]): Promise<number> => {
+    const soonMs = atMs + DETECTION_MS;
+    const context = await unwrap(store.over(cluster, ['lane', 'rings', 'watch'], atMs, soonMs));
+    const isUnread = readabilityOf(context, unreadable).some(({ isReadable }) => !isReadable);
+    return isUnread || dataGapsOf(context, unreadable).length > 0 ? Math.max(soonMs, now()) : soonMs;
+  };
+
   return {
     spans: ({ fromMs, toMs, instances, signal }) =>
       read(async (unreadable) => {
-        const reader = await spanReader(fromMs, toMs, unreadable);
-        const states = weeklyFacts(store, cluster, ['instance-state'], { fromMs, toMs: toMs + 1, signal });
+        // The strips of a list show what was known at its time.
+        const recordedByMs = instances ? toMs : await recordedBy(toMs, unreadable);
+        const reader = await spanReader(fromMs, toMs, unreadable, recordedByMs);
+        const states = weeklyFacts(store, cluster, ['instance-state'], {
+          fromMs,
+          toMs: recordedByMs,
+          signal,
+        });
         const { refs, ...rest } = instances
           ? { refs: instances, omitted: 0 }
           : downInstancesOf(
-              (await transitionsOf(states, unreadable)).interruptions,
+              (await transitionsOf(states, unreadable)).interruptions.filter(
+                ({ record, diagnosis }) => downtimeOf(record, diagnosis).startedAtMs <= toMs,
+              ),
               reader.readability,
               await readLastNames(store, { cluster, fromMs, toMs: toMs + 1 }),
             );
@@ -237,9 +265,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         const parts = await Promise.all(
           periods.flatMap((each) => {
             const period = { fromMs: Math.max(fromMs, each.fromMs - GRACE_MS.lateEvent), toMs: each.toMs };
-            return (['lifecycle', 'operation'] as const).map((kind) =>
-              readEvents(each.ref, period, kind, unreadable),
-            );
+            return EVENT_TOPICS.map((topic) => readEvents(each.ref, period, topic, unreadable));
           }),
         );
         const { gaps } = reader;
@@ -251,7 +277,8 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         const seenMs = await lastSeenAt(store, cluster, atMs, gap);
         const { part, value } = instancesAt(decoded, { atMs, seenMs });
         const missed = missedStarts(interruptions, events).filter((event) => event.atMs >= fromMs);
-        const all = [...events, ...missed].toSorted((a, b) => b.atMs - a.atMs);
+        const oldestFirst = [...events, ...missed].toReversed().toSorted((a, b) => a.atMs - b.atMs);
+        const all = withoutCopyFreezes(oldestFirst).toReversed();
         const listed = all.slice(0, MAX_INSTANCE_EVENTS);
         const readings = periods.flatMap((each) => each.facts);
         const profileEdits = await readProfileEdits(store, { cluster, atMs }, readings, listed);

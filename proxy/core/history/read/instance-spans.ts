@@ -65,6 +65,10 @@ export function lossOf(
   return left ? [{ member, fromMs: since.atMs, toMs: left.atMs }] : [];
 }
 
+/** An instance is presumed down with its host until it is read again, which can be long after its start. */
+const unseenRunOf = ({ record: { state } }: Interruption): Period[] =>
+  state.is === 'running' ? [{ fromMs: state.since.atMs, toMs: state.atMs }] : [];
+
 export function instanceSpans({
   facts,
   readability,
@@ -77,7 +81,7 @@ export function instanceSpans({
   const statusByMember = new Map<string, Pick<Instance, 'status' | 'reason' | 'downWithHost'>>();
   const readable = new Map<Readability['member'], boolean>();
   /** The number of periods of each kind that contain the current time. */
-  const open = { gap: 0, doubt: 0, down: 0 };
+  const open = { gap: 0, doubt: 0, down: 0, back: 0 };
 
   const apply = (fact: Fact): void => {
     const host = memberOfInstanceKind(fact.kind);
@@ -90,7 +94,7 @@ export function instanceSpans({
     const status = stored?.status ?? null;
     const isUnread =
       open.gap + open.doubt > 0 || readable.get(null) !== true || readable.get(member) === false;
-    const isHostDown = open.down > 0 || (stored?.downWithHost === true && open.gap === 0);
+    const isHostDown = open.down > 0 || (stored?.downWithHost === true && open.gap + open.back === 0);
     if (isUnread || status === UNKNOWN || (open.down > 0 && status === 'Running'))
       return { state: 'unknown', status: null, member, ...(isHostDown && { downWithHost: true }) };
     return {
@@ -122,6 +126,7 @@ export function instanceSpans({
       'gap',
       gaps.map((gap) => ({ fromMs: gap.fromMs, toMs: gap.toMs ?? toMs })),
     ),
+    ...during('back', interruptions.flatMap(unseenRunOf)),
     ...during('doubt', interruptions.flatMap(doubtsOf)),
     ...during('down', [...interruptions.flatMap(hostDowntimeOf), ...losses]),
   ].toSorted((a, b) => a.atMs - b.atMs);

@@ -127,9 +127,8 @@ export function createHistoryReader({
       facts,
     };
   };
-  const withGapEnd = async (gap: DataGap | null): Promise<DataGap | null> => {
-    if (gap === null) return null;
-    const since = await unwrap(store.over(cluster, ['watch'], gap.fromMs, now() + 1));
+  const withGapEnd = async (gap: DataGap, knownAtMs = now()): Promise<DataGap> => {
+    const since = await unwrap(store.over(cluster, ['watch'], gap.fromMs, knownAtMs + 1));
     return { ...gap, toMs: since.find(({ fromMs }) => fromMs > gap.fromMs)?.fromMs ?? null };
   };
   const readingsAt = async (atMs: number, member?: string) =>
@@ -222,7 +221,7 @@ export function createHistoryReader({
         view: { seq: 0, snapshot, ...lists, flapping: flappingOf(snapshot, lists.changes, atMs) },
         moment: {
           ...moment,
-          blind: await withGapEnd(moment.blind),
+          blind: moment.blind && (await withGapEnd(moment.blind)),
           ...(confirmed.length > 0 && { unreachable: true }),
           unreadable: unreadable.length,
         },
@@ -255,7 +254,10 @@ export function createHistoryReader({
     ]);
     const facts = weeks.flat();
     const tail = last === null ? [] : trailingGap(last.atMs);
-    const dataGaps = [...dataGapsOf(facts, unreadable), ...tail].filter((gap) => gap.fromMs < toMs);
+    const stored = dataGapsOf(facts, unreadable).map(async (gap) =>
+      gap.toMs === null && toMs < nowMs ? withGapEnd(gap, nowMs) : gap,
+    );
+    const dataGaps = [...(await Promise.all(stored)), ...tail].filter((gap) => gap.fromMs < toMs);
     const firstMs = last?.firstMs ?? null;
     const range = { fromMs, toMs };
     const lanes = buildStatusHistory({ facts, renamings, dataGaps, firstMs, range, nowMs, unreadable });

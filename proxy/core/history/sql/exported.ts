@@ -68,6 +68,7 @@ export const EXPORTED = {
     edited_ms: integer,
     deleted: integer,
   }),
+  note_incidents: z.strictObject({ note: integer, incident: text }),
   audit: z.strictObject({
     id: integer,
     at_ms: integer,

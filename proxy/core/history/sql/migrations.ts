@@ -107,8 +107,11 @@ export const MIGRATIONS: readonly string[] = [
   // Format 10 changes no table. Older versions would misstate an upgrade, and why a restore is overdue.
   // They would also skip a failed backup.
   '',
-  // Format 11 rewrites old rows (`../migration/`). Until that is done, this table has the format that they were in.
-  'CREATE TABLE IF NOT EXISTS unconverted (format INTEGER NOT NULL) STRICT;',
+  // Format 11 rewrites old rows (`../migration/`). Until that is done, `unconverted` has the format that they were in.
+  `
+  CREATE TABLE IF NOT EXISTS unconverted (format INTEGER NOT NULL) STRICT;
+  CREATE TABLE IF NOT EXISTS note_incidents (note INTEGER PRIMARY KEY, incident TEXT NOT NULL) STRICT;
+  `,
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;

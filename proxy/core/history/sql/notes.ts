@@ -8,8 +8,10 @@ const revisionsIn = (db: Sql, cluster: string) =>
   db
     .selectFrom('notes')
     .innerJoin('note_revisions as said', 'said.note', 'notes.id')
+    .leftJoin('note_incidents as owner', 'owner.note', 'notes.id')
     .select([
       'notes.id',
+      'incident',
       'revision',
       'from_ms as fromMs',
       'to_ms as toMs',
@@ -21,13 +23,14 @@ const revisionsIn = (db: Sql, cluster: string) =>
     ])
     .where('cluster', '=', cluster);
 
-/** Returns the latest revision of each note that overlaps the range. */
+/** Returns the latest revision of each note that overlaps the range. See `HistoryStore.notes` for `incident`. */
 export async function listNotes(
   db: Sql,
   cluster: string,
   fromMs: number,
   toMs: number,
   deleted: boolean,
+  incident?: string,
 ): Promise<Note[]> {
   let query = revisionsIn(db, cluster)
     .where('revision', '=', (eb) =>
@@ -36,8 +39,11 @@ export async function listNotes(
         .select((each) => each.fn.max('any_said.revision').as('last'))
         .whereRef('any_said.note', '=', 'notes.id'),
     )
-    .where('from_ms', '<', toMs)
-    .where((eb) => eb.or([eb('from_ms', '>=', fromMs), eb('to_ms', '>=', fromMs)]));
+    .where((eb) => {
+      const overlaps = eb('from_ms', '<', toMs).and(eb('from_ms', '>=', fromMs).or('to_ms', '>=', fromMs));
+      if (incident === undefined) return overlaps;
+      return eb.or([eb('incident', '=', incident), overlaps.and('incident', 'is', null)]);
+    });
   if (!deleted) query = query.where('deleted', '=', 0);
   const rows = await query.orderBy('from_ms').orderBy('notes.id').execute();
   return rows.map(toNote);
@@ -54,6 +60,9 @@ export async function addNote(
       .values({ cluster, created_ms: createdAtMs })
       .returning('id')
       .executeTakeFirstOrThrow();
+    const { incident } = content;
+    if (incident !== undefined)
+      await trx.insertInto('note_incidents').values({ note: id, incident }).execute();
     return write(trx, { id, revision: 1, createdAtMs, ...content, deleted: false });
   });
 }
@@ -73,7 +82,7 @@ export async function reviseNote(
         'conflict',
         `note ${id} has changed since it was loaded: the latest revision is ${last.revision}`,
       );
-    return write(trx, { id, createdAtMs: last.createdAtMs, ...content, revision: basedOn + 1 });
+    return write(trx, { ...last, ...content, revision: basedOn + 1 });
   });
 }
 
@@ -109,7 +118,11 @@ async function write(db: Sql, note: Note): Promise<Note> {
   return note;
 }
 
-const toNote = (row: Omit<Note, 'deleted'> & { deleted: number }): Note => ({
+const toNote = ({
+  incident,
+  ...row
+}: Omit<Note, 'deleted' | 'incident'> & { deleted: number; incident: string | null }): Note => ({
   ...row,
+  ...(incident !== null && { incident }),
   deleted: row.deleted !== 0,
 });

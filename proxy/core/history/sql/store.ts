@@ -87,7 +87,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
       reading((snapshot) => readSamplesAt(snapshot, cluster, atMs, withinMs, member)),
     usage: (query) => reading((snapshot) => readUsage(snapshot, query)),
     usageMeans: (query) => reading((snapshot) => readUsageMeans(snapshot, query)),
-    notes: (cluster, fromMs, toMs, deleted) => run(() => listNotes(db, cluster, fromMs, toMs, deleted)),
+    notes: (...query) => run(() => listNotes(db, ...query)),
     addNote: (cluster, note) => run(() => addNote(db, cluster, note)),
     reviseNote: (cluster, id, basedOn, revision) => run(() => reviseNote(db, cluster, id, basedOn, revision)),
     revisions: (cluster, id) => run(() => listRevisions(db, cluster, id)),

@@ -16,6 +16,7 @@ const ADDED_IN: Readonly<Record<string, number>> = {
   records: 4,
   'displays.role': 4,
   'displays.expires_ms': 4,
+  note_incidents: 11,
 };
 
 /** Returns rows in key order. A table that the format lacks is empty, and a column that it lacks is null. */

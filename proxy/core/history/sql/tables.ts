@@ -133,6 +133,7 @@ export type Tables = {
   kept: TierCutoffRow;
   notes: Notes;
   note_revisions: NoteRevisions;
+  note_incidents: { note: number; incident: string };
   audit: Audit;
   access_endings: AccessEndings;
   displays: Displays;
@@ -155,6 +156,7 @@ export const PRIMARY_KEYS: Record<keyof Tables, readonly string[]> = {
   due: ['step_ms', 'from_ms', 'series'],
   notes: ['id'],
   note_revisions: ['note', 'revision'],
+  note_incidents: ['note'],
   audit: ['id'],
   access_endings: ['kind', 'subject'],
   displays: ['id'],

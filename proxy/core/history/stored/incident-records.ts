@@ -64,7 +64,7 @@ export const PastIncident = z.extend(StoredIncidentSummary, {
   history: z.array(
     z.object({
       atMs: z.number(),
-      kind: z.enum(['opened', 'updated', 'flapping', 'acknowledged', 'resolved']),
+      kind: z.enum(['opened', 'updated', 'flapping', 'silenced', 'acknowledged', 'resolved']),
       text,
     }),
   ),

@@ -22,6 +22,7 @@ const CLUSTER_FILTERS: Record<ExportedTable, (cluster: string) => RawBuilder<Sql
   due: (cluster) => sql`series in (select id from series where cluster = ${cluster})`,
   notes: (cluster) => sql`cluster = ${cluster}`,
   note_revisions: (cluster) => sql`note in (select id from notes where cluster = ${cluster})`,
+  note_incidents: (cluster) => sql`note in (select id from notes where cluster = ${cluster})`,
   // Audit entries, logouts and tokens belong to no cluster, so only a full export includes them.
   audit: () => sql`1 = 0`,
   access_endings: () => sql`1 = 0`,

@@ -5,6 +5,9 @@
 
 import type { FastifyBaseLogger } from 'fastify';
 import { PROFILE_UPDATED } from '#core/domain/edits/edit-events.ts';
+import { isOwnFailure, recentFromMs } from '#core/domain/edits/failures.ts';
+import { type EditEvidence, instanceIdOf, isEvidence } from '#core/domain/edits/latest-edit.ts';
+import { isResourceEdit } from '#core/domain/edits/resource-events.ts';
 import { instanceId } from '#core/domain/instances/instance.ts';
 import { instanceRefOf } from '#core/domain/problems/kind.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
@@ -14,8 +17,6 @@ import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import { toAccountProblem } from '../model/tracked-account.ts';
-import { isOwnFailure, recentFromMs } from './failures.ts';
-import { type EditEvidence, instanceIdOf, isEvidence } from './latest-edit.ts';
 
 export type RecentEdits = {
   /** Starts to read the history for new failures, and forgets those that are over. Returns at once. */
@@ -51,7 +52,9 @@ async function readEvents(
 ): Promise<LifecycleEvent[]> {
   const ids = new Set<string | null>(failures.map((each) => instanceId(instanceRefOf(each))));
   const isWanted = (event: LifecycleEvent): boolean =>
-    event.action === PROFILE_UPDATED || (isEvidence(event) && ids.has(instanceIdOf(event)));
+    event.action === PROFILE_UPDATED ||
+    isResourceEdit(event) ||
+    (isEvidence(event) && ids.has(instanceIdOf(event)));
   const fromMs = Math.min(...failures.map(recentFromMs));
   // A profile's event can follow the failure. After a restart, the failure can be days old.
   const toMs = Math.min(nowMs, Math.max(...failures.map(({ startedAtMs }) => startedAtMs)) + HOUR_MS);

@@ -2,11 +2,11 @@
 
 import * as z from 'zod/mini';
 import type { AlertChannel } from '#core/config/config.ts';
+import { truncate } from '#core/domain/text/truncate.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { DeliveryResult } from '../delivery/errors.ts';
 import { type Format, type HttpClient, endpointOf, incidentIdOf } from './format.ts';
-import { truncate } from './text.ts';
 
 const PATH = '/api/v2/alerts';
 const MAX_DESCRIPTION_LENGTH = 4000;

@@ -1,8 +1,9 @@
+import { truncate } from '#core/domain/text/truncate.ts';
 import { escapeHtml } from '#core/http/page/fallback-html.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { Mail } from '../delivery/smtp.ts';
 import { incidentIdOf } from './format.ts';
-import { LINK_LABEL, MAX_TITLE_LENGTH, escapeToFit, plainText, truncate } from './text.ts';
+import { LINK_LABEL, MAX_TITLE_LENGTH, escapeToFit, plainText } from './text.ts';
 import { colorOf } from './tone.ts';
 
 const MAX_LENGTH = 20_000;

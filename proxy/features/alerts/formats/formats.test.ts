@@ -2,11 +2,11 @@ import { createHmac } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import type { AlertChannel } from '#core/config/config.ts';
+import { truncate } from '#core/domain/text/truncate.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
 import { testChannel } from '#testing/alert-channel.ts';
 import { type Reply, startReceiver } from '#testing/http-receiver.ts';
 import { deliver, messageOf } from '../testing/delivery.ts';
-import { truncate } from './text.ts';
 import { colorOf } from './tone.ts';
 
 const MARKUP = '<!channel> @everyone **x** [here](https://evil.example) `y` {{DATE(x)}}';

@@ -1,5 +1,6 @@
+import { truncate } from '#core/domain/text/truncate.ts';
 import type { Format } from './format.ts';
-import { MAX_TITLE_LENGTH, truncate } from './text.ts';
+import { MAX_TITLE_LENGTH } from './text.ts';
 
 /** ntfy turns a message of more than 4,096 bytes into an attachment. */
 const MAX_BYTES = 3800;

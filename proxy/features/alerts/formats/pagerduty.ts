@@ -1,11 +1,11 @@
 /** Sends events to the PagerDuty Events API v2. */
 
+import { truncate } from '#core/domain/text/truncate.ts';
 import { ok } from '#core/util/result.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
 import { type DeliveryError, permanent } from '../delivery/errors.ts';
 import type { HttpResponse } from '../delivery/http.ts';
 import { type Format, endpointOf, incidentIdOf } from './format.ts';
-import { truncate } from './text.ts';
 
 const MAX_SUMMARY_LENGTH = 1024;
 const MAX_KEY_LENGTH = 255;

@@ -1,10 +1,11 @@
 /** Posts an Adaptive Card to a Workflows webhook of Microsoft Teams. */
 
 import * as z from 'zod/mini';
+import { truncate } from '#core/domain/text/truncate.ts';
 import { type DeliveryError, retryable } from '../delivery/errors.ts';
 import type { HttpResponse } from '../delivery/http.ts';
 import type { Format } from './format.ts';
-import { LINK_LABEL, MAX_TITLE_LENGTH, truncate } from './text.ts';
+import { LINK_LABEL, MAX_TITLE_LENGTH } from './text.ts';
 import { type MessageTone, toneOf } from './tone.ts';
 
 /** Teams accepts 28 KB per message. At up to 6 bytes per character in JSON, this leaves room for the card. */

@@ -1,25 +1,8 @@
+import { truncate } from '#core/domain/text/truncate.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
 
 export const MAX_TITLE_LENGTH = 250;
 export const LINK_LABEL = 'Open in Rollcall';
-
-/** Shortens text until `sizeOf` returns at most `limit`, which lets a caller count bytes or escapes. */
-export function truncate(
-  text: string,
-  limit: number,
-  sizeOf: (text: string) => number = ({ length }) => length,
-): string {
-  const whole = text.toWellFormed();
-  if (sizeOf(whole) <= limit) return whole;
-  const cut = (length: number): string => `${whole.slice(0, length).replace(/\p{Surrogate}$/u, '')}…`;
-  let [fits, tooLong] = [0, Math.min(whole.length, limit)];
-  while (tooLong - fits > 1) {
-    const middle = Math.floor((fits + tooLong) / 2);
-    if (sizeOf(cut(middle)) <= limit) fits = middle;
-    else tooLong = middle;
-  }
-  return cut(fits);
-}
 
 /** Joins the title, text and link in at most `limit` characters. The link is never shortened. */
 export function plainText({ title, text, link }: AlertMessage, limit: number): string {

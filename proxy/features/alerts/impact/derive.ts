@@ -4,9 +4,13 @@ import type { Clusters } from '#core/cluster/clusters.ts';
 import { accountOfEpisode } from '#core/domain/account/recorded.ts';
 import { problemsWithin } from '#core/domain/problems/interval.ts';
 import { episodeOfIncident } from '#core/domain/summary/episodes.ts';
-import { type IncidentImpact, incidentImpactOf } from '#core/domain/summary/incident-impact.ts';
+import {
+  type IncidentImpact,
+  distinctInstances,
+  incidentImpactOf,
+} from '#core/domain/summary/incident-impact.ts';
 import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
-import { distinctInstances, readMemberImpact, readProblemImpact } from '#core/history/read/impact.ts';
+import { readMemberImpact, readProblemImpact } from '#core/history/read/impact.ts';
 import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
 import type { HistoryStore, StoreResult } from '#core/history/store.ts';
 import type { Account } from '#core/wire/account.ts';

@@ -246,7 +246,9 @@ it('silences what a member causes, except a quorum loss', () => {
   const cluster = withoutLeader(new Scenario().silence(600, { member: 'node-1' }));
   expect(cluster.run(30)).toEqual([]);
   expect(cluster.state.incident?.problems).toMatchObject([{ silenced: true }]);
-  expect(cluster.state.incident?.history.at(-1)?.text).toBe('Silenced: node-1 is unreachable.');
+  expect(cluster.state.incident?.history.at(-1)?.text).toBe(
+    'A silence withholds the messages: node-1 is unreachable.',
+  );
   cluster.silence(600, { member: 'node-2' });
   expect(cluster.stop('node-2').run(20)).toMatchObject([{ alert: { level: 'critical' } }]);
 });

@@ -1,8 +1,11 @@
 /** The incident state machine of one cluster. Its functions perform no I/O and do not modify their arguments. */
 
 import { isDeepStrictEqual } from 'node:util';
+import type { EditEvidence } from '#core/domain/edits/latest-edit.ts';
 import { isFresh } from '#core/domain/freshness.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
 import { asUnobserved } from '#core/domain/problems/record.ts';
+import { silenceFinder } from '#core/domain/problems/silence.ts';
 import { type Situation, situationOf } from '#core/domain/problems/situation.ts';
 import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { paragraph } from '#core/domain/text/clause.ts';
@@ -11,7 +14,6 @@ import type { IncidentState, TrackedProblem } from '#core/history/stored/inciden
 import type { Alert, Silence } from '#core/wire/alerts.ts';
 import type { Acknowledgment, Incident } from '#core/wire/incident.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
-import type { EditEvidence } from '../edits/latest-edit.ts';
 import { acknowledgePages, joinCauses } from './alerts.ts';
 import { announceRun } from './announcements.ts';
 import { type Decision, aboutIncident } from './decisions.ts';
@@ -31,8 +33,9 @@ import {
   withoutReported,
 } from './past-outages.ts';
 import { isNotified } from './problem-update.ts';
-import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
+import { keepsAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
+import { activeSilences } from './silences.ts';
 import type { Changes } from './tracked-problem.ts';
 import { track } from './tracking.ts';
 import {
@@ -143,16 +146,18 @@ function noteSilence(
   incident: Incident,
   before: IncidentState,
   state: IncidentState,
-  atMs: number,
+  { silences, nowMs: atMs }: Context,
 ): Incident {
   const silencedIn = ({ problems }: IncidentState) =>
     problems.filter(({ isOpen, isSilenced, follows }) => isOpen && isSilenced && follows === null);
   const noted = new Set(silencedIn(before).map(({ key }) => key));
   const added = silencedIn(state).filter(({ key, status }) => !noted.has(key) && status === 'present');
   const [clause] = clausesOf(added);
-  return clause
-    ? withEntry(incident, { atMs, kind: 'updated', text: paragraph(`Silenced: ${clause.text}.`) })
-    : incident;
+  if (clause === undefined) return incident;
+  const silenceOf = silenceFinder(state.problems, activeSilences(silences, state.cluster, atMs));
+  const authors = nameList([...new Set(added.flatMap((each) => silenceOf(each)?.by ?? []))]);
+  const text = paragraph(`A silence${authors && ` by ${authors}`} withholds the messages: ${clause.text}.`);
+  return withEntry(incident, { atMs, kind: 'silenced', text });
 }
 
 /** Records and notifies the changes. `state` already contains the updated problems. */
@@ -172,7 +177,7 @@ function apply(
     nowMs,
   );
   if (record === null) return outcomeOf(before, state);
-  const noted = noteSilence(record.incident, before, state, nowMs);
+  const noted = noteSilence(record.incident, before, state, context);
   const current = dispatchOf({ ...state, ended: record.ended }, noted, situation, context);
   const incident =
     noted.endedAtMs === null
@@ -324,8 +329,16 @@ export function acknowledge(
   const incident = withEntry({ ...before.incident, acknowledgment }, entry);
   const assigned = assignChannels(before, settings.channels);
   const problems = assigned.problems.map((problem) => ({ ...problem, isAcknowledged: problem.isOpen }));
-  // A repetition is not news, but it covers the silenced problems that have begun in the meantime.
-  if (hasAcknowledgment(before.incident, acknowledgment)) return outcomeOf(before, { ...assigned, problems });
+  // A further acknowledgment is not news, but it covers the silenced problems that have begun in the meantime.
+  if (keepsAcknowledgment(before.incident, acknowledgment)) {
+    const isListed = before.incident.history.some(({ text }) => text === entry.text);
+    const kept = isListed ? before.incident : withEntry(before.incident, entry);
+    return outcomeOf(
+      before,
+      { ...assigned, incident: kept, problems },
+      { incidents: isListed ? [] : [kept] },
+    );
+  }
   const state = { ...assigned, incident, problems };
   const dispatch = dispatchOf(state, incident, snapshot ? situationOf(snapshot, atMs) : null, context);
   const word = (report: Report): Wording => wordAcknowledgment(acknowledgment, report);

@@ -52,10 +52,11 @@ export function summaryOf(incident: Incident): IncidentSummary {
 }
 
 /** Whether the incident already has this acknowledgment, as when a client retries after a timeout. */
-export const hasAcknowledgment = (
-  { acknowledgment }: Incident,
+/** The first acknowledgment stands. Only its author can replace it, with another comment. */
+export const keepsAcknowledgment = (
+  { acknowledgment: first }: Incident,
   { by, comment }: Pick<Acknowledgment, 'by' | 'comment'>,
-): boolean => acknowledgment?.by === by && acknowledgment.comment === comment;
+): boolean => first !== null && (by === null || first.by !== by || first.comment === comment);
 
 /** Drops entries from the middle, because a review needs the beginning and the end. */
 export function withEntry(incident: Incident, entry: IncidentEntry): Incident {

@@ -5,6 +5,8 @@ import { type MessageContext, describeAccount, describeEnded } from '#core/domai
 import { isClusterOutage } from '#core/domain/account/seriousness.ts';
 import { MAX_TITLE_LENGTH, type Title, titleOf } from '#core/domain/account/title.ts';
 import { clauseOfAlike, groupAlike } from '#core/domain/account/topics.ts';
+import { describeRecentEdit } from '#core/domain/edits/edit-sentence.ts';
+import type { EditEvidence } from '#core/domain/edits/latest-edit.ts';
 import { predicateOf } from '#core/domain/problems/describe.ts';
 import { nameList } from '#core/domain/problems/phrases.ts';
 import type { Situation } from '#core/domain/problems/situation.ts';
@@ -14,8 +16,6 @@ import { formatMessageTime } from '#core/domain/text/local-time.ts';
 import type { TrackedProblem } from '#core/history/stored/incident-state.ts';
 import type { Account } from '#core/wire/account.ts';
 import type { Acknowledgment, Incident } from '#core/wire/incident.ts';
-import type { EditEvidence } from '../edits/latest-edit.ts';
-import { describeRecentEdit } from '../edits/sentence.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracked-problem.ts';
 

@@ -43,6 +43,8 @@ export const lineOf = (atMs: number, parts: ChangePart[], afterMs?: number): Rev
 
 /** The earlier changes can have preceded the fault. The later ones were made during the incident. */
 export type IncidentChanges = {
+  /** The sentence that an alert has about the last edit. It can be empty. */
+  recentEdit: string;
   earlierChanges: ReviewLogEntry[];
   otherChanges?: OtherChanges;
   laterChanges: Candidate[];

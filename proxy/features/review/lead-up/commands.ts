@@ -1,4 +1,4 @@
-/** Finds who ran a command in an instance shortly before it stopped. The command itself is not stored. */
+/** Finds who ran a command or changed a file in an instance shortly before it stopped. Neither is stored by name. */
 
 import { nameOf } from '#core/domain/activity/format-event.ts';
 import { actorClause, actorOf } from '#core/domain/activity/operator.ts';
@@ -12,6 +12,12 @@ import { type Candidate, lineOf } from './change-line.ts';
 import { MAX_CHANGES } from './change-ranks.ts';
 import { readInstanceEvents } from './read-events.ts';
 
+const ACTS = [
+  { verb: 'exec', active: 'ran a command in', passive: 'A command was run in' },
+  { verb: 'file pushed', active: 'uploaded a file to', passive: 'A file was uploaded to' },
+  { verb: 'file deleted', active: 'deleted a file in', passive: 'A file was deleted in' },
+] as const;
+
 /** Neither an operation nor its member stopped the instance. */
 const isUnexplainedStop = ({ code, params }: AccountProblem): boolean =>
   code === 'instance-stopped' && params.operation === undefined && params.cause === undefined;
@@ -22,7 +28,8 @@ export async function readCommands(
   problems: readonly AccountProblem[],
 ): Promise<Candidate[]> {
   const stops = problems.filter(isUnexplainedStop).slice(0, MAX_CHANGES);
-  const commands = (await Promise.all(stops.map((stop) => readCommandsBefore(history, stop)))).flat();
+  const reads = stops.flatMap((stop) => ACTS.map((act) => readCommandsBefore(history, stop, act)));
+  const commands = (await Promise.all(reads)).flat();
   return commands
     .toSorted((a, b) => a.times - b.times || b.candidate.line.atMs - a.candidate.line.atMs)
     .map(({ candidate }) => candidate);
@@ -31,15 +38,16 @@ export async function readCommands(
 async function readCommandsBefore(
   history: HistoryReader,
   stop: AccountProblem,
+  { verb, active, passive }: (typeof ACTS)[number],
 ): Promise<{ candidate: Candidate; times: number }[]> {
   const { startedAtMs, startedAfterMs: onsetMs = startedAtMs } = stop;
   const instance = instanceRefOf(stop);
   const range = { fromMs: onsetMs - HOUR_MS, toMs: startedAtMs };
-  const { events, isCut } = await readInstanceEvents(history, instance, 'exec', range);
+  const { events, isCut } = await readInstanceEvents(history, instance, verb, range);
   return [...Map.groupBy(events, actorOf)].flatMap(([actor, [last, ...earlier]]) => {
     if (last === undefined || last.atMs < onsetMs - SHORTLY_BEFORE_MS) return [];
     const times = earlier.length + 1;
-    const start = actor === null ? 'A command was run in' : leading(actorClause(actor, 'ran a command in'));
+    const start = actor === null ? passive : leading(actorClause(actor, active));
     const parts = [
       { text: `${start} ` },
       { text: nameOf(last), instance },

@@ -1,11 +1,12 @@
 /** Decides which events and changes concern the subjects of an incident. */
 
 import { PROFILE_UPDATED, profileEditsOf, usesProfile } from '#core/domain/edits/edit-events.ts';
+import { pathOf, usesNetwork, usesResource, usesVolume } from '#core/domain/edits/resource-events.ts';
+import { COPY_EVENT } from '#core/domain/instances/copy-events.ts';
 import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { isWatched, type WatchRules } from '#core/domain/instances/instance-watch.ts';
 import { instanceLabel } from '#core/domain/instances/instance.ts';
 import { subjectsOf } from '#core/domain/summary/lead-up.ts';
-import { decodePathSegment } from '#core/domain/text/path-segment.ts';
 import type { HistoryReader } from '#core/history/history.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
@@ -15,6 +16,8 @@ import type { Instance } from '#core/wire/instance.ts';
 import type { ActionEvent } from '../actions.ts';
 
 export type Concerns = {
+  /** The instances that have a problem, as they were read before the incident. */
+  failed: readonly Instance[];
   member(name: string | null): boolean;
   event(event: LifecycleEvent): boolean;
   action(action: ActionEvent): boolean;
@@ -33,8 +36,6 @@ export type Concerns = {
 /** Reads, commands, consoles and file transfers are no changes. */
 const CHANGE_EVENT =
   /^(?:instance|cluster-member|cluster-certificate|config|profile|project|network|network-(?:forward|load-balancer|peer)|storage-pool|storage-volume)-(?:added|created|deleted|evacuated|healed|migrated|paused|rebuilt|removed|renamed|restarted|restored|resumed|shutdown|started|stopped|updated)$/;
-/** These are routine for an instance, but take space in its pool. */
-export const COPY_EVENT = /^(?:instance|storage-volume)-(?:snapshot|backup)-created$/;
 const MEMBERSHIP_EVENT = /^cluster-member-(?:added|removed|renamed)$/;
 /** For more members, one read of all instances is cheaper. */
 const MAX_LISTS = 4;
@@ -57,30 +58,6 @@ async function readInstances(
       ? await Promise.all(hosts.map((host) => unwrap(history.instances(host, atMs))))
       : [await unwrap(history.allInstances(atMs))];
   return lists.flatMap((list) => list?.value ?? []);
-}
-
-/** Before Incus 7, the event of a custom volume has its project before its name. */
-function usesVolume(instance: Instance, pool: string, type: string, volume: string): boolean {
-  const isNamed = (name: string): boolean =>
-    [name, `${instance.project}_${name}`, `default_${name}`].includes(volume);
-  if (type !== 'custom') return isNamed(instance.name);
-  return (instance.volumes ?? []).some(
-    (each) => each.startsWith(`${pool}/`) && isNamed(each.slice(pool.length + 1)),
-  );
-}
-
-/** A project without its own networks uses those of `default`. */
-const usesNetwork = (instance: Instance, network: string, project: string): boolean =>
-  (instance.networks ?? []).includes(network) && [instance.project, 'default'].includes(project);
-
-/** Splits a source such as `/1.0/storage-pools/NAME/volumes/TYPE/VOLUME`. */
-function pathOf({
-  source,
-}: LifecycleEvent): Record<'collection' | 'name' | 'part' | 'type' | 'volume', string> {
-  const [, , collection = '', name = '', part = '', type = '', volume = ''] = source
-    .split('/')
-    .map(decodePathSegment);
-  return { collection, name, part, type, volume };
 }
 
 const instancesAmong = (subjects: readonly ProblemSubject[]): InstanceRef[] =>
@@ -121,6 +98,7 @@ export async function readConcerns(
     listed.filter(({ pools, location }) => pools?.some((pool) => hasPool(pool, location))).map(instanceKey),
   );
   return {
+    failed: namedReadings,
     member,
     action: (event) =>
       event.member === null ? instances.some((each) => namesInstance(event, each)) : member(event.member),
@@ -148,13 +126,7 @@ export async function readConcerns(
           return collection === 'cluster' && name === 'members' && has('member', event.subject);
       }
     },
-    isResource(event) {
-      const { collection, name, part, type, volume } = pathOf(event);
-      if (collection === 'networks')
-        return namedReadings.some((each) => usesNetwork(each, name, event.project ?? 'default'));
-      const isVolume = collection === 'storage-pools' && part !== '';
-      return isVolume && namedReadings.some((each) => usesVolume(each, name, type, volume));
-    },
+    isResource: (event) => namedReadings.some((each) => usesResource(each, event)),
     isImportant(event) {
       const instance = instanceOf(event);
       return instance === null || important.has(instanceKey(instance));

@@ -11,7 +11,6 @@ import { decodePathSegment } from '#core/domain/text/path-segment.ts';
 import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Operation } from '#core/wire/operation.ts';
-import { COPY_EVENT } from './concerns.ts';
 
 /** Newest first. */
 export type EventGroup = [LifecycleEvent, ...LifecycleEvent[]];
@@ -69,26 +68,6 @@ export function withoutRejectedEdits(events: readonly LifecycleEvent[]): Lifecyc
         inherited.some((each) => coincidesWith(each, event))
       : !hasNoEffect(event);
   return events.filter((event) => event.action !== PROFILE_UPDATED || hasEffect(event));
-}
-
-/** Some storage drivers freeze an instance for a snapshot or backup. A freeze that did not end is kept. */
-export function withoutCopyFreezes(events: readonly LifecycleEvent[]): LifecycleEvent[] {
-  const ownerOf = (event: LifecycleEvent): string => entityOf(event).split('/', 4).join('/');
-  const freezes = [...Map.groupBy(events, ownerOf).values()].flatMap((own) => {
-    const copies = own.filter(({ action }) => COPY_EVENT.test(action));
-    const others = own.filter(({ action }) => !COPY_EVENT.test(action));
-    return others.flatMap((pause, index) => {
-      const resume = others[index + 1];
-      if (pause.action !== 'instance-paused' || resume?.action !== 'instance-resumed') return [];
-      // A copy during the freeze found the instance paused by someone else.
-      const isForCopy = copies.some(({ atMs }) =>
-        [pause.atMs - atMs, atMs - resume.atMs].some((gapMs) => gapMs >= 0 && gapMs <= SAME_COMMAND_MS),
-      );
-      return isForCopy ? [pause, resume] : [];
-    });
-  });
-  const omitted = new Set(freezes);
-  return events.filter((event) => !omitted.has(event));
 }
 
 export function withoutSideEffects(all: readonly LifecycleEvent[]): LifecycleEvent[] {

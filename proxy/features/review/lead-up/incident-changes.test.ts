@@ -83,7 +83,7 @@ async function start(records: Partial<Batch>, ...faults: ProblemRecord[]) {
   };
   const past = history.past('prod');
   const read = async () => {
-    const changes = await readIncidentChanges(past, incident, { toMs: at(203), problems });
+    const changes = await readIncidentChanges(past, incident, { zone: 'UTC', toMs: at(203), problems });
     const earlier = changes.earlierChanges.map(({ text }) => text);
     return { ...changes, earlier, later: changes.laterChanges.map(({ line }) => line.text) };
   };

@@ -2,25 +2,31 @@
 
 import { actorOf } from '#core/domain/activity/operator.ts';
 import { groupInherited, withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { describeRecentEdit } from '#core/domain/edits/edit-sentence.ts';
 import { MEMBERSHIP, MEMBER_EDITS } from '#core/domain/edits/member-edits.ts';
+import { withoutCopyFreezes } from '#core/domain/instances/copy-events.ts';
 import { createRequestorFinder } from '#core/domain/instances/event-requestors.ts';
 import { foldMoves } from '#core/domain/instances/instance-events.ts';
 import { indexOperations } from '#core/domain/instances/instance-requests.ts';
 import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
+import { createParagraphClock } from '#core/domain/text/local-time.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
 import type { HistoryReader } from '#core/history/history.ts';
+import { readRetirements } from '#core/history/read/retirements.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { Range } from '#core/http/request/range.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
 import type { ChangeKind, RecordedChange } from '#core/wire/change.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Incident } from '#core/wire/incident.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
 import { type IncidentTimes, actionCandidate, candidatesOf } from './candidates.ts';
-import type { IncidentChanges } from './change-line.ts';
+import { type IncidentChanges, lineOf } from './change-line.ts';
 import { EDIT_EVENT, MAX_CHANGES, chooseChanges, describeRest, isSubjectEdit } from './change-ranks.ts';
 import { readCommands } from './commands.ts';
 import { type Concerns, readConcerns } from './concerns.ts';
-import { rebuildsOf, withoutCopyFreezes, withoutRejectedEdits } from './event-groups.ts';
+import { rebuildsOf, withoutRejectedEdits } from './event-groups.ts';
+import { partsOfGroup } from './event-text.ts';
 import { MEMBER_CHANGES, SYMPTOMS } from './member-changes.ts';
 import { readPendingEdits } from './pending-edits.ts';
 import {
@@ -37,12 +43,17 @@ const MAX_LATER_CHANGES = 20;
 const LOGGED_CHANGES = MEMBER_EDITS.filter((kind) => kind !== 'member-removed');
 
 /** `toMs` is the end of the review, and `problems` are those of the incident's account. */
-type ChangesScope = { toMs: number; problems: readonly AccountProblem[]; watch?: WatchRules | undefined };
+type ChangesScope = {
+  toMs: number;
+  zone: string;
+  problems: readonly AccountProblem[];
+  watch?: WatchRules | undefined;
+};
 
 export async function readIncidentChanges(
   history: HistoryReader,
   incident: Incident,
-  { toMs, problems, watch }: ChangesScope,
+  { toMs, zone, problems, watch }: ChangesScope,
 ): Promise<IncidentChanges> {
   const { startedAtMs: foundAtMs, startedAfterMs: onsetMs = foundAtMs } = incident;
   const times: IncidentTimes = { onsetMs, foundAtMs, toMs };
@@ -102,11 +113,36 @@ export async function readIncidentChanges(
     isCut: recent.isCut || pending.isCut,
   });
   const otherLaterChanges = describeRest(during, logged.omitted, { isCut: later.isCut });
+  const recentEdit = describeRecentEdit(
+    problems.map((each) => ({ ...each, state: 'present' })),
+    () => ({ events: contentsOf(mergeLists([recent, later])).events, instances: concerns.failed }),
+    { time: createParagraphClock(zone) },
+  );
   return {
+    recentEdit,
     earlierChanges: earlier.chosen.map(({ line }) => line),
     ...(otherChanges && { otherChanges }),
     laterChanges: logged.chosen,
     ...(otherLaterChanges && { otherLaterChanges }),
+  };
+}
+
+/** The report of a range counts lifecycle events, except for these. */
+export async function readRangeChanges(
+  history: HistoryReader,
+  items: readonly Occurrence[],
+  toMs: number,
+  watch: WatchRules | undefined,
+): Promise<Pick<IncidentChanges, 'laterChanges'>> {
+  const { events } = contentsOf({ items: [...items], isCut: false });
+  const retired = events.length === 0 ? [] : await readRetirements(history, events, toMs, watch);
+  return {
+    laterChanges: retired.map((event) => ({
+      line: lineOf(event.atMs, partsOfGroup([event])),
+      member: event.location,
+      rank: 'work',
+      count: 1,
+    })),
   };
 }
 

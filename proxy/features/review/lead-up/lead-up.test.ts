@@ -61,7 +61,7 @@ function incidentOf(...subjects: ProblemSubject[]): Incident {
   };
 }
 const INCIDENT = incidentOf(host('node-1'));
-const SCOPE = { toMs: at(70), problems: [] };
+const SCOPE = { zone: 'UTC', toMs: at(70), problems: [] };
 
 async function start(records: Partial<Batch>, reader: Partial<HistoryReader> = {}, snapshot = snapshotOf()) {
   const view = { seq: 0, snapshot, changes: [], events: [], flapping: [] };

@@ -81,7 +81,7 @@ export async function readAllEvents(history: HistoryReader, range: Range): Promi
 export async function readInstanceEvents(
   history: HistoryReader,
   { project, name }: InstanceRef,
-  verb: 'updated' | 'exec',
+  verb: 'updated' | 'exec' | 'file pushed' | 'file deleted',
   range: Range,
 ): Promise<{ events: LifecycleEvent[]; isCut: boolean }> {
   const text = `instance ${verb} /1.0/instances/${encodeURIComponent(name)} `;

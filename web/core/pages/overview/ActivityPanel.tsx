@@ -48,7 +48,7 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
             />
           )}
           <TextLink
-            to={paths.timeline(key)}
+            to={paths.timeline(key, { period: '7d', as: 'table' })}
             aria-label="All activity"
             className="min-w-6 text-right leading-6"
           >

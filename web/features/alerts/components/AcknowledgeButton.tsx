@@ -34,7 +34,11 @@ export function AcknowledgeButton({ incident, look = 'primary', className = '' }
       )}
       {opened !== null && (
         <Suspense fallback={<Loading />}>
-          <AcknowledgeDialog incident={opened} onClose={() => setOpened(null)} />
+          <AcknowledgeDialog
+            incident={opened}
+            current={incident.id === opened.id ? incident.acknowledgment : null}
+            onClose={() => setOpened(null)}
+          />
         </Suspense>
       )}
     </>

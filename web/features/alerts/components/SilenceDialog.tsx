@@ -2,6 +2,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { HOUR_MS } from '~domain/time.ts';
 import { addSilence } from '#web/core/api/alerts.ts';
+import { incidentQuery } from '#web/core/api/incidents.ts';
 import { useNow, useReadClock } from '#web/core/api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '#web/core/api/queries.ts';
 import { useIsStandalone } from '#web/core/components/useIsStandalone.ts';
@@ -10,8 +11,15 @@ import { formatDateTimeValue } from '#web/lib/time/date-time-value.ts';
 import { DateTimeField } from '#web/ui/DateTimeField.tsx';
 import { Field, Input, Select } from '#web/ui/Field.tsx';
 import { FormDialog } from '#web/ui/FormDialog.tsx';
+import { Loading } from '#web/ui/Toast.tsx';
 import { RecurrenceFields } from './RecurrenceFields.tsx';
-import { type SilenceForm, type SilenceScope, nightlyIn, readSilenceForm } from './silence-form.ts';
+import {
+  type SilenceForm,
+  type SilenceScope,
+  nightlyIn,
+  readSilenceForm,
+  subjectOf,
+} from './silence-form.ts';
 import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';
 
 const DURATIONS = [
@@ -21,7 +29,25 @@ const DURATIONS = [
   { hours: 168, label: '1 week' },
 ] as const;
 
-export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose(): void }) {
+type SilenceDialogProps = { scope: SilenceScope; onClose(): void };
+
+export function SilenceDialog({ scope, onClose }: SilenceDialogProps) {
+  const { data, isLoading } = useQuery({
+    ...incidentQuery(scope.incident ?? ''),
+    enabled: scope.incident !== undefined,
+  });
+  return isLoading ? (
+    <Loading />
+  ) : (
+    <SilenceFields scope={scope} subject={data ? subjectOf(data) : scope} onClose={onClose} />
+  );
+}
+
+function SilenceFields({ scope, subject: current, onClose }: SilenceDialogProps & { subject: SilenceScope }) {
+  // The incident can change while the dialog is open.
+  const [subject] = useState(current);
+  const [isWidened, setWidened] = useState(false);
+  const instance = isWidened ? undefined : subject.instance;
   const zone = useZone();
   const nowMs = useNow('live');
   const readClock = useReadClock();
@@ -30,7 +56,7 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
   const inOneHour = formatDateTimeValue(nowMs + HOUR_MS, zone);
   const [form, setForm] = useState<SilenceForm>({
     cluster: scope.cluster ?? clusters[0]?.key ?? '',
-    member: scope.member ?? '',
+    member: subject.instance ? '' : (subject.member ?? ''),
     start: null,
     hours: 1,
     end: inOneHour,
@@ -39,13 +65,13 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
   const isStandalone = useIsStandalone(form.cluster);
   const [submitted, setSubmitted] = useState<{ form: SilenceForm; atMs: number } | null>(null);
   const change = (fields: Partial<SilenceForm>): void => setForm({ ...form, ...fields });
-  const result = readSilenceForm(form, scope.instance, zone, nowMs);
+  const result = readSilenceForm(form, instance, zone, nowMs);
   const errors = submitted === null ? null : result.errors;
   const submit = (): void => {
     // A retry keeps its start, so that the proxy recognizes a request whose response was lost.
     const atMs = submitted?.form === form ? submitted.atMs : readClock();
     setSubmitted({ form, atMs });
-    const { draft } = readSilenceForm(form, scope.instance, zone, atMs);
+    const { draft } = readSilenceForm(form, instance, zone, atMs);
     if (draft !== null) request.mutate(draft, { onSuccess: onClose });
   };
   return (
@@ -75,12 +101,25 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
             )}
           </Field>
         )}
-        {scope.member === undefined && scope.instance === undefined && !isStandalone && (
-          <MemberField
-            form={form}
-            suggested={scope.members ?? []}
-            onChange={(member) => change({ member })}
-          />
+        {scope.incident !== undefined && subject.instance !== undefined && (
+          <Field label="Subject">
+            {(props) => (
+              <Select
+                {...props}
+                value={isWidened ? 'all' : 'instance'}
+                onChange={({ target }) => {
+                  setWidened(target.value === 'all');
+                  change({ member: '' });
+                }}
+              >
+                <option value="instance">Only this instance</option>
+                <option value="all">{isStandalone ? 'The whole server' : 'A member or the cluster'}</option>
+              </Select>
+            )}
+          </Field>
+        )}
+        {scope.member === undefined && instance === undefined && !isStandalone && (
+          <MemberField form={form} onChange={(member) => change({ member })} />
         )}
         <Field label="Start" className="sm:col-start-1">
           {(props) => (
@@ -160,13 +199,13 @@ export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose
   );
 }
 
-type MemberFieldProps = { form: SilenceForm; suggested: readonly string[]; onChange(member: string): void };
+type MemberFieldProps = { form: SilenceForm; onChange(member: string): void };
 
 /** A text input with suggestions, because a cluster can have too many members for a menu. */
-function MemberField({ form: { cluster, member }, suggested, onChange }: MemberFieldProps) {
+function MemberField({ form: { cluster, member }, onChange }: MemberFieldProps) {
   const listId = useId();
   const { data } = useQuery({ ...clusterQuery(cluster), enabled: cluster !== '' });
-  const names = new Set([...suggested, ...(data?.snapshot.members ?? []).map((each) => each.server_name)]);
+  const names = (data?.snapshot.members ?? []).map((each) => each.server_name);
   return (
     <Field label="Member" hint={cluster === '' ? 'Select a cluster to silence one member.' : undefined}>
       {(props) => (
@@ -181,7 +220,7 @@ function MemberField({ form: { cluster, member }, suggested, onChange }: MemberF
             onChange={({ target }) => onChange(target.value)}
           />
           <datalist id={listId}>
-            {[...names].map((name) => (
+            {names.map((name) => (
               <option key={name} value={name}>
                 {name}
               </option>

@@ -1,16 +1,31 @@
 import { HOUR_MS } from '~domain/time.ts';
 import { type Recurrence, type SilenceDraft, WEEKDAYS } from '~wire/alerts.ts';
+import type { Incident } from '~wire/incident.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import { parseDateTimeValue } from '#web/lib/time/date-time-value.ts';
 import type { Zone } from '#web/lib/time/instant.ts';
 
-/** The user selects whatever the scope leaves open. `members` are suggestions for the member field. */
+/** The user selects whatever the scope leaves open. The subject of an `incident` is the default. */
 export type SilenceScope = {
   cluster?: string;
   member?: string;
   instance?: InstanceRef;
-  members?: readonly string[];
+  incident?: string;
 };
+
+/** Returns the instance or the member that all open problems are about, if there is one. */
+export function subjectOf({
+  problems,
+}: Pick<Incident, 'problems'>): Pick<SilenceScope, 'member' | 'instance'> {
+  const open = problems.filter(({ endedAtMs }) => endedAtMs === null).map(({ subject }) => subject);
+  const [first] = open;
+  if (!first?.member || open.some(({ member }) => member !== first.member)) return {};
+  const { kind, name, project = 'default', member } = first;
+  const isOne = open.every(
+    (each) => each.kind === kind && each.name === name && each.project === first.project,
+  );
+  return isOne && kind === 'instance' && name !== null ? { member, instance: { project, name } } : { member };
+}
 
 /** An empty `cluster` or `member` means all. A null `start` means now, and a null `hours` selects `end`. */
 export type SilenceForm = {

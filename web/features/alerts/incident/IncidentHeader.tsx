@@ -35,9 +35,6 @@ export function IncidentHeader({ incident, review, summary, nowMs, isStale }: In
   const isOpen = endedAtMs === null;
   const title = incident.pastTitle ?? incident.title;
   usePageTitle(`${isOpen ? 'Open' : 'Resolved'}: ${title}`, name);
-  const members = incident.problems.flatMap((each) =>
-    each.endedAtMs === null ? (each.subject.member ?? []) : [],
-  );
   const silenced = incident.problems
     .filter((each) => each.silenced)
     .map(({ subject: { kind, name: own, project = 'default', member } }) => ({
@@ -79,7 +76,7 @@ export function IncidentHeader({ incident, review, summary, nowMs, isStale }: In
         </div>
         <div className="flex flex-wrap items-center gap-2 font-medium empty:hidden print:hidden">
           <AcknowledgeButton incident={incident} look="secondary" className="bg-surface" />
-          {isOpen && <SilenceButton cluster={cluster} members={[...new Set(members)]} />}
+          {isOpen && <SilenceButton cluster={cluster} incident={id} />}
         </div>
         <div className="flex flex-wrap items-center gap-2 font-medium max-md:order-last md:min-w-72 md:justify-end print:hidden">
           {summary !== undefined && (

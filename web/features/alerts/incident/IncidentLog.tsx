@@ -1,6 +1,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { includesTotalOutage, lookOf } from '~domain/verdict/look.ts';
+import type { Note } from '~wire/history.ts';
 import type { IncidentResponse, Delivery } from '~wire/incident.ts';
 import { addNote } from '#web/core/api/actions.ts';
 import { notesQuery } from '#web/core/api/notes.ts';
@@ -8,7 +9,9 @@ import { useIsOperator } from '#web/core/components/incidents/useIsOperator.ts';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { useDisplay } from '#web/core/url/display.tsx';
 import { pagePaths, usePaths } from '#web/core/url/paths.ts';
+import { DeletedNotice } from '#web/features/notes/DeletedNotice.tsx';
 import { readDraft } from '#web/features/notes/draft.ts';
+import { NoteBody } from '#web/features/notes/NoteBody.tsx';
 import { NoteEditor } from '#web/features/notes/NoteEditor.tsx';
 import { notesRangeOf, notesWithin } from '#web/features/notes/notes-range.ts';
 import { incidentPins } from '#web/features/notes/pins.ts';
@@ -41,7 +44,9 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
   const [display, paths, isOperator] = [useDisplay(), usePaths(), useIsOperator()];
   const range = rangeOf(incident, nowMs);
   const bounds = withMargin(range, nowMs);
-  const notes = useQuery(notesQuery(cluster, notesRangeOf(bounds), false));
+  const notes = useQuery(notesQuery(cluster, notesRangeOf(bounds), false, id));
+  const [removed, setRemoved] = useState<Note | null>(null);
+  const pins = incidentPins(range, endedAtMs === null);
   const adding = useMutation(addNote(cluster));
   const [isWriting, setWriting] = useState(() => readDraft(id) !== null);
   const addButton = useReturnFocus(isWriting);
@@ -56,11 +61,24 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
     [
       ...(changes ?? []).map((each) => changeEntry(each, links)),
       ...history
-        .filter(({ kind }) => (!changes && !isLoading) || kind === 'acknowledged' || kind === 'flapping')
+        .filter(
+          ({ kind }) => (!changes && !isLoading) || ['acknowledged', 'flapping', 'silenced'].includes(kind),
+        )
         .map(historyEntry),
-      ...notesWithin(notes.data ?? [], bounds).map((note) =>
-        noteEntry(note, pagePaths(display, note.fromMs).timeline(cluster, { period: bounds })),
-      ),
+      ...(notes.data ?? [])
+        .filter((note) => note.incident === id || notesWithin([note], bounds).length > 0)
+        .map((note) =>
+          noteEntry(
+            note,
+            pagePaths(display, note.fromMs).timeline(cluster, { period: bounds }),
+            <NoteBody
+              key={note.id}
+              {...{ cluster, note, nowMs }}
+              pins={new Map([['kept', { fromMs: note.fromMs, toMs: note.toMs }], ...pins])}
+              onRemoved={setRemoved}
+            />,
+          ),
+        ),
     ],
     isLoading ? [] : deliveries,
   );
@@ -98,12 +116,12 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
             draftKey={id}
             label="New note"
             initial=""
-            pins={incidentPins(range, endedAtMs === null)}
+            pins={pins}
             saving={adding.isPending}
             error={adding.error?.message ?? null}
             nowMs={nowMs}
             onSave={async (text, pin) => {
-              const added = await adding.mutateAsync({ text, ...pin }).catch(() => null);
+              const added = await adding.mutateAsync({ text, ...pin, incident: id }).catch(() => null);
               setWriting(added === null);
               return added !== null;
             }}
@@ -114,6 +132,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
           />
         </div>
       )}
+      {removed !== null && <DeletedNotice cluster={cluster} note={removed} onDone={() => setRemoved(null)} />}
       {notes.error !== null && <p className="px-5 pt-3">Could not load notes: {notes.error.message}</p>}
       <Rows
         items={entries}

@@ -8,7 +8,6 @@ import type { Note } from '~wire/history.ts';
 import type { Delivery, IncidentEntry, IncidentSummary } from '~wire/incident.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { OtherChanges, ReviewLogEntry } from '~wire/review.ts';
-import { Markdown } from '#web/features/notes/Markdown.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { ChangeText } from './ChangeText.tsx';
@@ -79,15 +78,15 @@ export const historyEntry = ({ atMs, kind, text }: IncidentEntry): LogEntry => (
   kind,
 });
 
-export const noteEntry = ({ fromMs, text, author }: Note, path: string): LogEntry =>
+export const noteEntry = ({ fromMs, author }: Note, path: string, body: ReactNode): LogEntry =>
   entryOf(
     fromMs,
     <>
-      <Markdown text={text} />
       <TextLink to={path} look="subtle" className="text-faint">
         Note
         <UntrustedText prefix=" by " text={author} />
       </TextLink>
+      {body}
     </>,
   );
 

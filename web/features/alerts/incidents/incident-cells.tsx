@@ -75,7 +75,7 @@ export function OperatorAction({ incident, nowMs }: CellProps & { nowMs: number 
   return (
     <div className="flex flex-wrap items-baseline gap-x-2 gap-y-1">
       {isOpen && <AcknowledgeButton incident={incident} look="tool" />}
-      {isOpen && <SilenceButton cluster={cluster} look="tool" />}
+      {isOpen && <SilenceButton cluster={cluster} incident={incident.id} look="tool" />}
       {!isOpen && <UntrustedText text={row?.action ?? acknowledged} className="max-md:sr-only" />}
       {silence && (
         <p className="w-full font-medium">

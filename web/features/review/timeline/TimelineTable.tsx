@@ -124,9 +124,10 @@ const createColumns = (
     label: 'Duration',
     track: '11rem',
     narrow: 'text-soft max-md:order-1 max-md:col-span-2 max-md:text-right',
-    cell({ atMs, endMs: ownEndMs }, nowMs) {
+    cell({ atMs, endMs: ownEndMs, isCut }, nowMs) {
       const toMs = ownEndMs ?? endMs;
-      return toMs > atMs && `${formatDuration(toMs - atMs)}${toMs >= nowMs ? ' so far' : ''}`;
+      const bound = isCut || (ownEndMs === null && toMs < nowMs) ? 'at least ' : '';
+      return toMs > atMs && `${bound}${formatDuration(toMs - atMs)}${toMs >= nowMs ? ' so far' : ''}`;
     },
   },
 });

@@ -1,7 +1,7 @@
 /** Totals the downtime of the instances in a range, including those that are too many to have a lane. */
 
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { lengthWithin, totalLength } from '~domain/summary/incident-span.ts';
+import { omittedWithin, totalOf } from '~domain/summary/downtime.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
 import type { SubjectLane } from './lanes/subject-lanes.ts';
@@ -34,12 +34,12 @@ export function instanceTotalsOf(
   let isLowerBound = false;
   for (const { outages, ...ref } of omittedOutages) {
     const inRange = outages.filter((each) => each.startedAtMs < toMs && (each.endedAtMs ?? toMs) > fromMs);
-    const known = inRange.filter(({ kind }) => kind !== 'unknown');
+    const known = omittedWithin(outages, { fromMs, toMs });
     isLowerBound ||= known.length === 0 && inRange.length > 0;
     if (known.length === 0) continue;
     down.set(qualifiedName(ref), {
-      downtime: totalLength(known.map((each) => lengthWithin(each, fromMs, toMs))),
-      isLost: known.some(({ kind, endedAtMs }) => kind === 'lost' && (endedAtMs ?? Infinity) <= toMs),
+      downtime: totalOf(known),
+      isLost: inRange.some(({ kind, endedAtMs }) => kind === 'lost' && (endedAtMs ?? Infinity) <= toMs),
     });
   }
   return { down: [...down.values()], omitted: down.size - drawn, isLowerBound };

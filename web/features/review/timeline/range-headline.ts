@@ -8,7 +8,7 @@ import {
   describeUnreachableTime,
   levelsOf,
 } from '~domain/summary/availability.ts';
-import { formatBounds } from '~domain/summary/incident-span.ts';
+import { formatBounds, longestOf } from '~domain/summary/incident-span.ts';
 import { intervalsOf } from '~domain/summary/intervals.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
@@ -54,12 +54,7 @@ export function describeImpact(
   const count = `${isLowerBound ? 'At least ' : ''}${formatCount(downtimes.length)}`;
   const { levels, unrecordedMs, unreachableMs, cutOffMs } = times;
   const unknownMs = levels.unknown - unreachableMs - cutOffMs;
-  const longest = formatBounds({
-    minMs: Math.max(0, ...downtimes.map(({ minMs }) => minMs)),
-    maxMs: downtimes.some(({ maxMs }) => maxMs === null)
-      ? null
-      : Math.max(0, ...downtimes.map(({ maxMs }) => maxMs ?? 0)),
-  });
+  const longest = formatBounds(longestOf(downtimes));
   return [
     lost > 0 && `${lost} ${lost === 1 ? 'instance was' : 'instances were'} lost.`,
     downtimes.length === 1 && `${count} instance was down for ${longest}.`,

@@ -51,6 +51,8 @@ import {
 export type TimelineHistory = {
   /** Whether the range extends to now and continues with live data. */
   live: boolean;
+  /** Start of the loaded range, or null if the history begins there. */
+  fromMs: number | null;
   /** End of the loaded range. */
   toMs: number;
   names: readonly string[];
@@ -113,6 +115,10 @@ export function buildHistory(
   });
   return {
     live,
+    fromMs:
+      statusHistory && statusHistory.fromMs > (statusHistory.firstMs ?? Infinity)
+        ? statusHistory.fromMs
+        : null,
     toMs,
     names: Object.keys(members),
     renames,
@@ -189,6 +195,7 @@ export type TimelineData = {
   events: readonly TimelineEvent[];
   lasting: TimelineHistory['lasting'];
   nowMs: number;
+  startMs: TimelineHistory['fromMs'];
   /** End of the available data. */
   endMs: number;
   eventsIn(row: HeadRow): readonly TimelineEvent[];
@@ -306,6 +313,7 @@ export function buildTimelineData(
     events: history.events,
     lasting: history.lasting,
     nowMs,
+    startMs: history.fromMs,
     endMs,
     eventsIn: (row) => history.byRow.get(row) ?? NO_EVENTS,
   };

@@ -15,7 +15,7 @@ import { previewOf } from './lane-course.ts';
 import { LaneLegend, LaneRows } from './LaneRows.tsx';
 import { MomentLinks } from './MomentLinks.tsx';
 import { MissingPlot, PlotRow } from './PlotRow.tsx';
-import { nameOf, plotsOf } from './plots.ts';
+import { isUnremarkable, nameOf, plotsOf } from './plots.ts';
 import { ProjectLinks, PROJECT, lanesOfProject } from './ProjectLinks.tsx';
 import { changesAt, figureAt, stateAt } from './readings.ts';
 import { SharedAxis } from './SharedAxis.tsx';
@@ -56,7 +56,9 @@ export function ImpactPanel({
   const [project] = useParam(PROJECT);
   const listed = useMemo(() => (project === '' ? lanes : lanesOfProject(lanes, project)), [lanes, project]);
   const courses = useCourses(incident.cluster, listed, loaded, span.toMs);
-  const plots = useMemo(() => plotsOf(data?.charts ?? [], courses, bounds), [data, courses, bounds]);
+  const all = useMemo(() => plotsOf(data?.charts ?? [], courses, bounds), [data, courses, bounds]);
+  const flat = all.filter(isUnremarkable);
+  const plots = all.filter((plot) => !flat.includes(plot));
   const changes = [
     ...(review?.earlierChanges ?? []),
     ...(review?.log ?? []).filter(({ parts }) => parts !== undefined),
@@ -150,6 +152,9 @@ export function ImpactPanel({
                   }
                 />
               ))}
+              {flat.length > 0 && (
+                <MissingPlot title="Low and flat" reason={flat.map(({ title }) => title).join(', ')} />
+              )}
               {isPending && chartCount > 0 && (
                 <li
                   style={{ height: `calc(${chartCount} * var(--plot))` }}

@@ -160,6 +160,28 @@ export function plotsOf(charts: readonly LeadUpChart[], lanes: readonly Course[]
   });
 }
 
+/** From these values, a flat line still says something. Memory counts from the same share of its limit. */
+const NOTABLE: Readonly<Partial<Record<LeadUpChart['unit'], number>>> = {
+  share: 0.8,
+  number: 1,
+  ms: 50,
+  cores: 0.5,
+};
+const FLAT_SHARE = 0.1;
+
+/** Whether every line stayed low and level, and names no instance. */
+export const isUnremarkable = ({ lines, unit, top }: Plot): boolean =>
+  lines.length > 0 &&
+  lines.every(({ samples, limits = [], topInstance, topVolume }) => {
+    const values = samples.map(({ value }) => value);
+    const [low, high] = [Math.min(...values), Math.max(...values)];
+    const notable = NOTABLE[unit] ?? 0.8 * (limits[0]?.bytes ?? Infinity);
+    const isNamed = (topInstance ?? topVolume) !== undefined;
+    return (
+      values.length > 1 && !isNamed && limits.length <= 1 && high < notable && high - low <= FLAT_SHARE * top
+    );
+  });
+
 /** Returns SVG paths that break at every gap. A coarse value is level across its whole interval. */
 export function pathsOf(
   { samples, stepMs }: Pick<PlotLine, 'samples' | 'stepMs'>,

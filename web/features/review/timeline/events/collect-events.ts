@@ -1,11 +1,12 @@
 /** Merges changes, lifecycle events, operations, warnings and incidents into one list of timeline events. */
 
 import { describeChange } from '~domain/activity/change.ts';
+import { distinctActivity } from '~domain/activity/distinct.ts';
 import { type NearbyInstances, describeEvents, nameOf } from '~domain/activity/format-event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
 import { describeEdit } from '~domain/edits/differences.ts';
-import { groupInherited, sinceOf, withoutEchoes } from '~domain/edits/echoes.ts';
+import { groupInherited, sinceOf } from '~domain/edits/echoes.ts';
 import { isInherited } from '~domain/edits/edit-events.ts';
 import { type AuthoredChange, mergeMemberEdits } from '~domain/edits/member-edits.ts';
 import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
@@ -174,7 +175,7 @@ export function collectEvents(
   );
   const { changes: authored, events } = mergeMemberEdits(
     [...(live?.changes ?? []), ...changes],
-    withoutEchoes(foldMoves(received)),
+    distinctActivity([], foldMoves(received)).events,
   );
   const nearby = instancesIn(events);
   const all = [
@@ -183,7 +184,7 @@ export function collectEvents(
     ...groupInherited(events).map((group) => fromEvents(group, nearby)),
     ...spans,
     ...latestProblems(sources).flatMap(fromProblem),
-    ...operationSpans(occurrences, live?.operations ?? []),
+    ...operationSpans(occurrences, live?.operations ?? [], events),
     ...actionSpans(occurrences, live?.actions ?? []),
     ...warningSpans(occurrences, live?.warnings ?? [], live?.members ?? []),
     ...incidents.map((each) => fromIncident(each, unreachable)),

@@ -7,8 +7,11 @@ import {
   partsOfAction,
 } from '~domain/activity/action.ts';
 import { isFinal } from '~domain/activity/operation.ts';
-import { actorOfOperation } from '~domain/activity/operator.ts';
+import { actorOf, actorOfOperation } from '~domain/activity/operator.ts';
+import { EVENT_LAG_MS } from '~domain/edits/edit-events.ts';
+import { hasSucceeded, instanceNamesOf } from '~domain/instances/instance-requests.ts';
 import type { ActionRun } from '~wire/action.ts';
+import type { LifecycleEvent } from '~wire/event.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Operation } from '~wire/operation.ts';
 import { subjectLabels } from '#web/lib/activity/progress.ts';
@@ -24,12 +27,30 @@ const SUCCESS = 200;
 export function operationSpans(
   occurrences: readonly Occurrence[],
   live: readonly Operation[],
+  events: readonly LifecycleEvent[] = [],
 ): TimelineEvent[] {
+  const byInstance = Map.groupBy(
+    events,
+    ({ project, source }) => `${project ?? 'default'} ${source.split('/')[3]}`,
+  );
+  const spanOf = (
+    operation: Operation,
+    endMs: number | null,
+    member: string | null,
+  ): TimelineEvent | null => {
+    const span = toSpan(operation, endMs, member);
+    if (span === null || endMs === null || !hasSucceeded(operation)) return span;
+    const [name] = instanceNamesOf(operation);
+    const isRepetition = (byInstance.get(`${operation.project ?? 'default'} ${name}`) ?? []).some(
+      (each) => actorOf(each) === span.by && each.atMs >= span.atMs && each.atMs <= endMs + EVENT_LAG_MS,
+    );
+    return isRepetition ? { ...span, isRepetition } : span;
+  };
   const recorded = occurrences.flatMap((occurrence) =>
-    occurrence.kind === 'operation' ? [toSpan(occurrence.operation, occurrence.atMs, occurrence.member)] : [],
+    occurrence.kind === 'operation' ? [spanOf(occurrence.operation, occurrence.atMs, occurrence.member)] : [],
   );
   const current = live.map((operation) =>
-    toSpan(
+    spanOf(
       operation,
       isFinal(operation) ? (operation.updatedAtMs ?? operation.createdAtMs) : null,
       operation.location === '' ? null : operation.location,

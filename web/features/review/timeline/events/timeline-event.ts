@@ -22,6 +22,10 @@ export type TimelineEvent = {
   by: string | null;
   /** The status icon, or null if the event is not a problem. */
   shape: StatusShapeKind | null;
+  /** Set if it may have begun before `atMs`, where the loaded history begins. */
+  isCut?: boolean;
+  /** Set for an operation whose lifecycle event says the same. */
+  isRepetition?: boolean;
   /** The maintenance run, incident or problem that the event represents. */
   maintenanceRun?: string;
   incident?: string;
@@ -51,7 +55,7 @@ export const createTimelineEvent = (
   ...fields,
 });
 
-/** Creates an event from an interval. An interval that reaches `untilMs` is ongoing. */
+/** Creates an event from an interval. An interval that ends with the data, at `untilMs`, has no known end. */
 export const eventFromInterval = (
   { fromMs, toMs }: Bounds,
   untilMs: number,
@@ -60,6 +64,6 @@ export const eventFromInterval = (
   createTimelineEvent({
     key: `${fromMs} ${fields.member ?? ''} ${fields.text}`,
     atMs: fromMs,
-    endMs: toMs >= untilMs ? null : toMs,
+    endMs: toMs === untilMs || toMs === Infinity ? null : toMs,
     ...fields,
   });

@@ -1,9 +1,10 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Note } from '~wire/history.ts';
-import { addNote, editNote } from '#web/core/api/actions.ts';
+import { addNote } from '#web/core/api/actions.ts';
 import { useViewer } from '#web/core/api/live-context.tsx';
 import { notesQuery } from '#web/core/api/notes.ts';
+import { DeletedNotice } from '#web/features/notes/DeletedNotice.tsx';
 import { readDraft } from '#web/features/notes/draft.ts';
 import { NoteEditor } from '#web/features/notes/NoteEditor.tsx';
 import { notesRangeOf, notesWithin } from '#web/features/notes/notes-range.ts';
@@ -125,31 +126,5 @@ export function NotesPanel({ cluster, bounds, selection, selectedMs, nowMs }: No
         )}
       </div>
     </Panel>
-  );
-}
-
-type DeletedNoticeProps = { cluster: string; note: Note; onDone(): void };
-
-/** Offers to undo a deletion. `note` is the deleted revision. */
-function DeletedNotice({ cluster, note, onDone }: DeletedNoticeProps) {
-  const restoring = useMutation(editNote(cluster));
-  const { id, revision, fromMs, toMs, text } = note;
-  return (
-    <p role="status" className="flex items-center gap-3 border-b border-line bg-sunken px-5 py-2 text-sm">
-      Note deleted. You can restore it.
-      <Button
-        look="link"
-        disabled={restoring.isPending}
-        onClick={() =>
-          restoring.mutate({ id, edit: { revision, fromMs, toMs, text } }, { onSuccess: onDone })
-        }
-      >
-        Undo
-      </Button>
-      <Button look="ghost" onClick={onDone} className="ml-auto text-soft">
-        Close
-      </Button>
-      {restoring.error !== null && <span role="alert">{restoring.error.message}</span>}
-    </p>
   );
 }

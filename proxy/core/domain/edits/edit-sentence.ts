@@ -1,18 +1,20 @@
 /** Words the latest edit of a failed instance. The sentence states facts, and claims no cause. */
 
-import { actorClause, actorOf } from '#core/domain/activity/operator.ts';
-import { describeDifference } from '#core/domain/edits/differences.ts';
-import { instanceNameOf } from '#core/domain/problems/kind.ts';
-import { nameList } from '#core/domain/problems/phrases.ts';
-import type { FormatTime } from '#core/domain/problems/situation.ts';
-import { capitalize, leading } from '#core/domain/text/clause.ts';
-import { formatPreciseDuration } from '#core/domain/text/duration.ts';
-import { timeRange } from '#core/domain/text/time-range.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
 import type { Edit } from '#core/wire/event.ts';
-import { truncate } from '../formats/text.ts';
+import { parseAction } from '../activity/format-event.ts';
+import { actorClause, actorOf } from '../activity/operator.ts';
+import { instanceNameOf } from '../problems/kind.ts';
+import { nameList } from '../problems/phrases.ts';
+import type { FormatTime } from '../problems/situation.ts';
+import { capitalize, leading } from '../text/clause.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
+import { timeRange } from '../text/time-range.ts';
+import { truncate } from '../text/truncate.ts';
+import { describeDifference } from './differences.ts';
 import { isOwnFailure } from './failures.ts';
 import { type EditEvidence, type LatestEdit, RESTORED, latestEdits } from './latest-edit.ts';
+import { isResourceEdit } from './resource-events.ts';
 
 const MAX_DIFFERENCES = 2;
 /** Users choose keys, paths and names, which must not push the next step out of a message. */
@@ -24,6 +26,9 @@ function describeAct({ failure, event }: LatestEdit): string {
   const name = instanceNameOf(failure);
   const { inherited, authors } = event.edit ?? {};
   const actor = actorOf(event);
+  const { verb: done, noun } = parseAction(event) ?? {};
+  if (isResourceEdit(event))
+    return leading(actorClause(short(actor ?? ''), `${done} ${noun} ${short(event.subject)} of ${name}`));
   // Of several authors, only one has restored the instance.
   const isRestore = event.action === RESTORED && authors === undefined;
   const [verb, how] = isRestore

@@ -1,7 +1,7 @@
 /** Decides which problems get a sentence about an edit, and how far back it looks. */
 
-import { HOUR_MS } from '#core/domain/time.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
+import { HOUR_MS } from '../time.ts';
 
 const FAILURES: ReadonlySet<string> = new Set([
   'instance-stopped',

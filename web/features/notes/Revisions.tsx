@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { revisionsQuery } from '#web/core/api/notes.ts';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
-import { Markdown } from '#web/features/notes/Markdown.tsx';
-import { PinnedTo } from '#web/features/notes/PinnedTo.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { Markdown } from './Markdown.tsx';
+import { PinnedTo } from './PinnedTo.tsx';
 
 type RevisionsProps = { cluster: string; id: number; nowMs: number };
 

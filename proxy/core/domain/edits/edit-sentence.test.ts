@@ -3,8 +3,8 @@ import { NOW_MS, lifecycle } from '#core/domain/testing/snapshots.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
 import type { Difference, LifecycleEvent } from '#core/wire/event.ts';
+import { describeRecentEdit } from './edit-sentence.ts';
 import type { EditEvidence } from './latest-edit.ts';
-import { describeRecentEdit } from './sentence.ts';
 
 const MEMORY: Difference = { key: 'limits.memory', kind: 'changed', before: '8GiB', after: '64MiB' };
 const CPU: Difference = { key: 'limits.cpu', kind: 'added', after: '2' };

@@ -1,26 +1,23 @@
 /** Finds the last edit of an instance before it failed. */
 
-import {
-  EVENT_LAG_MS,
-  PROFILE_UPDATED,
-  coincidesWith,
-  isEdit,
-  profileEditsOf,
-} from '#core/domain/edits/edit-events.ts';
-import { instanceOf } from '#core/domain/instances/instance-events.ts';
-import { instanceId } from '#core/domain/instances/instance.ts';
-import { instanceRefOf } from '#core/domain/problems/kind.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Instance } from '#core/wire/instance.ts';
+import { actorOf } from '../activity/operator.ts';
+import { instanceOf } from '../instances/instance-events.ts';
+import { instanceId } from '../instances/instance.ts';
+import { instanceRefOf } from '../problems/kind.ts';
+import { EVENT_LAG_MS, PROFILE_UPDATED, coincidesWith, isEdit, profileEditsOf } from './edit-events.ts';
 import { recentFromMs } from './failures.ts';
+import { type ResourceUser, isResourceEdit, usesResource } from './resource-events.ts';
 
-type KnownInstance = Pick<Instance, 'project' | 'name' | 'profiles' | 'createdAtMs' | 'lastUsedAtMs'>;
+type KnownInstance = Pick<Instance, 'project' | 'name' | 'profiles' | 'createdAtMs' | 'lastUsedAtMs'> &
+  ResourceUser;
 
 /** What Rollcall has in memory. The events can be in any order, and can repeat. */
 export type EditEvidence = { events: readonly LifecycleEvent[]; instances: readonly KnownInstance[] };
 
-/** `event` is that of the instance. If it came through a profile, `profiles` has the edits of its profiles at that time. */
+/** `event` is that of the instance, its network or its volume. If it came through a profile, `profiles` has the edits of its profiles at that time. */
 export type LatestEdit = { failure: AccountProblem; event: LifecycleEvent; profiles: LifecycleEvent[] };
 
 export const RESTORED = 'instance-restored';
@@ -83,6 +80,8 @@ export function latestEdits(
   const eventsById = Map.groupBy(oldestFirst, instanceIdOf);
   const instancesById = new Map(instances.map((each) => [instanceId(each), each]));
   const profileEdits = oldestFirst.filter(({ action }) => action === PROFILE_UPDATED);
+  // The other members repeat such an event without its author.
+  const resourceEdits = oldestFirst.filter((each) => isResourceEdit(each) && actorOf(each) !== null);
   return failures.flatMap((failure) => {
     const id = instanceId(instanceRefOf(failure));
     const [own, instance] = [eventsById.get(id) ?? [], instancesById.get(id)];
@@ -92,6 +91,11 @@ export function latestEdits(
     const mayPrecede = ({ atMs, sinceMs = atMs }: LifecycleEvent): boolean =>
       atMs >= recentFromMs(failure) && sinceMs >= fromMs && sinceMs <= toMs;
     const event = own.findLast((each) => hasEffect(each) && mayPrecede(each));
+    const later =
+      instance && resourceEdits.findLast((each) => usesResource(instance, each) && mayPrecede(each));
+    // An edit of the instance can also update its root volume.
+    if (later && (event === undefined || later.atMs > event.atMs + EVENT_LAG_MS))
+      return { failure, event: later, profiles: [] };
     if (event === undefined) return [];
     const profiles = instance ? profileEditsOf(instance, profileEdits) : [];
     return { failure, event, profiles: madeBefore(failure, event, profiles) };

@@ -1,0 +1,70 @@
+/** Reads the exports of each incident, and of ranges that cut through outages. All times are those of Rollcall's clock. */
+
+import { hash } from 'node:crypto';
+import type { Incident } from '#core/wire/incident.ts';
+import type { InstanceSpans } from '#core/wire/instance-history.ts';
+import type { ReviewResponse } from '#core/wire/review.ts';
+import type { ExportResponse } from '#features/review/wire/export.ts';
+import type { Api } from '../checker.ts';
+import type { Span } from './spans.ts';
+import { CLUSTER_PATH, read } from './views.ts';
+
+/** `page` is what an incident's page shows. */
+export type Exports = { json: ExportResponse; markdown: string; csv: string; page: ReviewResponse };
+
+export type AllExports = {
+  timeline: InstanceSpans;
+  whole: Exports;
+  /** The ranges before and after each cut. */
+  halves: [Exports, Exports][];
+  incidents: Exports[];
+};
+
+const MAX_CUT_OUTAGES = 2;
+
+const queryOf = ({ fromMs, toMs }: Span): string =>
+  `from=${new Date(fromMs).toISOString()}&to=${new Date(toMs).toISOString()}`;
+
+async function readExports(api: Api, query: string): Promise<Exports> {
+  const file = (format: string): Promise<string> =>
+    read(api, `${CLUSTER_PATH}/export?format=${format}&${query}`);
+  return {
+    json: JSON.parse(await file('json')),
+    markdown: await file('md'),
+    csv: await file('csv'),
+    page: JSON.parse(await read(api, `${CLUSTER_PATH}/review?${query}`)),
+  };
+}
+
+/** The same seed has the same spans, so it gets the same cuts. */
+function randomTimeIn({ fromMs, toMs }: Span): number {
+  const share = hash('sha256', String(toMs - fromMs), 'buffer').readUInt16BE() / 2 ** 16;
+  return Math.floor(fromMs + 1 + share * (toMs - fromMs - 2));
+}
+
+export async function readAllExports(
+  api: Api,
+  run: Span,
+  incidents: readonly Incident[],
+): Promise<AllExports> {
+  const timeline: InstanceSpans = JSON.parse(
+    await read(api, `${CLUSTER_PATH}/instance-spans?${queryOf(run)}`),
+  );
+  const down = timeline.instances.flatMap(({ spans }) =>
+    spans.filter(({ condition }) => condition === 'down'),
+  );
+  const long = down.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs)).slice(0, MAX_CUT_OUTAGES);
+  const all: AllExports = {
+    timeline,
+    whole: await readExports(api, queryOf(run)),
+    halves: [],
+    incidents: [],
+  };
+  for (const atMs of new Set([run, ...long].map(randomTimeIn)))
+    all.halves.push([
+      await readExports(api, queryOf({ ...run, toMs: atMs })),
+      await readExports(api, queryOf({ ...run, fromMs: atMs })),
+    ]);
+  for (const { id } of incidents) all.incidents.push(await readExports(api, `incident=${id}`));
+  return all;
+}
