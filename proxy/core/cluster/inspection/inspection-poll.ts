@@ -268,10 +268,16 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     isRunning = false;
   };
 
-  const originFor = (pool: string, location: string): string | undefined =>
-    listed === null || now() < (poolsBusyUntilMs.get(pool) ?? 0) ? undefined : originOf({ location });
+  const originFor = (pool: string, location: string): string | undefined => {
+    const host = latest.members.find(({ server_name }) => server_name === location);
+    // Another member would forward the request and wait, which pauses the reads of all sizes.
+    const isAway = host?.status === 'Offline' || host?.disruption?.outage?.backAtMs === null;
+    const isBusy = now() < (poolsBusyUntilMs.get(pool) ?? 0);
+    return listed === null || isAway || isBusy ? undefined : originOf({ location });
+  };
   const rootDisks: SizeSource<Target> = {
     targets: () => targets.values(),
+    urgencyOf: ({ instance }) => details.usage.fileGrowthOf(instance),
     readerOf(target) {
       const { instance, rereadAtMs = Infinity, backoffs } = target;
       // The size of a running instance is read with its addresses, unless it is outdated.

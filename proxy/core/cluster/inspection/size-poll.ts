@@ -17,6 +17,8 @@ const PAUSE_AFTER_TIMEOUT_MS = HOUR_MS;
 /** The instances, or the volumes. */
 export type SizeSource<Target extends SizeState> = {
   targets(): Iterable<Target>;
+  /** Of the outdated sizes, the one with the highest figure is read first. */
+  urgencyOf?(target: Target): number;
   /** Returns undefined while the target must not be read. */
   readerOf(target: Target): (() => Promise<Result<unknown, Failure>>) | undefined;
 };
@@ -34,18 +36,24 @@ export function createSizePoll({ sources, countMembers, clock, signal }: SizePol
   const readyAtMs = { sizeDueMs: 0, rereadAtMs: 0 };
   let isRunning = false;
 
-  /** Returns the read that has been due the longest, so that a large cluster is read in turn. */
+  /** Returns the most urgent read, or else the one that has been due the longest, so that a large cluster is read in turn. */
   const nextRead = (due: keyof typeof COST_SHARES) => {
     // The upper bound keeps a clock that was set back from stopping the poll.
     readyAtMs[due] = Math.min(Math.max(readyAtMs[due], now() - BURST_MS), now() + PAUSE_AFTER_TIMEOUT_MS);
     if (readyAtMs[due] > now()) return undefined;
     let next: { due: typeof due; target: SizeState; read(): Promise<Result<unknown, Failure>> } | undefined;
-    let earliestMs = now();
+    let best = { urgency: -1, dueMs: 0 };
     for (const source of sources)
       for (const target of source.targets()) {
         const dueMs = target[due] ?? Infinity;
-        const read = dueMs <= earliestMs ? source.readerOf(target) : undefined;
-        if (read !== undefined) [next, earliestMs] = [{ due, target, read }, dueMs - 1];
+        if (dueMs > now()) continue;
+        const urgency = (due === 'rereadAtMs' && source.urgencyOf?.(target)) || 0;
+        const read = (urgency - best.urgency || best.dueMs - dueMs) > 0 ? source.readerOf(target) : undefined;
+        if (read !== undefined)
+          [next, best] = [
+            { due, target, read },
+            { urgency, dueMs },
+          ];
       }
     return next;
   };

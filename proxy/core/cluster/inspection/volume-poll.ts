@@ -10,6 +10,7 @@ import { type VolumeEntry, fetchVolumeSize, fetchVolumes } from '#core/lxd/read/
 import type { Clock } from '#core/util/clock.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { PollFailures } from '../polling/poll-failures.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { placeKey, placeOf } from './pool-changes.ts';
 import type { SizeSource } from './size-poll.ts';
@@ -27,6 +28,7 @@ type Listing = { dueMs: number; readAtMs: number; isDenied: boolean; targets: Vo
 export type VolumePollDeps = {
   client: Pick<LxdClient, 'get'>;
   details: Pick<MemberDetails, 'instances' | 'volumes'>;
+  failures: PollFailures;
   snapshot(): ClusterSnapshot;
   /** Returns undefined while the pool must not be read. */
   originOf(pool: string, member: string): string | undefined;
@@ -84,11 +86,12 @@ export function createVolumePoll(deps: VolumePollDeps): VolumePoll {
     // Setup's scriptlet allows no volumes, and the server would filter the list without an error.
     const response = snapshot().trust.grant?.scriptlet
       ? null
-      : await fetchVolumes(client, origin, pool, options);
+      : await deps.failures.watch('volumes', '', fetchVolumes(client, origin, pool, options));
     if (signal.aborted) return;
     listing.isDenied = response === null || (!response.ok && response.error.kind === 'forbidden');
     if (response?.ok) applyList(pool, listing, response.value.value);
     else if (listing.isDenied) listing.targets = [];
+    else listing.dueMs = now() + MINUTE_MS;
   };
 
   const listDue = async (): Promise<void> => {

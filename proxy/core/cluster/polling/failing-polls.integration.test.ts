@@ -28,6 +28,7 @@ const POLLS: readonly { path: RegExp; reported: string; version?: 'lxd-5.0' }[] 
   { path: /^\/1\.0\/warnings\?/, reported: 'warnings' },
   { path: /^\/1\.0\/storage-pools(?:\?|\/[^/?]+$)/, reported: 'pools' },
   { path: /^\/1\.0\/storage-pools\/[^/]+\?target=/, reported: 'pool-status' },
+  { path: /^\/1\.0\/storage-pools\/[^/]+\/volumes\/custom\?/, reported: 'volumes' },
   { path: /^\/1\.0\/networks\?/, reported: 'networks' },
   { path: /^\/1\.0\/networks\/[^/]+\?/, reported: 'network-status' },
   { path: /^\/1\.0\/projects$/, reported: 'projects' },

@@ -42,6 +42,8 @@ export type InstanceUsageState = {
   ): void;
   /** Applies a size that was just read, without waiting for the next metrics. */
   updateSize(instance: MonitoredInstance): void;
+  /** Returns by how many whole GiB the files of a running instance have grown since its start. */
+  fileGrowthOf(instance: MonitoredInstance): number;
   /** Lists the fresh readings of one member or of all members, sorted by project and name. */
   list(nowMs: number, member?: string): InstanceUsageResponse;
   /** Returns the members that have fresh readings. */
@@ -241,6 +243,11 @@ export function createInstanceUsage(
       );
       const sizes = sizesOn(instance.location, usage.part.observedAtMs ?? 0);
       byMember.set(instance.location, { ...usage, instances, ...sizes });
+    },
+    fileGrowthOf(instance) {
+      const counters = baselines.get(instance.location)?.counters.get(instanceId(instance));
+      const files = fileBytesOf(counters?.rootDisk) ?? 0;
+      return Math.floor((files - (counters?.leastFileBytes ?? files)) / 2 ** 30);
     },
     list(nowMs, member) {
       const all = [...byMember].filter(

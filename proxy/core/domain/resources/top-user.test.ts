@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Use, topUsers } from './top-user.ts';
+import { type Use, topHolder, topUsers } from './top-user.ts';
 
 const GIB = 2 ** 30;
 const use = (amount: number, growth = 0): Use => ({ amount: amount * GIB, growth: growth * GIB });
@@ -16,4 +16,19 @@ it.each<[string, Use[], Use | undefined, grown: number | undefined, largest: num
   ['nobody who uses nothing', [use(0)], undefined, undefined, undefined],
 ])('names %s', (_title, users, whole, grown, largest) => {
   expect(topUsers(users, whole)).toEqual({ grown: users[grown ?? -1], largest: users[largest ?? -1] });
+});
+
+it.each([
+  ['nobody if sizes on btrfs grew by more than their pool', 5, undefined],
+  ['the writer if the other size on btrfs stayed', 0, 'writer'],
+])('names %s', (_title, unsharedGib, name) => {
+  const holder = (own: string, gib: number) => ({
+    project: 'default',
+    name: own,
+    member: 'a',
+    first: { amount: 0, atMs: 0, measure: 2 },
+    last: { amount: gib * GIB, atMs: 1, measure: 2 },
+  });
+  const holders = [holder('archive', unsharedGib), holder('writer', 3)];
+  expect(topHolder([{ first: 6 * GIB, last: 9 * GIB, holders }])?.name).toBe(name);
 });

@@ -1,6 +1,7 @@
 /** Decides which instance or volume is named beside the usage of a member or a pool. Every view asks here. */
 
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import { isUnshared } from './sizes.ts';
 
 /** `growth` is omitted if the earlier usage is unknown. */
 export type Use = { amount: number; growth?: number | undefined };
@@ -11,6 +12,8 @@ export const NOTABLE_SHARE = 0.02;
 const MIN_GROWTH_BYTES = 16 * 2 ** 20;
 /** If the whole grew by more than this share without its largest user, the cause lies elsewhere. */
 const MAX_UNEXPLAINED_SHARE = 0.05;
+/** Sizes can be newer than the figure of their pool, and then exceed its growth by up to this factor. */
+const MAX_LEAD = 1.25;
 /** A shorter period is more precise, so it is used if it has this share of the growth. */
 const RECENT_SHARE = 0.8;
 
@@ -57,7 +60,7 @@ export const growthBetween = (first: Figure | undefined, last: Figure): number |
 /** An instance, or a volume as `volumeRefOf` names it. `first` is omitted if it is unknown. */
 export type Holder = InstanceRef & { member: string; first?: Figure | undefined; last: Figure };
 
-/** The usage of a member or a pool at its lowest point in a period and at the end, and what held it. */
+/** The usage of a member or a pool where its rise in a period began and at the end, and what held it. */
 export type Rise = { first: number; last: number; holders: readonly Holder[] };
 
 /** `growth` is set if the holder is named for it. */
@@ -68,13 +71,16 @@ export function topHolder(rises: readonly Rise[]): TopHolder | undefined {
   const most = Math.max(...rises.map(({ first, last }) => last - first));
   const rise = rises.find(({ first, last }) => last - first >= RECENT_SHARE * most) ?? rises[0];
   if (rise === undefined) return undefined;
-  const { grown, largest } = topUsers(
-    rise.holders.map((holder) => ({
-      holder,
-      amount: holder.last.amount,
-      growth: growthBetween(holder.first, holder.last),
-    })),
-    { amount: rise.last, growth: rise.last - rise.first },
-  );
+  const users = rise.holders.map((holder) => ({
+    holder,
+    amount: holder.last.amount,
+    growth: growthBetween(holder.first, holder.last),
+  }));
+  const whole = { amount: rise.last, growth: rise.last - rise.first };
+  // On btrfs, data that is no longer shared adds to a size, but not to the pool.
+  const unshared = users.filter(({ holder }) => isUnshared({ sizeMeasure: holder.last.measure ?? 0 }));
+  const netGrowth = unshared.reduce((sum, { growth = 0 }) => sum + growth, 0);
+  if (netGrowth > MAX_LEAD * Math.max(0, whole.growth) + MIN_GROWTH_BYTES) return undefined;
+  const { grown, largest } = topUsers(users, whole);
   return grown?.growth === undefined ? largest?.holder : { ...grown.holder, growth: grown.growth };
 }

@@ -259,9 +259,10 @@ export const poolFull: ProblemKind = {
   title: poolTitle,
   detail: (group) => detailOf(group, explainUsage(group)),
   sentence: (group) => [`${poolTitle(group)}.`, detailOf(group, explainUsage(group)) ?? []].flat().join(' '),
-  nextStep({ subject: { name, member }, params: { topInstance, topVolume } }) {
+  nextStep({ subject: { name, member }, params: { topInstance, topVolume, topGrowthBytes } }) {
     const pool = `pool ${name}${member === null ? '' : ` on ${member}`}`;
-    return topInstance || topVolume
+    // The largest one can be an archive that nobody should touch.
+    return topGrowthBytes !== undefined
       ? `Free space in ${topInstance ?? `volume ${topVolume}`}, or enlarge ${pool}.`
       : `Check what uses ${pool}. Then free space in it, or enlarge it.`;
   },

@@ -19,6 +19,7 @@ export const QUIET_POLLS = {
   operations: { per: 'cluster', what: 'the list of operations' },
   warnings: { per: 'cluster', what: 'the list of warnings' },
   pools: { per: 'cluster', what: 'the list of storage pools' },
+  volumes: { per: 'cluster', what: 'the list of custom volumes' },
   networks: { per: 'cluster', what: 'the list of networks' },
   projects: { per: 'cluster', what: 'the list of projects' },
   placement: { per: 'cluster', what: 'the placement configuration' },

@@ -95,6 +95,30 @@ export function firstFigureOf(
   return { amount, atMs: timeOf(sources, first.step), measure };
 }
 
+/** Returns the steps from which the usage rose to `last`, and its amount in them. */
+function baselineOf(
+  sources: BreakdownSources,
+  used: Column,
+  last: number,
+): { first: number; last: number; amount: number } {
+  const lowest = Math.min(...used.filter((value) => value !== null));
+  const isLow = (step: number): boolean =>
+    (used[step] ?? Infinity) <= lowest + NOTABLE_SHARE * Math.max(0, last - lowest);
+  const lastLow = used.findLastIndex((_, step) => isLow(step));
+  // What only refills a dip, such as a rewritten dump or a restarted database, has not grown.
+  const peak = Math.max(...used.slice(0, lastLow).filter((value) => value !== null));
+  if (Math.min(peak - lowest, last - peak) > NOTABLE_SHARE * last) {
+    // The parts can show the dip earlier than the whole, so this takes the first step at that level.
+    const step = used.findIndex((value) => value !== null && value >= peak - NOTABLE_SHARE * (last - peak));
+    return { first: step, last: step, amount: peak };
+  }
+  // A figure of the whole can be older than those of its parts, which may show the rise already.
+  let firstLow = lastLow;
+  while (isLow(firstLow - 1) && timeOf(sources, lastLow) - timeOf(sources, firstLow) < SAMPLE_VALID_MS)
+    firstLow -= 1;
+  return { first: firstLow, last: lastLow, amount: lowest };
+}
+
 /** `used` is the usage of the whole, and `last` its latest figure. Returns nothing if the range has no usage. */
 export function riseOf(
   sources: BreakdownSources,
@@ -102,22 +126,15 @@ export function riseOf(
   used: Column,
   last: number,
 ): Rise[] {
-  const lowest = Math.min(...used.filter((value) => value !== null));
-  if (lowest === Infinity) return [];
-  const isLow = (step: number): boolean =>
-    (used[step] ?? Infinity) <= lowest + NOTABLE_SHARE * Math.max(0, last - lowest);
-  const lastLow = used.findLastIndex((_, step) => isLow(step));
-  // A figure of the whole can be older than those of its parts, which may show the rise already.
-  let firstLow = lastLow;
-  while (isLow(firstLow - 1) && timeOf(sources, lastLow) - timeOf(sources, firstLow) < SAMPLE_VALID_MS)
-    firstLow -= 1;
+  if (used.every((value) => value === null)) return [];
+  const baseline = baselineOf(sources, used, last);
   const holders = courses
     .filter((course) => course.last.toMs > sources.atMs)
     .map((course): Holder => ({
       ...course.ref,
       member: course.last.member,
-      first: firstFigureOf(sources, course, { first: firstLow, last: lastLow }),
+      first: firstFigureOf(sources, course, baseline),
       last: course.latest,
     }));
-  return [{ first: lowest, last, holders }];
+  return [{ first: baseline.amount, last, holders }];
 }

@@ -62,7 +62,9 @@ function holderOf(sources: BreakdownSources, course: Course): Holder {
   );
   const first = firstFigureOf(sources, course, { first: firstStep, last: firstStep });
   const growth = growthBetween(first, { ...latest, amount: sizeBytes });
-  const isChangeKnown = growth !== undefined && (growth !== 0 || comparable.length > 1);
+  const isChangeKnown =
+    growth !== undefined &&
+    (growth !== 0 || (comparable.length > 1 && comparable.length === readings.length));
   const [oldest] = readings;
   const isNew = first?.amount === 0;
   return {
