@@ -278,3 +278,11 @@ it('returns 503 with the reason if the store fails', async () => {
   }
   await broken.close();
 });
+
+it("lists an incident's notes whatever their time, with those of its range and none of another incident", async () => {
+  const own = await add({ ...DRAFT, fromMs: NOW_MS - 3 * DAY, incident: 'a' });
+  const [ofRange, other] = [await add(), await add({ ...DRAFT, incident: 'b' })];
+  const edited = await send('PUT', `${BASE}/${own.id}`, { ...DRAFT, fromMs: own.fromMs, revision: 1 });
+  expect(await list('?incident=a')).toEqual([{ ...edited.json(), incident: 'a' }, ofRange]);
+  expect(await list()).toEqual([ofRange, other]);
+});

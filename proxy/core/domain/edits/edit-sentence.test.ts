@@ -218,3 +218,14 @@ it.each<[Partial<AccountProblem>, boolean]>([
 ])('mentions an edit only if the instance itself failed: %j', (overrides, isMentioned) => {
   expect(sentence([edit(-3, 'ana')], [failure(overrides)]) !== '').toBe(isMentioned);
 });
+
+it("names a later edit of the instance's network, and none of another network", () => {
+  const network = (seconds: number, subject: string, requestorName: string) =>
+    event(seconds, 'network-updated', { source: `/1.0/networks/${subject}`, subject, requestorName });
+  const instances = [{ ...DB, networks: ['br0'] }];
+  const events = [network(-10, 'br0', 'ben'), network(-5, 'br1', 'eve')];
+  expect(sentence([edit(-60, 'ana'), ...events], [failure()], { instances })).toBe(
+    'ben edited network br0 of db 10 s before the problem began.',
+  );
+  expect(sentence([edit(-3, 'ana'), ...events], [failure()], { instances })).toMatch(/^ana changed db/);
+});

@@ -44,3 +44,8 @@ it('counts an outage once if it was unobserved while the whole cluster was unrea
   ];
   expect(formatDowntime(memberDowntime(own, [], seconds(0, 60), [seconds(20, 60)]))).toBe('40 s');
 });
+
+it('divides an outage between two adjacent ranges', () => {
+  const minOf = (from: number, to: number): number => instanceDowntime(SPANS, seconds(from, to)).minMs;
+  expect([minOf(0, 51), minOf(51, 100), minOf(0, 100)]).toEqual([1000, 3000, 4000]);
+});
