@@ -1,4 +1,4 @@
-/** Measures what a member's Usage and Storage tabs cost the proxy, with a month of usage. */
+/** Measures what the cluster's Usage page and a member's Usage and Storage tabs cost the proxy, with a month of usage. */
 
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -14,10 +14,11 @@ import { inScope } from './harness/scope.ts';
 import { meanOf } from './harness/statistics.ts';
 
 const CASES = [
-  { title: 'usage', path: `${SITE_MEMBER}/usage`, maxCpuS: { day: 0.3, month: 3 } },
-  { title: 'a local pool', path: `${SITE_MEMBER}/storage`, maxCpuS: { day: 0.3, month: 3 } },
+  { title: "the cluster's usage", path: 'usage', maxCpuS: { day: 0.3, month: 3 } },
+  { title: 'usage', path: `members/${SITE_MEMBER}/usage`, maxCpuS: { day: 0.3, month: 3 } },
+  { title: 'a local pool', path: `members/${SITE_MEMBER}/storage`, maxCpuS: { day: 0.3, month: 3 } },
   // It has the instances of all 24 members. These are the measured times, with 15% headroom.
-  { title: 'a shared pool', path: `${SHARING_MEMBER}/storage`, maxCpuS: { day: 0.48, month: 7.4 } },
+  { title: 'a shared pool', path: `members/${SHARING_MEMBER}/storage`, maxCpuS: { day: 0.48, month: 7.4 } },
 ] as const;
 const MAX_WAIT_S = 0.2;
 const PROBE_INTERVAL_MS = 100;
@@ -69,7 +70,7 @@ await runBenchmark({
     for (const { title, path, maxCpuS } of CASES) {
       progress(title);
       const pathOf = (range: string): string =>
-        `members/${path}?range=${range}&at=${new Date(endMs - 1000).toISOString()}`;
+        `${path}?range=${range}&at=${new Date(endMs - 1000).toISOString()}`;
       budgets.push(
         budgetOf(
           `${title}: longest wait of another request`,

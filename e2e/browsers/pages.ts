@@ -34,6 +34,7 @@ export const PAGES: Readonly<Record<string, ExpectedPage>> = {
   '/clusters/:cluster/members/:member/usage': { title: MEMBER, shows: 'figure' },
   '/clusters/:cluster/resilience': { title: 'Resilience · prod', shows: 'input[type=checkbox]' },
   '/clusters/:cluster/timeline': { title: 'Timeline · prod' },
+  '/clusters/:cluster/usage': { title: 'Usage · prod', shows: 'figure' },
   '/docs/:page?': { title: 'Manual', shows: 'table' },
   '/enrol': { title: 'Add a cluster' },
   '/help': { title: 'Help' },

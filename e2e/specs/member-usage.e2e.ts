@@ -40,6 +40,7 @@ async function serveHistory(page: Page, changes: object = {}): Promise<string> {
     others: { count: 198, usage: { cpuCores: column(0.5) } },
     unaccountedMemoryBytes: column(2 ** 29),
     unmeasured: [{ chart: 'disk', count: 1, onZfs: 1, instances: [db] }],
+    load: { values: [], members: [] },
     withProxy: { count: 0, instances: [] },
     ...changes,
   };

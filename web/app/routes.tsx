@@ -92,7 +92,7 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
       const { OverviewTab, loadOverview } = await import('../core/pages/member/overview/OverviewTab.tsx');
       return [OverviewTab, loadOverview];
     }),
-    page('usage', async () => [(await import('../core/pages/member/usage/UsageTab.tsx')).UsageTab]),
+    page('usage', async () => [(await import('../core/pages/member/UsageTab.tsx')).UsageTab]),
     page('hardware', async () => {
       const { HardwareTab, loadHardware } = await import('../core/pages/member/hardware/HardwareTab.tsx');
       return [HardwareTab, loadHardware];
@@ -153,6 +153,9 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                         await import('../core/pages/instances/InstancesPage.tsx');
                       return [InstancesPage, loadClusterInstances];
                     }),
+                    page('usage', async () => [
+                      (await import('../core/pages/usage/UsagePage.tsx')).UsagePage,
+                    ]),
                     page('instances/:project/:instance', async () => {
                       const { InstancePage, loadInstance } =
                         await import('../core/pages/instance/InstancePage.tsx');

@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 import uPlot from 'uplot';
 import { stack } from '../lib/stack.ts';
 import { type Zone, formatClock, formatDay, zoneName } from '../lib/time/instant.ts';
+import type { Bounds } from '../lib/time/intervals.ts';
 import { timeTicks } from '../lib/time/time-ticks.ts';
 
 export type ChartValue = number | null | undefined;
@@ -43,6 +44,8 @@ type ChartProps = {
   onMove(at: number | null): void;
   /** Called for a click or a tap. */
   onSelect?(at: number): void;
+  /** Called after a drag across the chart. */
+  onZoom?(range: Bounds): void;
 };
 
 const HEIGHT_PX = 168;
@@ -50,6 +53,8 @@ const AXIS_PX = 74;
 const MARK_RADIUS_PX = 4;
 /** The minimum distance between time labels. */
 const TICK_PX = 84;
+/** A shorter drag is a click. */
+const MIN_DRAG_PX = 8;
 const FILL = '14%';
 const DIMMED = '22%';
 const NO_AREAS: readonly ChartArea[] = [];
@@ -71,6 +76,7 @@ export function Chart({
   at,
   onMove,
   onSelect,
+  onZoom,
 }: ChartProps) {
   const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(null);
@@ -87,6 +93,12 @@ export function Chart({
   const topOf = useEffectEvent((max: number | null) => Math.max(max ?? 0, atLeast) * 1.04);
   const move = useEffectEvent(onMove);
   const select = useEffectEvent((index: number) => onSelect?.(index));
+  const zoom = useEffectEvent((instance: uPlot) => {
+    const { left, width } = instance.select;
+    instance.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
+    if (width > 0)
+      onZoom?.({ fromMs: instance.posToVal(left, 'x'), toMs: instance.posToVal(left + width, 'x') });
+  });
   // Each area is filled down to the axis and covered by those below it, so its color must be opaque.
   const fillOf = useEffectEvent((root: HTMLElement, { key, color }: ChartArea) => {
     const isDimmed = highlighted !== null && highlighted !== key;
@@ -119,7 +131,7 @@ export function Chart({
         legend: { show: false },
         cursor: {
           y: false,
-          drag: { setScale: false, x: false, y: false },
+          drag: { setScale: false, x: onZoom !== undefined, y: false, dist: MIN_DRAG_PX },
           points:
             areas.length > 0
               ? { show: false }
@@ -166,6 +178,7 @@ export function Chart({
         ],
         hooks: {
           setCursor: [followMouse],
+          setSelect: [(instance) => zoom(instance)],
           // The scales are only known once uPlot has drawn, which it does after the effects have run.
           draw: [(instance) => drawCurrentMarks(instance), (instance) => placeCrosshair(instance)],
         },

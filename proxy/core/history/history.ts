@@ -16,12 +16,12 @@ import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '../wire/instance-usage.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { ProblemRecord } from '../wire/problem.ts';
-import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
+import type { ChartRange, Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
 import type { RisesQuery } from './read/breakdown/rises.ts';
-import type { BreakdownQuery } from './read/breakdown/sources.ts';
 import type { StorageQuery } from './read/breakdown/storage.ts';
+import type { UsageBreakdownQuery } from './read/breakdown/usage.ts';
 import type { ShownProblem, ShownProblemsQuery } from './read/shown-problems.ts';
 import type { Transitions } from './read/transitions.ts';
 import type { LimitedUsagePoint } from './read/usage-limits.ts';
@@ -68,7 +68,7 @@ export type InstanceReader = {
   instanceUsage(instance: InstanceRef, fromMs: number, toMs: number): ReadResult<LimitedUsagePoint[]>;
   /** Returns the usage of the instances on a member, at its stored resolution. */
   usageOnMember(member: string, fromMs: number, toMs: number): ReadResult<UsagePoint[]>;
-  instanceSeries(instance: InstanceRef, range: SeriesRange, atMs: number): ReadResult<InstanceSeries>;
+  instanceSeries(instance: InstanceRef, range: ChartRange, atMs: number): ReadResult<InstanceSeries>;
 };
 
 /** Reads the history of one cluster. Times are Unix milliseconds and must not be in the future. */
@@ -85,8 +85,8 @@ export type HistoryReader = InstanceReader & {
   placement(atMs: number): ReadResult<RecordedPlacement>;
   /** Returns the member's metrics for the range that ends at `atMs`. */
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
-  /** Returns what each instance used of the member in the range that ends at `atMs`. */
-  usageBreakdown(query: BreakdownQuery): ReadResult<UsageBreakdown | undefined>;
+  /** Returns what each instance used of the member or the cluster in the range that ends at `atMs`. */
+  usageBreakdown(query: UsageBreakdownQuery): ReadResult<UsageBreakdown | undefined>;
   storageBreakdown(query: StorageQuery): ReadResult<StorageBreakdown | undefined>;
   /** Returns the input of `topHolder`. */
   rises(query: RisesQuery): ReadResult<Rise[] | undefined>;

@@ -3,7 +3,7 @@
 import * as z from 'zod/mini';
 import { InstanceRef } from './instance-problem.ts';
 import { figureSeriesSchema } from './usage-series-schema.ts';
-import { BREAKDOWN_CHARTS } from './usage-series.ts';
+import { BREAKDOWN_CHARTS, SERIES_NAMES } from './usage-series.ts';
 
 /** Index `i` covers the interval that starts at `fromMs + i * stepMs`. */
 const Column = z.array(z.nullable(z.number()));
@@ -32,22 +32,39 @@ export type UsageShare = z.infer<typeof UsageShare>;
 /** `instances` names the first few. */
 const SomeInstances = z.object({ count: z.number(), instances: z.array(InstanceRef) });
 
-/** Response to `GET /api/clusters/:cluster/members/:member/usage`. */
+const UsingInstance = z.extend(NamedInstance, {
+  member: z.exactOptional(z.string()),
+  /** Each limit is set only if it applied whenever the instance was there during the range. */
+  cpuLimitCores: z.exactOptional(z.number()),
+  memoryLimitBytes: z.exactOptional(z.number()),
+  processLimit: z.exactOptional(z.number()),
+  isOnZfs: z.exactOptional(z.literal(true)),
+  hasProxy: z.exactOptional(z.literal(true)),
+});
+
+/** A `mean` covers the time in which the instance ran. A `peak` is the highest value at the stored resolution. */
+export const InstanceStatistics = z.extend(UsingInstance, {
+  figures: z.partialRecord(z.enum(SERIES_NAMES), z.object({ mean: z.number(), peak: z.number() })),
+});
+export type InstanceStatistics = z.infer<typeof InstanceStatistics>;
+
+/** Response to `GET /api/clusters/:cluster/usage` and `GET /api/clusters/:cluster/members/:member/usage`. */
 export const UsageBreakdown = z.object({
   ...Axis,
   /** False for a step without data, which is a gap. */
   recorded: z.array(z.boolean()),
   /** At most `MAX_NAMED`, the most notable first. */
   instances: z.array(
-    z.extend(NamedInstance, {
+    z.extend(UsingInstance, {
       usage: UsageShare,
-      /** Each limit is set only if it applied whenever the instance was on the member during the range. */
-      cpuLimitCores: z.exactOptional(z.number()),
-      memoryLimitBytes: z.exactOptional(z.number()),
-      isOnZfs: z.exactOptional(z.literal(true)),
-      hasProxy: z.exactOptional(z.literal(true)),
+      /** Its highest reading, and the index of the step that has it. */
+      memoryPeak: z.exactOptional(z.object({ value: z.number(), step: z.number() })),
     }),
   ),
+  /** Every instance that ran during the range. Set only with `all=true`. */
+  all: z.exactOptional(z.array(InstanceStatistics)),
+  /** The highest load of any member in each step, and that member. It includes the host's own work. */
+  load: z.object({ values: Column, members: z.array(z.nullable(z.string())) }),
   /** The sum of all other instances that ran on the member during the range. */
   others: z.object({ count: z.number(), usage: UsageShare }),
   /** The member's used memory that no instance accounts for. Null where that is unknown. */

@@ -19,11 +19,11 @@ export const ClusterTotals = z.object({
       known: z.exactOptional(z.array(z.object(range))),
     }),
   ),
-  /** How many of them are still open. */
+  /** How many of them were open at the end of the range. */
   open: z.number(),
   /** The time in the range with at least one incident. */
   length: Length,
-  /** The whole length of the longest incident. An open one has no upper bound. */
+  /** The length of the longest incident, from its start until at most the end of the range. An open one has no upper bound. */
   longest: Length,
   /** The distinct instances that the incidents took down, and the others whose state they left unknown. */
   instances: z.object({ down: z.number(), unknown: z.number(), isLowerBound: z.boolean() }),

@@ -8,6 +8,9 @@ import { ProblemRecord } from './problem.ts';
 export const SeriesRange = z.enum(['hour', 'day', 'week', 'month']);
 export type SeriesRange = z.infer<typeof SeriesRange>;
 
+/** A preset, or a number of minutes such as `95m`. */
+export type ChartRange = SeriesRange | `${number}m`;
+
 const Column = z.array(z.nullable(z.number()));
 
 /**

@@ -286,3 +286,9 @@ it("lists an incident's notes whatever their time, with those of its range and n
   expect(await list('?incident=a')).toEqual([{ ...edited.json(), incident: 'a' }, ofRange]);
   expect(await list()).toEqual([ofRange, other]);
 });
+
+it('adds the same text to an incident once, also with another time', async () => {
+  const first = await add({ ...DRAFT, incident: 'a' });
+  expect(await add({ ...DRAFT, fromMs: NOW_MS - 1, incident: 'a' })).toEqual(first);
+  expect(await list()).toEqual([first]);
+});

@@ -138,6 +138,15 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       if (!draft.ok) return reply.code(400).send(draft.error);
       const atMs = now();
       const note = { ...draft.value, author: viewerOf(request).name, createdAtMs: atMs, editedAtMs: atMs };
+      // After a lost response, the page can have been reloaded, and the incident can have ended.
+      const own =
+        note.incident === undefined
+          ? undefined
+          : await store.notes(cluster.value, 0, 0, false, note.incident);
+      const same = own?.ok
+        ? own.value.find(({ text, author }) => text === note.text && author === note.author)
+        : undefined;
+      if (same !== undefined) return reply.code(201).header('cache-control', 'no-store').send(same);
       const written = await store.addNote(cluster.value, note);
       if (!written.ok) return reply.code(503).send(saveFailed(written.error));
       writeAudit(request, 'note-written', cluster.value, written.value);

@@ -24,6 +24,7 @@ import type { Interruption } from '#core/history/read/transitions.ts';
 import type { Range } from '#core/http/request/range.ts';
 import type { Account } from '#core/wire/account.ts';
 import type { Incident, IncidentSummary } from '#core/wire/incident.ts';
+import type { InstanceSpan } from '#core/wire/instance-history.ts';
 import type { AffectedInstance, ReviewResponse } from '#core/wire/review.ts';
 import type { StatusHistory } from '#core/wire/series.ts';
 import { readPreceding } from './preceding.ts';
@@ -122,6 +123,20 @@ export async function investigate(
   };
 }
 
+const OUTCOMES = {
+  restarted: 'restarted',
+  moved: 'healed',
+  removed: 'removed',
+  started: 'failed',
+  stopped: 'failed',
+  dismissed: 'failed',
+} as const;
+
+const effectOf = (last: InstanceSpan | undefined): Pick<AffectedInstance, 'effect' | 'outcome'> =>
+  last?.cause?.kind === 'host' && last.ending
+    ? { effect: 'unknown', outcome: OUTCOMES[last.ending.kind] }
+    : { effect: 'problem' };
+
 /** With `addsOthers`, the result also has the instances that were down without a recorded problem. */
 function withOutages(
   affected: readonly AffectedInstance[],
@@ -133,7 +148,12 @@ function withOutages(
   const listed = new Set(affected.map(qualifiedName));
   const others = down
     .filter((each) => addsOthers && !namesOf(each).some((name) => listed.has(name)))
-    .map(({ project, name, member }): AffectedInstance => ({ project, name, member, effect: 'problem' }));
+    .map(({ project, name, last }): AffectedInstance => ({
+      project,
+      name,
+      member: last?.member ?? null,
+      ...effectOf(last),
+    }));
   const instances = [...affected, ...others].map((each): AffectedInstance => {
     const own = outages.get(qualifiedName(each));
     if (own === undefined) return each;

@@ -18,6 +18,7 @@ import {
 import { endOf } from '#core/domain/problems/record.ts';
 import type { FormatTime } from '#core/domain/problems/situation.ts';
 import type { Episode } from '#core/domain/summary/episodes.ts';
+import { formatBounds, longestOf } from '#core/domain/summary/incident-span.ts';
 import { unrecordedIn } from '#core/domain/summary/intervals.ts';
 import { counted } from '#core/domain/summary/phrases.ts';
 import { capitalize, leading } from '#core/domain/text/clause.ts';
@@ -73,11 +74,27 @@ export function openingParagraph(report: Report): Passage[] {
   const passages = summary.map((text) => ({ text }));
   if (incident !== null) return account ? passages : [{ lead: incident.title, text: '.' }];
   return [
+    ...describePart(report),
     ...(account ? [{ lead: headlineOf(report, 0), text: '.' }] : []),
     ...passages,
     ...describeRange(report, time),
     ...(account || doubts.length === 0 ? [] : [{ text: `${capitalize(doubts.join('; '))}.` }]),
   ];
+}
+
+/** The account that follows has the whole incident, so this comes first. */
+function describePart({ findings, fromMs, toMs, madeAtMs }: Report): Passage[] {
+  const [worst] = findings.episodes;
+  if (worst === undefined || (worst.since.atMs >= fromMs && Math.min(endOf(worst), madeAtMs) <= toMs))
+    return [];
+  const downtimes = findings.instances.flatMap(({ downtime }) => downtime ?? []);
+  const longest = formatBounds(longestOf(downtimes));
+  const down =
+    downtimes.length === 1
+      ? `1 instance was down for ${longest}`
+      : `${downtimes.length} instances were down, the longest for ${longest}`;
+  const within = downtimes.length === 0 ? '' : ` Within this range, ${down}.`;
+  return [{ text: `This report covers only part of the incident.${within} The whole incident:` }];
 }
 
 /** Describes what a range has beside its worst incident. */
@@ -92,8 +109,6 @@ function describeRange(report: Report, time: FormatTime): Passage[] {
       ({ planned, code, subject }) => (planned && code !== 'restoring' && subject.member) || [],
     ),
   );
-  const isPartial =
-    worst !== undefined && (worst.since.atMs < fromMs || Math.min(endOf(worst), madeAtMs) > toMs);
   const which = others.length > MAX_DESCRIBED ? `, of which these ${MAX_DESCRIBED} were the worst` : '';
   const startOf = ({ atMs, witnessed }: Since = { atMs: fromMs, witnessed: false }): string =>
     `${time(atMs)}${witnessed ? '' : ' or earlier'}`;
@@ -101,7 +116,6 @@ function describeRange(report: Report, time: FormatTime): Passage[] {
     texts.flatMap((text) => (text === false ? [] : { text }));
   return [
     ...sentences(
-      isPartial && 'This report covers only part of the incident.',
       // These include problems that were too short to open an incident.
       others.length > 0 && `This range has ${counted(others.length, 'more period')} with a problem${which}.`,
     ),

@@ -111,6 +111,7 @@ function pageEntries({
     pages.push(
       page('Overview', name, paths.cluster(cluster), 'status dashboard'),
       page('Instances', name, paths.instances(cluster), 'containers virtual machines vms'),
+      page('Usage', name, paths.usage(cluster), 'cpu memory network disk load slow'),
       page(
         'Timeline',
         name,

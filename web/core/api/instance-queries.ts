@@ -5,7 +5,7 @@ import type { InstanceHistory, InstanceSpans } from '~wire/instance-history.ts';
 import type { InstanceMatches } from '~wire/instance-matches.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '~wire/instance-usage.ts';
-import type { SeriesRange } from '~wire/series.ts';
+import type { ChartRange, SeriesRange } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
 import { instanceApiPaths } from '../url/instance-paths.ts';
 import { send } from './actions.ts';
@@ -48,7 +48,7 @@ export const instanceSpansQuery = (
     gcTime: 0,
   });
 
-export const instanceSeriesQuery = (cluster: string, instance: InstanceRef, range: SeriesRange, at: At) =>
+export const instanceSeriesQuery = (cluster: string, instance: InstanceRef, range: ChartRange, at: At) =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'instance-series', instance.project, instance.name, range),
     queryFn: ({ signal }) =>

@@ -4,14 +4,14 @@
  */
 
 import { queryOptions } from '@tanstack/react-query';
+import { RANGE_MS, lengthOfRange } from '~domain/chart-range.ts';
 import { DAY_MS, HOUR_MS, MAX_RANGE_MS } from '~domain/time.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { UsageBreakdown } from '~wire/breakdown.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '~wire/detail.ts';
 import type { ChangesResponse } from '~wire/history.ts';
-import type { Series, SeriesRange, StatusHistory } from '~wire/series.ts';
+import type { ChartRange, Series, SeriesRange, StatusHistory } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
-import { RANGE_MS } from '../url/chart-range.ts';
 import { historyApiPaths } from '../url/history-paths.ts';
 import { memberApiPaths } from '../url/member-paths.ts';
 import { get } from './client.ts';
@@ -63,12 +63,19 @@ export const instancesQuery = (cluster: string, member: string, at: At = 'live')
     ...CACHE_OPTIONS,
   });
 
-/** Usage is read once a minute, and the long ranges change more slowly. */
-export function usageBreakdownQuery(cluster: string, member: string, range: SeriesRange, at: At) {
-  const everyMs = RANGE_MS[range] > DAY_MS ? GC_TIME_MS : MINUTE_MS;
+/** A null `member` stands for the cluster. Usage is read once a minute, and the long ranges change more slowly. */
+export function usageBreakdownQuery(
+  cluster: string,
+  member: string | null,
+  range: ChartRange,
+  at: At,
+  all: boolean,
+) {
+  const everyMs = lengthOfRange(range) > DAY_MS ? GC_TIME_MS : MINUTE_MS;
   return queryOptions({
-    queryKey: keyOf(at, 'cluster', cluster, 'usage-breakdown', member, range),
-    queryFn: ({ signal }) => get<UsageBreakdown>(memberApiPaths.usage(cluster, member, range, at), signal),
+    queryKey: keyOf(at, 'cluster', cluster, 'usage-breakdown', member, range, String(all)),
+    queryFn: ({ signal }) =>
+      get<UsageBreakdown>(memberApiPaths.usage(cluster, member, range, at, all), signal),
     ...CACHE_OPTIONS,
     ...(at === 'live' && { staleTime: everyMs, refetchInterval: everyMs }),
   });

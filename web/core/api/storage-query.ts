@@ -1,7 +1,8 @@
 import { queryOptions } from '@tanstack/react-query';
+import { lengthOfRange, presetCovering } from '~domain/chart-range.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { StorageBreakdown } from '~wire/breakdown.ts';
-import type { SeriesRange } from '~wire/series.ts';
+import type { ChartRange, SeriesRange } from '~wire/series.ts';
 import { timeParam } from '#web/lib/url.ts';
 import type { At } from '../url/at.tsx';
 import { apiPaths } from '../url/paths.ts';
@@ -18,13 +19,14 @@ const REFRESH_MS: Readonly<Record<SeriesRange, number>> = {
 };
 
 /** Queries what holds the space of a member's pools during the time range that ends at `at`. */
-export function storageQuery(cluster: string, member: string, range: SeriesRange, at: At) {
+export function storageQuery(cluster: string, member: string, range: ChartRange, at: At) {
+  const everyMs = REFRESH_MS[presetCovering(lengthOfRange(range))];
   const resource = `/members/${encodeURIComponent(member)}/storage`;
   return queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'storage', member, range),
     queryFn: ({ signal }) =>
       get<StorageBreakdown>(apiPaths.inCluster(cluster, resource, { range, at: timeParam(at) }), signal),
     ...CACHE_OPTIONS,
-    ...(at === 'live' && { staleTime: REFRESH_MS[range], refetchInterval: REFRESH_MS[range] }),
+    ...(at === 'live' && { staleTime: everyMs, refetchInterval: everyMs }),
   });
 }

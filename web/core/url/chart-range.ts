@@ -1,7 +1,7 @@
 /** The time range of a member's or an instance's page, such as `?range=24h`. */
 
+import { RANGE_MS } from '~domain/chart-range.ts';
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
-import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import { type Param, enumParam } from './param.ts';
 
@@ -23,8 +23,6 @@ export const CHART_TIME: Param<number | null> = {
 
 /** The range that the user chose, which links to a member's other tabs keep. */
 export const chosenRange = (search: string): string | null => new URLSearchParams(search).get('range');
-
-export const RANGE_MS = { hour: HOUR_MS, day: DAY_MS, week: 7 * DAY_MS, month: 30 * DAY_MS } as const;
 
 export const RANGE_CHOICES = [
   { value: 'hour', text: '1 h', title: 'Last hour' },

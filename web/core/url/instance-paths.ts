@@ -1,7 +1,7 @@
 /** Instance URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import type { SeriesRange } from '~wire/series.ts';
+import type { ChartRange, SeriesRange } from '~wire/series.ts';
 import { urlOf, timeParam, rangeParams } from '#web/lib/url.ts';
 import { type At } from './at.tsx';
 import { apiPaths } from './paths.ts';
@@ -16,7 +16,7 @@ export const instanceApiPaths = {
     apiPaths.inCluster(cluster, '/instance-usage', { member, at: timeParam(at) }),
   history: (cluster: string, instance: InstanceRef, range: SeriesRange, at: At): string =>
     urlOf(instancePath(cluster, instance), { range, at: timeParam(at) }),
-  series: (cluster: string, instance: InstanceRef, range: SeriesRange, at: At): string =>
+  series: (cluster: string, instance: InstanceRef, range: ChartRange, at: At): string =>
     urlOf(`${instancePath(cluster, instance)}/series`, { range, at: timeParam(at) }),
   /** Without names, it covers the instances that were down. A null end is the present. */
   spans: (cluster: string, fromMs: number, toMs: number | null, names: readonly string[]): string =>

@@ -1,6 +1,6 @@
 /** Member API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 
-import type { SeriesRange } from '~wire/series.ts';
+import type { ChartRange, SeriesRange } from '~wire/series.ts';
 import { urlOf, timeParam } from '#web/lib/url.ts';
 import { type At } from './at.tsx';
 import { withBasePath } from './base-path.ts';
@@ -21,8 +21,12 @@ export const memberApiPaths = {
     urlOf(`${memberPath(cluster, member)}/hardware`, { at: timeParam(at) }),
   instances: (cluster: string, member: string, at: At = 'live'): string =>
     urlOf(`${memberPath(cluster, member)}/instances`, { at: timeParam(at) }),
-  usage: (cluster: string, member: string, range: SeriesRange, at: At): string =>
-    urlOf(`${memberPath(cluster, member)}/usage`, { range, at: timeParam(at) }),
+  usage: (cluster: string, member: string | null, range: ChartRange, at: At, all: boolean): string =>
+    urlOf(`${member === null ? apiPaths.cluster(cluster) : memberPath(cluster, member)}/usage`, {
+      range,
+      at: timeParam(at),
+      all: all ? 'true' : null,
+    }),
   problem: (cluster: string, member: string): string => `${memberPath(cluster, member)}/problem`,
   allInstances: (cluster: string, at: At = 'live'): string =>
     apiPaths.inCluster(cluster, '/instances', { at: timeParam(at) }),

@@ -75,6 +75,7 @@ export type PagePaths = {
   instances(cluster: string, text?: string): string;
   affectedInstances(cluster: string, scope: AffectedScope): string;
   instance(cluster: string, project: string, name: string): string;
+  usage(cluster: string): string;
   resilience(cluster: string): string;
   /** Omit `run` for the list of runs. */
   maintenance(cluster: string, run?: string): string;
@@ -128,6 +129,7 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
     affectedInstances: (cluster, scope) => page(`${inCluster(cluster)}/instances`, scope),
     instance: (cluster, project, name) =>
       page(`${inCluster(cluster)}/instances${below(project)}${below(name)}`),
+    usage: (cluster) => page(`${inCluster(cluster)}/usage`),
     resilience: (cluster) => page(`${inCluster(cluster)}/resilience`),
     maintenance: (cluster, run) => page(`${inCluster(cluster)}/maintenance${below(run)}`),
     wall: (cluster) => urlOf(`/wall${below(cluster)}`, wallQuery),

@@ -3,7 +3,7 @@ import type { AffectedInstance } from '#core/wire/review.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import type { Exports } from '../exports.ts';
 import { type Span, overlaps, seconds } from '../spans.ts';
-import { INSTANCE_EVENT_MS } from '../tolerances.ts';
+import { INSTANCE_EVENT_MS, TICK_MS } from '../tolerances.ts';
 import { LENGTH, parseLength, qualifiedName } from './instance-views-agree.ts';
 
 /** The timeline, an incident's page and the three exports agree on which instances were down, how long and how it ended. */
@@ -48,7 +48,9 @@ function matchesTimeline(
     const isListed = stated.get(name) !== undefined;
     const fits = minMs <= possibleMs + INSTANCE_EVENT_MS && (maxMs ?? Infinity) >= downMs - INSTANCE_EVENT_MS;
     const detail = `${name} was down for ${seconds(downMs)} on the timeline, and for ${seconds(minMs)} in the export`;
-    assert(fits && (isListed || downMs === 0), 'timeline', json.fromMs, detail);
+    // A span ends with the reading after an event, so a range can begin or end between the two.
+    const isSliver = downMs <= TICK_MS && downMs < timeIn(spans, { fromMs: 0, toMs: Infinity }, 'down');
+    assert(fits && (isListed || downMs === 0 || isSliver), 'timeline', json.fromMs, detail);
   }
 }
 

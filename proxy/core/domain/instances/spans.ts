@@ -79,7 +79,9 @@ export function lengthOfOutage(outage: InstanceOutage, rangeEndMs: number): Leng
   const { minMs, maxMs } = boundsOf(downtime, toMs);
   // An instance can have run during a data gap, unless its host was down or evacuated.
   const mayHaveRun =
-    cause?.kind !== 'host' && cause?.kind !== 'planned-work' && toMs - fromMs - knownMs >= MIN_DOUBT_MS;
+    cause?.kind !== 'host' &&
+    cause?.kind !== 'planned-work' &&
+    (downtime.endedAtMs ?? toMs) - fromMs - knownMs >= MIN_DOUBT_MS;
   const isEndUnknown = downtime.endedAtMs === null && toMs < rangeEndMs;
   return { minMs: mayHaveRun ? Math.min(minMs, knownMs) : minMs, maxMs: isEndUnknown ? null : maxMs };
 }

@@ -117,9 +117,10 @@ export const omittedWithin = (outages: readonly OmittedOutage[], { fromMs, toMs 
     }));
 
 export type DownInstance = InstanceRef & {
-  member: string | null;
   formerNames: readonly InstanceRef[];
   outages: CountedOutage[];
+  /** The last span in which it was down. An omitted instance has none. */
+  last?: InstanceSpan | undefined;
 };
 
 /** Returns the instances that were down in the range. */
@@ -130,13 +131,12 @@ export const downInstancesIn = (
   [
     ...instances.map(({ spans, formerNames = [], ...ref }) => ({
       ...ref,
-      member: spans.findLast(({ condition }) => condition === 'down')?.member ?? null,
+      last: spans.findLast(({ condition }) => condition === 'down'),
       formerNames,
       outages: outagesWithin(spans, range),
     })),
     ...omittedOutages.map(({ outages, ...ref }) => ({
       ...ref,
-      member: null,
       formerNames: [],
       outages: omittedWithin(outages, range),
     })),

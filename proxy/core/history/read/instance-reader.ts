@@ -1,12 +1,12 @@
 /** Reads the history and usage of instances. */
 
 import { hasFailed, isBackup } from '#core/domain/activity/operation.ts';
+import { lengthOfRange } from '#core/domain/chart-range.ts';
 import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import { withoutCopyFreezes } from '#core/domain/instances/copy-events.ts';
 import { downtimeOf } from '#core/domain/instances/downtime.ts';
 import { foldMoves, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { instanceNamesOf } from '#core/domain/instances/instance-requests.ts';
-import { DETECTION_MS } from '#core/domain/members/reboot.ts';
 import { volumeOf } from '#core/domain/resources/sizes.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Result } from '#core/util/result.ts';
@@ -26,7 +26,7 @@ import { type NamedPeriod, namedPeriods, readInstanceNames, readLastNames } from
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
 import { readJoinedEvents } from './joined-events.ts';
 import { lastSeenAt } from './last-seen.ts';
-import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf, wasRunning } from './past-usage.ts';
+import { instanceSeriesOf, usageResponseOf, wasRunning } from './past-usage.ts';
 import { readProfileEdits } from './profile-edits.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
@@ -38,6 +38,8 @@ import { weeklyFacts } from './weekly-facts.ts';
 /** Instances of other projects can have the same name, so one page may not be enough. */
 const EVENT_PAGES = { size: 1000, max: 10 };
 const EVENT_TOPICS = ['own', 'snapshots', 'backups'] as const;
+/** By this time after a failure, the instance has a record, or its member counts as unreadable. */
+const RECORDING_MS = 2 * MINUTE_MS;
 /** The samples of a minute are stored within this time after its start. */
 const USAGE_WRITE_DELAY_MS = 5000;
 
@@ -172,7 +174,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
 
   /**
    * Returns a function that reads an instance's spans. What all instances share is read once. Whether an instance was
-   * down with its host shows only later, so the spans use what was known at `knownAtMs`.
+   * down with its host shows only later, so with a later `knownAtMs`, the spans use the final records.
    */
   const spanReader = async (fromMs: number, atMs: number, unreadable: UnreadableRow[], knownAtMs = atMs) => {
     const [last, context] = await Promise.all([
@@ -187,7 +189,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         cluster,
         ['instance-state'],
         period.fromMs,
-        period.toMs > atMs ? knownAtMs + 1 : period.toMs,
+        period.toMs > atMs && knownAtMs > atMs ? now() + 1 : period.toMs,
         instanceName(period.ref),
       );
       const interruptions = interruptionsOf(await unwrap(states), unreadable);
@@ -215,7 +217,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
 
   /** An outage that began before `atMs` is recorded soon, unless the instances could not be read then. */
   const recordedBy = async (atMs: number, unreadable: UnreadableRow[]): Promise<number> => {
-    const soonMs = atMs + DETECTION_MS;
+    const soonMs = atMs + RECORDING_MS;
     const context = await unwrap(store.over(cluster, ['lane', 'rings', 'watch'], atMs, soonMs));
     const isUnread = readabilityOf(context, unreadable).some(({ isReadable }) => !isReadable);
     return isUnread || dataGapsOf(context, unreadable).length > 0 ? Math.max(soonMs, now()) : soonMs;
@@ -255,7 +257,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       }),
     instance: (ref, range, atMs) =>
       read(async (unreadable) => {
-        const fromMs = atMs - INSTANCE_RANGES[range].lengthMs;
+        const fromMs = atMs - lengthOfRange(range);
         const reader = await spanReader(fromMs, atMs, unreadable);
         const [{ periods, spans }, state] = await Promise.all([
           reader.read(ref),
@@ -315,7 +317,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       read(async (unreadable) => (await readUsage({ member, fromMs, toMs }, unreadable)).filter(wasRunning)),
     instanceSeries: (instance, range, atMs) =>
       read(async (unreadable) => {
-        const whole = { fromMs: atMs - INSTANCE_RANGES[range].lengthMs, toMs: atMs + 1 };
+        const whole = { fromMs: atMs - lengthOfRange(range), toMs: atMs + 1 };
         return instanceSeriesOf(range, atMs, await usageOf(instance, whole, unreadable));
       }),
   };

@@ -69,6 +69,12 @@ export function lossOf(
 const unseenRunOf = ({ record: { state } }: Interruption): Period[] =>
   state.is === 'running' ? [{ fromMs: state.since.atMs, toMs: state.atMs }] : [];
 
+/** An instance can be seen to stop before its host is known to have gone down. */
+const earlyStopOf = ({ record: { by }, diagnosis }: Interruption): Period[] =>
+  by?.kind === 'outage' && by.downSince && diagnosis?.since.witnessed
+    ? [{ fromMs: diagnosis.since.atMs, toMs: by.downSince.atMs }]
+    : [];
+
 export function instanceSpans({
   facts,
   readability,
@@ -128,7 +134,11 @@ export function instanceSpans({
     ),
     ...during('back', interruptions.flatMap(unseenRunOf)),
     ...during('doubt', interruptions.flatMap(doubtsOf)),
-    ...during('down', [...interruptions.flatMap(hostDowntimeOf), ...losses]),
+    ...during('down', [
+      ...interruptions.flatMap(hostDowntimeOf),
+      ...interruptions.flatMap(earlyStopOf),
+      ...losses,
+    ]),
   ].toSorted((a, b) => a.atMs - b.atMs);
 
   const spans: ObservedSpan[] = [];

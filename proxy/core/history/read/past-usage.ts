@@ -1,10 +1,11 @@
 /** Converts stored instance usage to API responses. */
 
+import { lengthOfRange, stepOfRange } from '#core/domain/chart-range.ts';
 import { instanceKey } from '#core/domain/instances/instance-events.ts';
 import { compareInstances } from '#core/domain/instances/instance.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { InstanceSeries, InstanceUsage, InstanceUsageResponse } from '#core/wire/instance-usage.ts';
-import type { SeriesRange } from '#core/wire/series.ts';
+import type { ChartRange } from '#core/wire/series.ts';
 import {
   type FigureSeriesName,
   SERIES_NAMES,
@@ -16,12 +17,7 @@ import type { MemoryPeak, Steps, UsagePoint } from '../store.ts';
 import { coveringSteps, meansOf, peaksOf } from './steps.ts';
 import type { LimitedUsagePoint } from './usage-limits.ts';
 
-export const INSTANCE_RANGES = {
-  hour: { lengthMs: HOUR_MS, stepMs: MINUTE_MS },
-  day: { lengthMs: DAY_MS, stepMs: 5 * MINUTE_MS },
-  week: { lengthMs: 7 * DAY_MS, stepMs: HOUR_MS },
-  month: { lengthMs: 30 * DAY_MS, stepMs: HOUR_MS },
-} as const satisfies Record<SeriesRange, { lengthMs: number; stepMs: number }>;
+const STEPS_MS = { hour: MINUTE_MS, day: 5 * MINUTE_MS, week: HOUR_MS, month: HOUR_MS };
 
 /** Null if the point has no memory reading, or only a mean. */
 export const peakOf = ({ atMs, stepMs, memoryBytes, memoryPeak }: UsagePoint): MemoryPeak | null =>
@@ -99,11 +95,11 @@ const measuredMsOf = (name: FigureSeriesName, points: readonly UsagePoint[]): nu
 
 /** Uses a coarser step than the range's own if that is all that is still stored. */
 export function instanceSeriesOf(
-  range: SeriesRange,
+  range: ChartRange,
   atMs: number,
   points: readonly LimitedUsagePoint[],
 ): InstanceSeries {
-  const { lengthMs, stepMs: finestMs } = INSTANCE_RANGES[range];
+  const [lengthMs, finestMs] = [lengthOfRange(range), stepOfRange(range, STEPS_MS)];
   const stepMs = points.reduce((max, point) => Math.max(max, point.stepMs), finestMs);
   // A coarser step at the start can hold most of the range, so it is included.
   const fromMs = atMs - lengthMs + (stepMs === finestMs ? stepMs : 0);

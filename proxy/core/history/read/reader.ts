@@ -318,13 +318,14 @@ export function createHistoryReader({
         return seriesOf(steps, atMs, rows, totals);
       }),
     usageBreakdown: (query) =>
-      readMember(query.member, query.atMs, ['pools'], ({ pools }, _, unreadable) =>
-        readUsageBreakdown(
-          { store, cluster, trailingGap, unreadable },
-          query,
-          pools.get(query.member)?.value ?? [],
-        ),
-      ),
+      read(async (unreadable) => {
+        const { member, atMs } = query;
+        const { facts } = await factsAtTime(atMs, ['member', 'pools'], unreadable);
+        const own = facts.filter(({ name }) => (member ?? name) === name);
+        if (member !== null && !own.some(({ kind }) => kind === 'member')) return undefined;
+        const pools = [...decodeFacts(own).pools.values()].flatMap(({ value }) => value ?? []);
+        return readUsageBreakdown({ store, cluster, trailingGap, unreadable }, query, pools);
+      }),
     storageBreakdown: (query) =>
       readMember(query.member, query.atMs, ['pools'], async ({ pools }, past, unreadable) => {
         const readings = await readingsAt(past.atMs, query.member);

@@ -51,6 +51,7 @@ beforeAll(async () => {
         others: { count: 0, usage: {} },
         unaccountedMemoryBytes: [],
         unmeasured: [],
+        load: { values: [], members: [] },
         withProxy: { count: 0, instances: [] },
       }),
     storageBreakdown: async ({ atMs }) => ok({ nowMs: atMs, fromMs: atMs, stepMs: MINUTE, pools: [] }),

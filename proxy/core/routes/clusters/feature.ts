@@ -1,4 +1,5 @@
 import type { Feature } from '#core/http/feature.ts';
+import { registerBreakdowns } from './breakdown-routes.ts';
 import { registerDetails } from './detail-routes.ts';
 import { registerHealth } from './health-routes.ts';
 import { registerInstanceDetails } from './instance-detail-routes.ts';
@@ -11,6 +12,7 @@ export const clustersFeature: Feature = (app, deps) => {
   registerClusters(app, deps);
   registerDetails(app, deps);
   registerMembers(app, deps);
+  registerBreakdowns(app, deps);
   registerInstances(app, deps);
   registerInstanceDetails(app, deps);
   registerInstanceSpans(app, deps);

@@ -6,9 +6,9 @@ import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import { summarizeSnapshots } from '#core/cluster/inspection/snapshot-policy.ts';
 import { isTurnedOff } from '#core/cluster/sensors/sensor.ts';
+import { RANGE_MS } from '#core/domain/chart-range.ts';
 import { decideWatch } from '#core/domain/instances/instance-watch.ts';
 import { cronParserOf } from '#core/domain/schedule.ts';
-import { INSTANCE_RANGES } from '#core/history/read/past-usage.ts';
 import type { StoreResult } from '#core/history/store.ts';
 import { apiError, unknownMember } from '#core/http/plugins/errors.ts';
 import { ClusterParams } from '#core/http/request/cluster.ts';
@@ -22,6 +22,7 @@ import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { InstanceSeries, InstanceUsageResponse } from '#core/wire/instance-usage.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { SeriesRange } from '#core/wire/series.ts';
+import { ChartQuery } from './chart-range.ts';
 
 const InstanceParams = z.object({ cluster: z.string(), project: z.string(), instance: z.string() });
 const RangeQuery = z.object({ range: z._default(SeriesRange, 'day'), at: SingleParam });
@@ -97,7 +98,7 @@ async function liveHistory(
   nowMs: number,
 ): Promise<InstanceHistory | undefined> {
   const stored = await cluster.history.instance(ref, range, nowMs);
-  const fromMs = nowMs - INSTANCE_RANGES[range].lengthMs;
+  const fromMs = nowMs - RANGE_MS[range];
   const history: Omit<InstanceHistory, 'part' | 'value'> = stored.ok
     ? stored.value
     : {
@@ -158,13 +159,13 @@ export function registerInstanceDetails(
   app.get(
     `${base}/series`,
     routeOptions(
-      'Get the usage of an instance over an hour, a day, a week or 30 days',
+      'Get the usage of an instance over up to 30 days',
       InstanceParams,
-      RangeQuery,
+      ChartQuery,
       InstanceSeries,
     ),
     (request, reply) => {
-      const [ref, { range }] = [refOf(request.params), RangeQuery.parse(request.query)];
+      const [ref, { range }] = [refOf(request.params), ChartQuery.parse(request.query)];
       return sendLiveOrHistorical<InstanceSeries>(request, reply, deps, {
         live: () => null,
         past: ({ history }, atMs) => history.instanceSeries(ref, range, atMs),

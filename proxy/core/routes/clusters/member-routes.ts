@@ -8,7 +8,6 @@ import * as z from 'zod/mini';
 import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import type { HistoryReader } from '#core/history/history.ts';
-import type { StorageQuery } from '#core/history/read/breakdown/storage.ts';
 import { unknownMember } from '#core/http/plugins/errors.ts';
 import { compressResponse } from '#core/http/request/compress.ts';
 import {
@@ -18,7 +17,6 @@ import {
 } from '#core/http/request/live-or-historical.ts';
 import { SingleParam, rejectUnknownParams } from '#core/http/request/query.ts';
 import { ApiError } from '#core/wire/api.ts';
-import { StorageBreakdown, UsageBreakdown } from '#core/wire/breakdown.ts';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '#core/wire/detail.ts';
 import { Series, SeriesRange } from '#core/wire/series.ts';
 import { recentSeries } from './recent-series.ts';
@@ -28,28 +26,12 @@ export type MemberRoutesDeps = { clusters: Clusters; now(): number };
 
 const MemberParams = z.object({ cluster: z.string(), member: z.string() });
 const SeriesQuery = z.object({ range: z._default(SeriesRange, 'hour'), at: SingleParam });
-const BreakdownParams = z.object({ range: z._default(SeriesRange, 'day'), at: SingleParam });
 
 /** Functions that read one member's live or historical data. */
 type MemberReaders<T> = {
   live(cluster: Cluster, member: string): ReturnType<LiveOrHistoricalReaders<T>['live']>;
-  past(
-    past: HistoryReader,
-    member: string,
-    atMs: number,
-    cluster: Cluster,
-  ): ReturnType<LiveOrHistoricalReaders<T>['past']>;
+  past(past: HistoryReader, member: string, atMs: number): ReturnType<LiveOrHistoricalReaders<T>['past']>;
 };
-
-/** History is up to two minutes behind the instance list, with which the breakdown must agree. */
-function liveSizesOf({ members }: Cluster, member: string, nowMs: number): NonNullable<StorageQuery['live']> {
-  const { value, stopped = [] } = members.usage.list(nowMs);
-  const pools = members.detail(member)?.pools.value ?? [];
-  return {
-    sizes: [...(value ?? []), ...stopped, ...members.volumes.sizes()],
-    usedBytes: new Map(pools.flatMap(({ name, space }) => (space === null ? [] : [[name, space.used]]))),
-  };
-}
 
 export function registerMembers(app: FastifyInstance, { clusters, now }: MemberRoutesDeps): void {
   const base = '/api/clusters/:cluster/members/:member';
@@ -82,7 +64,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
       { clusters, now },
       {
         live: (cluster) => read.live(cluster, member),
-        past: (cluster, atMs) => read.past(cluster.history, member, atMs, cluster),
+        past: (cluster, atMs) => read.past(cluster.history, member, atMs),
         unknown: ({ key }) => unknownMember(member, key),
       },
     );
@@ -139,45 +121,6 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
             ? recentSeries(cluster, startedAtMs, member, range, now())
             : null,
         past: (past, member, atMs) => past.series(member, range, atMs),
-      });
-    },
-  );
-  app.get(
-    `${base}/usage`,
-    {
-      ...options(
-        'Get the CPU, memory, network and disk usage of a member by instance',
-        UsageBreakdown,
-        BreakdownParams,
-      ),
-      onSend: compressResponse,
-    },
-    (request, reply) => {
-      const { range } = BreakdownParams.parse(request.query);
-      return respond(request, reply, {
-        live: () => null,
-        past: (past, member, atMs) => past.usageBreakdown({ member, range, atMs, signal: request.signal }),
-      });
-    },
-  );
-  app.get(
-    `${base}/storage`,
-    {
-      ...options(
-        'Get the used space of the storage pools of a member by instance',
-        StorageBreakdown,
-        BreakdownParams,
-      ),
-      onSend: compressResponse,
-    },
-    (request, reply) => {
-      const { range, at } = BreakdownParams.parse(request.query);
-      return respond(request, reply, {
-        live: () => null,
-        past: (past, member, atMs, cluster) => {
-          const live = at === undefined && { live: liveSizesOf(cluster, member, atMs) };
-          return past.storageBreakdown({ member, range, atMs, signal: request.signal, ...live });
-        },
       });
     },
   );

@@ -2,10 +2,12 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '#core/cluster/cluster.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import type { IncidentImpact } from '#core/domain/summary/incident-impact.ts';
-import { lengthOf, longestOf } from '#core/domain/summary/incident-span.ts';
+import { lengthOf, lengthWithin, longestOf } from '#core/domain/summary/incident-span.ts';
 import { knownParts, unseenTime } from '#core/domain/summary/known-parts.ts';
 import { subjectKey, subjectsOf } from '#core/domain/summary/lead-up.ts';
+import { SECOND_MS } from '#core/domain/time.ts';
 import { readRenames } from '#core/history/read/member-names.ts';
 import type { RecordParser } from '#core/history/read/record-parser.ts';
 import { stopIfAborted, unwrap } from '#core/history/read/store-reads.ts';
@@ -25,6 +27,24 @@ export type TotalsSources = ImpactSources & {
 };
 
 const BATCH_SIZE = 100;
+/** The instances of an open incident are known more fully live than from the last seconds of the history. */
+const RECENT_MS = 15 * SECOND_MS;
+
+/** Keeps the instances that had been affected by `toMs`. */
+async function impactUntil(
+  history: Cluster['history'],
+  { startedAtMs: fromMs }: IncidentSummary,
+  impact: IncidentImpact,
+  toMs: number,
+): Promise<IncidentImpact> {
+  const { instances, omittedOutages = [] } = await unwrap(history.spans({ fromMs, toMs, instances: null }));
+  const affected = new Set([...instances, ...omittedOutages].map(qualifiedName));
+  const kept = Object.entries(impact.instances).map(([result, names]) => [
+    result,
+    names.filter((name) => affected.has(name)),
+  ]);
+  return { ...impact, row: null, instances: Object.fromEntries(kept) };
+}
 
 /** Yields the same incidents as the list, newest first. */
 async function* batchesOf(
@@ -60,6 +80,8 @@ export async function readClusterTotals(
   const unknown = levels.filter(({ level }) => level === 'unknown');
   const hasUnknownTime = ({ startedAtMs, endedAtMs }: IncidentSummary): boolean =>
     unknown.some((each) => each.fromMs < (endedAtMs ?? toMs) && startedAtMs < each.toMs);
+  const isPast = toMs < sources.now() - RECENT_MS;
+  const isOpen = ({ endedAtMs }: IncidentSummary): boolean => (endedAtMs ?? Infinity) > toMs;
   const incidents: IncidentSummary[] = [];
   const impacts: IncidentImpact[] = [];
   const known = new Map<string, Range[]>();
@@ -68,7 +90,7 @@ export async function readClusterTotals(
       known.set(incident.id, knownParts(incident, unseenTime(unknown, incident.problems), range));
     for await (const [incident, impact] of sources.impactsOf(batch, signal)) {
       incidents.push(incident);
-      impacts.push(impact);
+      impacts.push(isPast && isOpen(incident) ? await impactUntil(history, incident, impact, toMs) : impact);
     }
   }
   return {
@@ -80,13 +102,12 @@ export async function readClusterTotals(
         const parts = known.get(id) ?? [whole];
         return { ...whole, severity, ...(!isDeepStrictEqual(parts, [whole]) && { known: parts }) };
       }),
-    open: incidents.filter(({ endedAtMs }) => endedAtMs === null).length,
+    open: incidents.filter(isOpen).length,
     length: coveredTime(incidents, range),
     longest: longestOf(
-      incidents.map((each) => ({
-        ...lengthOf(each, sources.now()),
-        ...(each.endedAtMs === null && { maxMs: null }),
-      })),
+      incidents.map((each) =>
+        isOpen(each) ? { minMs: lengthWithin(each, -Infinity, toMs).minMs, maxMs: null } : lengthOf(each),
+      ),
     ),
     instances: countInstances(impacts),
     levels,

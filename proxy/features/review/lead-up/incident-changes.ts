@@ -114,7 +114,10 @@ export async function readIncidentChanges(
   });
   const otherLaterChanges = describeRest(during, logged.omitted, { isCut: later.isCut });
   const recentEdit = describeRecentEdit(
-    problems.map((each) => ({ ...each, state: 'present' })),
+    // Below the title of a host's failure, the edit of an instance would read as its cause.
+    problems.every(({ subject }) => subject.kind === 'instance')
+      ? problems.map((each) => ({ ...each, state: 'present' }))
+      : [],
     () => ({ events: contentsOf(mergeLists([recent, later])).events, instances: concerns.failed }),
     { time: createParagraphClock(zone) },
   );

@@ -3,11 +3,11 @@
 import type { LRUCache } from 'lru-cache';
 import { hasNoEffect } from '#core/domain/activity/format-event.ts';
 import { boundedMap } from '#core/domain/bounded-map.ts';
+import { RANGE_MS } from '#core/domain/chart-range.ts';
 import { PROFILE_UPDATED, usesProfile } from '#core/domain/edits/edit-events.ts';
 import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { instanceRefOf } from '#core/domain/problems/kind.ts';
 import type { HistoryReader } from '#core/history/history.ts';
-import { INSTANCE_RANGES } from '#core/history/read/past-usage.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { Range } from '#core/http/request/range.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
@@ -46,7 +46,7 @@ export async function readPendingEdits(
     const { value: instances } = await unwrap(history.allInstances(onsetMs - 1));
     for (const instance of (instances ?? []).filter((each) => keys.has(instanceKey(each)))) {
       // No index finds the events of an instance, so this looks back as far as the instance's page does.
-      const fromMs = Math.max(instance.lastUsedAtMs ?? 0, onsetMs - INSTANCE_RANGES.month.lengthMs);
+      const fromMs = Math.max(instance.lastUsedAtMs ?? 0, onsetMs - RANGE_MS.month);
       if (fromMs < toMs) found.push(await readCached(history, instance, { fromMs, toMs }));
     }
   }

@@ -8,6 +8,7 @@ import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { type ChartData, type LabeledMark, describeMarks, hasValues, readingOf } from './chart-data.ts';
 import { ChartTable } from './ChartTable.tsx';
 import { LazyChart } from './LazyChart.ts';
+import type { TimeCursor } from './useTimeCursor.ts';
 
 type ChartFigureProps = {
   chart: ChartData;
@@ -15,6 +16,8 @@ type ChartFigureProps = {
   marks?: readonly LabeledMark[];
   at: number | null;
   onMove(at: number | null): void;
+  /** Lets a click select a time, and a drag zoom in. */
+  controls?: Pick<TimeCursor, 'onSelect' | 'onZoom'>;
   nowMs: number;
   /** Shown instead of a chart that has no data. */
   empty?: ReactNode;
@@ -31,6 +34,7 @@ export function ChartFigure({
   marks = NO_MARKS,
   at,
   onMove,
+  controls,
   nowMs,
   empty,
   link,
@@ -101,6 +105,7 @@ export function ChartFigure({
                 format={chart.format}
                 at={at}
                 onMove={onMove}
+                {...(controls && { onSelect: controls.onSelect, onZoom: controls.onZoom })}
                 {...(chart.increments !== undefined && { increments: chart.increments })}
               />
             </Suspense>

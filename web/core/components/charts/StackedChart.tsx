@@ -73,6 +73,7 @@ export function StackedChart({ title, lines = NO_LINES, cursor, nowMs, ...chart 
           at={cursor.at}
           onMove={cursor.onMove}
           onSelect={cursor.onSelect}
+          onZoom={cursor.onZoom}
         />
       </Suspense>
     </div>

@@ -1,9 +1,10 @@
 import { useMemo } from 'react';
+import { RANGE_MS } from '~domain/chart-range.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { SeriesRange } from '~wire/series.ts';
-import { RANGE_CHOICES, RANGE_MS } from '#web/core/url/chart-range.ts';
+import { RANGE_CHOICES } from '#web/core/url/chart-range.ts';
 import { INSTANCE_SORT, type InstanceColumn } from '#web/core/url/instances.ts';
 import type { Sort } from '#web/lib/rows.ts';
 import { Checkbox } from '#web/ui/Field.tsx';

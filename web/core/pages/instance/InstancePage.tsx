@@ -1,20 +1,21 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
+import { lengthOfRange, presetCovering } from '~domain/chart-range.ts';
 import { instanceId, instanceLabel } from '~domain/instances/instance.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import { instanceHistoryQuery, instanceSeriesQuery, usageQuery } from '#web/core/api/instance-queries.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
+import { RangeLinks } from '#web/core/components/charts/RangeLinks.tsx';
 import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
 import { findingsOf } from '#web/core/components/instances/findings.ts';
 import { toRows } from '#web/core/components/instances/instance-rows.ts';
 import { whyNoUsage } from '#web/core/components/instances/UsageNote.tsx';
 import { NoHistory } from '#web/core/components/moment/NoHistory.tsx';
-import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
 import { QueryStatusNote } from '#web/core/components/QueryStatusNote.tsx';
 import { useDashboard } from '#web/core/components/useDashboard.ts';
 import { useAt } from '#web/core/url/at.tsx';
-import { INSTANCE_RANGE, RANGE_CHOICES } from '#web/core/url/chart-range.ts';
-import { useParam } from '#web/core/url/param.ts';
+import { INSTANCE_RANGE } from '#web/core/url/chart-range.ts';
+import { useChartWindow } from '#web/core/url/chart-window.ts';
 import { Failure } from '#web/ui/Failure.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { EventsPanel } from './EventsPanel.tsx';
@@ -50,10 +51,14 @@ export function InstancePage() {
 
 function InstanceView({ cluster, instance }: { cluster: string; instance: InstanceRef }) {
   const at = useAt();
-  const [range] = useParam(INSTANCE_RANGE);
   const dashboard = useDashboard(cluster);
   const { view, look, briefing, nowMs } = dashboard;
   const { snapshot } = view;
+  const charts = useChartWindow(at, nowMs);
+  // The state, the outages and the events reach to the viewed time, also if the charts are zoomed in.
+  const range = presetCovering(
+    charts.fixed ? (at === 'live' ? nowMs : at) - charts.fixed.fromMs : lengthOfRange(charts.range),
+  );
   const query = useQuery({
     ...instanceHistoryQuery(cluster, instance, range, at),
     placeholderData: keepPreviousData,
@@ -114,19 +119,12 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
             cluster={cluster}
             history={history}
             nowMs={nowMs}
-            tools={
-              <ParamLinks
-                label="Time range"
-                param={INSTANCE_RANGE}
-                choices={RANGE_CHOICES}
-                className="ml-auto"
-              />
-            }
+            tools={<RangeLinks nowMs={nowMs} className="ml-auto" />}
           />
           <UsagePanel
             cluster={cluster}
             instance={instance}
-            range={range}
+            charts={charts}
             history={history}
             unmeasured={{ isOnZfs: usage?.isOnZfs === true, hasProxy: row?.hasProxy === true, unsizedPools }}
             unavailable={whyNoUsage(readings, at === 'live')}

@@ -1,16 +1,18 @@
 import { useQuery } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
-import type { SeriesRange } from '~wire/series.ts';
 import { instanceSeriesQuery } from '#web/core/api/instance-queries.ts';
 import { describeMarks, hasValues } from '#web/core/components/charts/chart-data.ts';
 import { ChartFigure } from '#web/core/components/charts/ChartFigure.tsx';
 import { MissingUsage } from '#web/core/components/charts/MissingUsage.tsx';
+import { useTimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { UnsizedPoolsNote } from '#web/core/components/instances/UnsizedPoolsNote.tsx';
-import { useAt } from '#web/core/url/at.tsx';
+import { type ChartWindow, useChartLink } from '#web/core/url/chart-window.ts';
+import { usePaths } from '#web/core/url/paths.ts';
 import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { MARK_STYLES, marksOf } from './chart-marks.ts';
 import { instanceCharts } from './instance-charts.ts';
@@ -19,7 +21,7 @@ import { MissingCharts, type Unmeasured } from './MissingCharts.tsx';
 type UsagePanelProps = {
   cluster: string;
   instance: InstanceRef;
-  range: SeriesRange;
+  charts: ChartWindow;
   history: InstanceHistory;
   unmeasured: Unmeasured;
   /** Explains why usage cannot be read. Null if it can. */
@@ -31,10 +33,17 @@ type UsagePanelProps = {
 const GLYPHS = { diamond: '◆', cross: '✕' } as const;
 
 /** Shows the usage charts, which share one crosshair. */
-export function UsagePanel({ cluster, instance, range, ...rest }: UsagePanelProps) {
-  const { data, error } = useQuery(instanceSeriesQuery(cluster, instance, range, useAt()));
+export function UsagePanel({ cluster, instance, charts, ...rest }: UsagePanelProps) {
+  const { data, error } = useQuery(instanceSeriesQuery(cluster, instance, charts.range, charts.at));
+  const [paths, withRange] = [usePaths(), useChartLink()];
+  const member = rest.history.value?.location;
+  const tools = member && (
+    <TextLink to={withRange(paths.member(cluster, member, 'usage'))} className="ml-auto text-sm">
+      Compare with its neighbors
+    </TextLink>
+  );
   return (
-    <Panel title="Usage">
+    <Panel title="Usage" tools={tools}>
       {data === undefined ? (
         <p data-awaited={error === null || undefined} className="px-5 py-3 text-soft">
           {error === null ? 'Loading…' : `Failed to load: ${error.message}`}
@@ -46,16 +55,21 @@ export function UsagePanel({ cluster, instance, range, ...rest }: UsagePanelProp
   );
 }
 
-type UsageChartsProps = Omit<UsagePanelProps, 'cluster' | 'instance' | 'range'> & { series: InstanceSeries };
+type UsageChartsProps = Omit<UsagePanelProps, 'cluster' | 'instance' | 'charts'> & { series: InstanceSeries };
 
 function UsageCharts({ series, history, unmeasured, unavailable, isDenied, nowMs }: UsageChartsProps) {
-  const [crosshair, setCrosshair] = useState<number | null>(null);
   const { hasProxy } = unmeasured;
   const { timesMs, charts } = useMemo(
     () => instanceCharts(series, history.spans, hasProxy),
     [series, history.spans, hasProxy],
   );
-  const marks = useMemo(() => marksOf(history, timesMs[0] ?? Infinity), [history, timesMs]);
+  const cursor = useTimeCursor(timesMs, series.stepMs, nowMs);
+  const crosshair = cursor.at;
+  const marks = useMemo(
+    () =>
+      marksOf(history, timesMs[0] ?? Infinity).filter(({ fromMs }) => fromMs <= series.nowMs + series.stepMs),
+    [history, timesMs, series],
+  );
   const { drawn, missing = [] } = Object.groupBy(charts, (chart) => (hasValues(chart) ? 'drawn' : 'missing'));
   if (drawn === undefined)
     return (
@@ -95,7 +109,8 @@ function UsageCharts({ series, history, unmeasured, unavailable, isDenied, nowMs
             timesMs={timesMs}
             marks={marks}
             at={crosshair}
-            onMove={setCrosshair}
+            onMove={cursor.onMove}
+            controls={cursor}
             nowMs={nowMs}
           />
         ))}

@@ -2,8 +2,10 @@ import { useLocation } from 'react-router';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { termsOf } from '~domain/members/terms.ts';
+import { RangeLinks } from '#web/core/components/charts/RangeLinks.tsx';
 import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
-import { MEMBER_RANGE, RANGE_CHOICES, chosenRange } from '#web/core/url/chart-range.ts';
+import { MEMBER_RANGE, RANGE_CHOICES } from '#web/core/url/chart-range.ts';
+import { useChartLink } from '#web/core/url/chart-window.ts';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '#web/core/url/paths.ts';
 import { formatCount } from '#web/lib/text/units.ts';
 import { Tab, Tabs } from '#web/ui/Tabs.tsx';
@@ -19,12 +21,12 @@ const LABELS: Readonly<Record<MemberTab, string>> = {
   raw: 'Raw',
 };
 
-const TABS_WITH_RANGE: ReadonlySet<MemberTab> = new Set(['overview', 'usage', 'storage']);
+const RANGE_CLASS = 'top-0.5 right-0 self-end lg:absolute';
 
 export function MemberTabs() {
-  const { cluster, member, view } = useMember();
+  const { cluster, member, view, nowMs } = useMember();
   const paths = usePaths();
-  const { pathname, search } = useLocation();
+  const [{ pathname }, withRange] = [useLocation(), useChartLink()];
   const current = memberTabOf(pathname);
   const { instances } = member.vitals;
   return (
@@ -33,7 +35,7 @@ export function MemberTabs() {
         {MEMBER_TABS.map((tab) => (
           <Tab
             key={tab}
-            to={paths.member(cluster, member.server_name, tab, chosenRange(search))}
+            to={withRange(paths.member(cluster, member.server_name, tab))}
             isCurrent={tab === current}
             count={
               tab === 'instances' && instances !== null ? formatCount(totalInstances(instances)) : undefined
@@ -44,13 +46,9 @@ export function MemberTabs() {
           </Tab>
         ))}
       </Tabs>
-      {TABS_WITH_RANGE.has(current) && (
-        <ParamLinks
-          label="Time range"
-          param={MEMBER_RANGE}
-          choices={RANGE_CHOICES}
-          className="top-0.5 right-0 self-end md:absolute"
-        />
+      {(current === 'usage' || current === 'storage') && <RangeLinks nowMs={nowMs} className={RANGE_CLASS} />}
+      {current === 'overview' && (
+        <ParamLinks label="Time range" param={MEMBER_RANGE} choices={RANGE_CHOICES} className={RANGE_CLASS} />
       )}
     </div>
   );

@@ -3,9 +3,11 @@ import { share } from '~domain/resources/usage.ts';
 import { describeTrendPeriod, fittingRange } from '~domain/trend-ranges.ts';
 import { TrendCard } from '#web/core/components/charts/TrendCard.tsx';
 import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
+import { usePaths } from '#web/core/url/paths.ts';
 import { isInAccessNotice } from '#web/lib/access/access-topics.ts';
 import { formatBytes, formatCount, formatShare } from '#web/lib/text/units.ts';
 import { Suspense } from '#web/ui/Suspense.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { type ClusterTotals, describeMissing, totalsOf } from './totals.ts';
 import type { TrendLineProps } from './TrendLine.tsx';
@@ -21,13 +23,23 @@ export function Trends({ board }: { board: ClusterDashboard }) {
   const { load, memory, pool, instances } = totalsOf(snapshot, nowMs);
   const range = fittingRange(snapshot.recording.firstMs, nowMs);
   const { firstMs } = snapshot.recording;
+  const usagePath = usePaths().usage(cluster.key);
   const card = (label: string, trend: TrendLineProps['trend'], figure: Figure | null): ReactNode => (
     <TrendCard
       period={describeTrendPeriod(firstMs, nowMs)}
       label={
-        figure === null || figure.of === members.length
-          ? label
-          : `${label}, ${formatCount(figure.of)} of ${formatCount(members.length)} members`
+        <span>
+          {trend === 'load' || trend === 'memory' ? (
+            <TextLink to={usagePath} aria-label={`${label}: usage by instance`}>
+              {label}
+            </TextLink>
+          ) : (
+            label
+          )}
+          {figure !== null &&
+            figure.of !== members.length &&
+            `, ${formatCount(figure.of)} of ${formatCount(members.length)} members`}
+        </span>
       }
       value={figure?.text}
       detail={

@@ -44,7 +44,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
   const [display, paths, isOperator] = [useDisplay(), usePaths(), useIsOperator()];
   const range = rangeOf(incident, nowMs);
   const bounds = withMargin(range, nowMs);
-  const notes = useQuery(notesQuery(cluster, notesRangeOf(bounds), false, id));
+  const notes = useQuery(notesQuery(cluster, notesRangeOf(bounds), true, id));
   const [removed, setRemoved] = useState<Note | null>(null);
   const pins = incidentPins(range, endedAtMs === null);
   const adding = useMutation(addNote(cluster));
@@ -66,6 +66,8 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
         )
         .map(historyEntry),
       ...(notes.data ?? [])
+        // A deleted note stays while it is being edited, so that its editor can show the conflict.
+        .filter((note) => !note.deleted || readDraft(`${cluster} ${note.id} revision`) !== null)
         .filter((note) => note.incident === id || notesWithin([note], bounds).length > 0)
         .map((note) =>
           noteEntry(

@@ -96,7 +96,11 @@ export function FleetTimelinePage() {
             {isCurrent ? RANGE_PHRASES[rolling] : 'in this range'}
           </p>
           <p className="min-h-6 text-soft md:text-lg">
-            {totals && counted && keepUnits(describeTotals(totals, counted, isFresh))}
+            {totals &&
+              counted &&
+              keepUnits(
+                describeTotals(totals, counted, isFresh, rolling === null && totals.toMs >= bounds.toMs),
+              )}
           </p>
         </div>
         {/* "All" is displayed from the first data on, so zooming starts from that range. */}

@@ -39,19 +39,25 @@ export function countAllIncidents(totals: IncidentTotals): string {
   return count === 0 ? 'No incidents' : counted(count, 'incident');
 }
 
-function describeLength(count: number, open: number, longest: string, isFresh: boolean): string {
+function describeLength(count: number, open: number, longest: string, asOf: string | null): string {
   if (open === 0) return `${count === 1 ? 'It' : 'The longest'} took ${longest}.`;
-  if (!isFresh) {
+  if (asOf !== null) {
     return count === 1
-      ? `At the last update, it had been open for ${longest}.`
-      : `At the last update, ${formatCount(open)} ${open === 1 ? 'was' : 'were'} open. The longest had lasted ${longest}.`;
+      ? `${asOf}, it had been open for ${longest}.`
+      : `${asOf}, ${formatCount(open)} ${open === 1 ? 'was' : 'were'} open. The longest had lasted ${longest}.`;
   }
   if (count === 1) return `It has been open for ${longest}.`;
   return `${formatCount(open)} ${open === 1 ? 'is' : 'are'} still open. The longest so far lasted ${longest}.`;
 }
 
 /** Unless the totals are fresh, an incident that was open may have ended. */
-export function describeTotals(totals: IncidentTotals, bounds: Bounds, isFresh: boolean): string {
+export function describeTotals(
+  totals: IncidentTotals,
+  bounds: Bounds,
+  isFresh: boolean,
+  isPast = false,
+): string {
+  const asOf = isPast ? 'At the end of this range' : isFresh ? null : 'At the last update';
   const { clusters } = totals;
   const count = sum(clusters.map(({ incidents }) => incidents.length));
   if (count === 0) {
@@ -63,7 +69,7 @@ export function describeTotals(totals: IncidentTotals, bounds: Bounds, isFresh: 
   const unknown = sum(clusters.map(({ instances }) => instances.unknown));
   const bound = clusters.some(({ instances }) => instances.isLowerBound) ? 'At least ' : '';
   return [
-    describeLength(count, sum(clusters.map(({ open }) => open)), longest, isFresh),
+    describeLength(count, sum(clusters.map(({ open }) => open)), longest, asOf),
     ...(down === 0 ? [] : [`${bound}${counted(down, 'instance')} ${down === 1 ? 'was' : 'were'} down.`]),
     ...(unknown === 0
       ? []

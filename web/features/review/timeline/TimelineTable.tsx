@@ -110,7 +110,7 @@ const createColumns = (
     cell: (event) => (
       <span className="flex items-center gap-2 max-md:justify-end">
         {event.shape !== null && <StatusShape shape={event.shape} className="size-3" />}
-        <span className="one-line">
+        <span className="min-w-0 wrap-anywhere md:one-line">
           <EventText cluster={cluster} event={event} />
           <span className="text-soft">
             <UntrustedText prefix=" by " text={event.by} />

@@ -1,15 +1,15 @@
 /** The steps of a breakdown, and the share of each step that periods of time cover. */
 
+import { lengthOfRange } from '#core/domain/chart-range.ts';
 import type { Steps } from '#core/history/store.ts';
-import type { SeriesRange } from '#core/wire/series.ts';
-import { INSTANCE_RANGES } from '../past-usage.ts';
+import type { ChartRange } from '#core/wire/series.ts';
 
 export type Column = (number | null)[];
 export type Period = { fromMs: number; toMs: number };
 
 /** The last step contains `atMs`. */
-export function breakdownSteps(range: SeriesRange, stepMs: number, atMs: number): Steps {
-  const { lengthMs } = INSTANCE_RANGES[range];
+export function breakdownSteps(range: ChartRange, stepMs: number, atMs: number): Steps {
+  const lengthMs = Math.ceil(lengthOfRange(range) / stepMs) * stepMs;
   const toMs = (Math.floor(atMs / stepMs) + 1) * stepMs;
   return { fromMs: toMs - lengthMs, toMs, stepMs };
 }

@@ -1,18 +1,18 @@
 /** Reads what a breakdown is made of. Call within `catchStoreErrors`. */
 
 import { type Metric, fromStoredValue } from '#core/domain/resources/metrics.ts';
-import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { HistoryStore, Steps, UsageMeans } from '#core/history/store.ts';
 import type { UnreadableRow } from '#core/history/stored/read.ts';
 import type { DataGap } from '#core/wire/history-point.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
-import type { SeriesRange } from '#core/wire/series.ts';
+import type { ChartRange } from '#core/wire/series.ts';
 import type { StoredSeriesName } from '#core/wire/usage-series.ts';
 import { readFollowedSamples } from '../member-names.ts';
 import { dataGapsOf } from '../status-history.ts';
 import { coveringSteps } from '../steps.ts';
 import { stopIfAborted, unwrap } from '../store-reads.ts';
-import { type Column, breakdownSteps, durationsOf, filled } from './axis.ts';
+import { type Column, addAt, breakdownSteps, durationsOf, filled } from './axis.ts';
 import { type Stays, readStays } from './stays.ts';
 
 /** The store serves other requests between two slices. A multiple of every step. */
@@ -26,7 +26,8 @@ export type BreakdownDeps = {
   trailingGap(lastMs: number): DataGap[];
   unreadable: UnreadableRow[];
 };
-export type BreakdownQuery = { member: string; range: SeriesRange; atMs: number; signal?: AbortSignal };
+/** A null `member` stands for the whole cluster. */
+export type BreakdownQuery = { member: string | null; range: ChartRange; atMs: number; signal?: AbortSignal };
 
 /** One step of an instance on one member. Its values are at `index` in the columns of `slice`. */
 export type Reading = { step: number; member: string; slice: UsageMeans; index: number };
@@ -39,8 +40,9 @@ export type BreakdownSources = {
   instances: Map<string, { ref: InstanceRef; readings: Reading[] }>;
   /** For how long history was recorded in each step. */
   watchedMs: number[];
-  /** Returns the member's own means. */
+  /** Returns the member's own means, or their sum in the cluster. */
   metric(name: Metric): Column;
+  metricByMember(name: Metric): Map<string, Column>;
 };
 
 type Selection = {
@@ -60,13 +62,15 @@ async function readInstances(
 ): Promise<Pick<BreakdownSources, 'instances'> | { coarser: Steps }> {
   const { stepMs } = steps;
   const instances: BreakdownSources['instances'] = new Map();
-  for (let fromMs = steps.fromMs; fromMs <= atMs;) {
+  for (let fromMs = steps.fromMs, sliceMs = SLICE_MS; fromMs <= atMs;) {
     stopIfAborted(signal);
-    const toMs = Math.min((Math.floor(fromMs / SLICE_MS) + 1) * SLICE_MS, atMs + 1);
+    const toMs = Math.min((Math.floor(fromMs / sliceMs) + 1) * sliceMs, atMs + 1);
     const query = { cluster, fromMs, toMs, stepMs, series, members: stays.memberNames };
     const found = await unwrap(store.usageMeans(query));
     if (found.storedStepMs > stepMs) return { coarser: coveringSteps(steps, found.storedStepMs) };
     unreadable.push(...found.unreadable);
+    // Hourly usage is stored in rows of a day, which shorter slices would each unpack again.
+    sliceMs = found.storedStepMs === HOUR_MS ? DAY_MS : SLICE_MS;
     for (const slice of found.items)
       for (let index = 0; index < slice.runningMs.length; index += 1) {
         if (slice.means.every((column) => column[index] === null)) continue;
@@ -102,18 +106,32 @@ async function readMetrics(
   { member, atMs }: BreakdownQuery,
   metrics: readonly Metric[],
   steps: Steps,
-): Promise<(name: Metric) => Column> {
+): Promise<Pick<BreakdownSources, 'metric' | 'metricByMember'>> {
   const stored = await unwrap(store.sampleSteps(steps));
-  const rows = await readFollowedSamples(store, { cluster, members: [member], metrics, ...stored }, atMs);
+  const rows = await readFollowedSamples(
+    store,
+    { cluster, ...(member !== null && { members: [member] }), metrics, ...stored },
+    atMs,
+  );
   const validMs = Math.max(stored.stepMs, SAMPLE_VALID_MS);
-  return (name) => {
-    const column = filled<number | null>(steps, null);
-    for (const { metric, atMs: fromMs, sum, count } of rows)
-      if (metric === name && count > 0)
-        for (const step of durationsOf(steps, [{ fromMs, toMs: fromMs + validMs }]).keys())
-          column[step] = fromStoredValue(name, sum / count);
-    return column;
+  const metricByMember = (name: Metric): Map<string, Column> => {
+    const columns = new Map<string, Column>();
+    for (const { member: own, metric, atMs: fromMs, sum, count } of rows) {
+      if (metric !== name || count === 0) continue;
+      const column = columns.get(own) ?? filled<number | null>(steps, null);
+      columns.set(own, column);
+      for (const step of durationsOf(steps, [{ fromMs, toMs: fromMs + validMs }]).keys())
+        column[step] = fromStoredValue(name, sum / count);
+    }
+    return columns;
   };
+  const metric = (name: Metric): Column => {
+    const total = filled<number | null>(steps, null);
+    for (const column of metricByMember(name).values())
+      for (const [step, value] of column.entries()) if (value !== null) addAt(total, step, value);
+    return total;
+  };
+  return { metric, metricByMember };
 }
 
 export async function readSources(
@@ -124,13 +142,13 @@ export async function readSources(
 ): Promise<BreakdownSources> {
   const { store, cluster, unreadable } = deps;
   const { atMs, signal } = query;
-  const member = selection.ofAllMembers ? undefined : query.member;
+  const member = selection.ofAllMembers ? undefined : (query.member ?? undefined);
   const withVolumes = selection.series.includes('sizeBytes');
   const range = { cluster, fromMs: steps.fromMs, toMs: atMs + 1, member, signal, withVolumes };
   const stays = await readStays(store, range, unreadable);
   const found = await readInstances(deps, query, selection, stays, steps);
   if ('coarser' in found) return readSources(deps, query, selection, found.coarser);
   const watchedMs = await readWatched(deps, steps, atMs);
-  const metric = await readMetrics(deps, query, selection.metrics, steps);
-  return { steps, atMs, stays, instances: found.instances, watchedMs, metric };
+  const metrics = await readMetrics(deps, query, selection.metrics, steps);
+  return { steps, atMs, stays, instances: found.instances, watchedMs, ...metrics };
 }

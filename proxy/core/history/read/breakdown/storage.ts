@@ -1,5 +1,6 @@
 /** Divides the used space of a member's pools among the instances and volumes that hold it. */
 
+import { stepOfRange } from '#core/domain/chart-range.ts';
 import { compareInstances, instanceId } from '#core/domain/instances/instance.ts';
 import { parseByteSize } from '#core/domain/resources/byte-size.ts';
 import { poolMetric } from '#core/domain/resources/metrics.ts';
@@ -29,6 +30,7 @@ const MAX_EXCEEDING_SHARE = 0.05;
 
 /** `live` are the current readings, which are newer than the history. */
 export type StorageQuery = BreakdownQuery & {
+  member: string;
   live?: { sizes: readonly InstanceUsage[]; usedBytes: ReadonlyMap<string, number> };
 };
 
@@ -227,7 +229,7 @@ export const readSizes = (
   pools: readonly Pool[],
 ): Promise<BreakdownSources> =>
   readSources(deps, query, {
-    stepMs: STEPS_MS[query.range],
+    stepMs: stepOfRange(query.range, STEPS_MS),
     series: ['sizeBytes', 'sizeMeasure'],
     metrics: pools.map(({ name }) => poolMetric(name)),
     ofAllMembers: pools.some(({ remote }) => remote === true),

@@ -1,11 +1,18 @@
-/** Divides the CPU, memory, network and disk usage of a member among its instances. */
+/** Divides the CPU, memory, network and disk usage of a member or a cluster among its instances. */
 
+import { stepOfRange } from '#core/domain/chart-range.ts';
 import { compareInstances } from '#core/domain/instances/instance.ts';
 import { cpuLimitOf, memoryLimitOf } from '#core/domain/resources/instance-limits.ts';
 import { type ChartPeaks, mostNotable } from '#core/domain/resources/notable.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { PoolsFact } from '#core/history/stored/member.ts';
-import { MAX_NAMED, type UsageBreakdown, type UsageShare } from '#core/wire/breakdown.ts';
+import { inTurn } from '#core/util/take-turns.ts';
+import {
+  MAX_NAMED,
+  type InstanceStatistics,
+  type UsageBreakdown,
+  type UsageShare,
+} from '#core/wire/breakdown.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { BREAKDOWN_CHARTS, type BreakdownChart, digitsOf, seriesOfChart } from '#core/wire/usage-series.ts';
 import { type Column, addAt, durationsOf, filled, rounded } from './axis.ts';
@@ -22,9 +29,13 @@ import { goneOf, isRunning, rootPoolOf } from './stays.ts';
 const STEPS_MS = { hour: MINUTE_MS, day: 10 * MINUTE_MS, week: 30 * MINUTE_MS, month: 2 * HOUR_MS };
 const SHARES = BREAKDOWN_CHARTS.flatMap(seriesOfChart);
 /** A memory limit in percent is known only from the total. */
-const SERIES = [...SHARES, 'memoryTotalBytes' as const];
+const SERIES = [...SHARES, 'memoryTotalBytes' as const, 'processes' as const];
 const MAX_UNMEASURED_NAMED = 3;
 
+/** With `all`, the result also has the mean and the peak of every instance. */
+export type UsageBreakdownQuery = BreakdownQuery & { all?: boolean };
+
+type Series = (typeof SERIES)[number];
 type User = { key: string; ref: InstanceRef; readings: Reading[] };
 
 const namedAmong = (users: readonly User[]): UsageBreakdown['withProxy'] => ({
@@ -33,8 +44,47 @@ const namedAmong = (users: readonly User[]): UsageBreakdown['withProxy'] => ({
 });
 
 const ranMsOf = ({ slice, index }: Reading): number => slice.runningMs[index] ?? 0;
-const meanOf = ({ slice, index }: Reading, name: (typeof SERIES)[number]): number | null =>
-  slice.means[SERIES.indexOf(name)]?.[index] ?? null;
+const meanOf = ({ slice, index }: Reading, series: number): number | null =>
+  slice.means[series]?.[index] ?? null;
+
+/** Returns the highest stored value, which the mean of a step can hide. */
+function peakOf({ readings }: User, name: Series): { value: number; step: number } | undefined {
+  const series = SERIES.indexOf(name);
+  let highest: { value: number; step: number } | undefined;
+  for (const { slice, index, step } of readings) {
+    const peak = slice.peaks[series];
+    if (peak?.step === index && peak.value > (highest?.value ?? -1)) highest = { value: peak.value, step };
+  }
+  return highest;
+}
+
+/** The mean covers only the time in which the instance ran. */
+function statisticsOf(user: User): InstanceStatistics['figures'] {
+  const figures: InstanceStatistics['figures'] = {};
+  for (const name of [...SHARES, 'processes' as const]) {
+    const series = SERIES.indexOf(name);
+    let [sum, ranMs] = [0, 0];
+    for (const reading of user.readings) {
+      const mean = meanOf(reading, series);
+      if (mean !== null) [sum, ranMs] = [sum + mean * ranMsOf(reading), ranMs + ranMsOf(reading)];
+    }
+    const [mean = null, peak = null] = rounded(
+      [sum / ranMs, peakOf(user, name)?.value ?? null],
+      digitsOf(name),
+    );
+    if (mean !== null && peak !== null) figures[name] = { mean, peak };
+  }
+  return figures;
+}
+
+/** Returns the highest load of any member in each step, and whose it was. */
+function loadOf({ steps, metricByMember }: BreakdownSources): UsageBreakdown['load'] {
+  const [values, members] = [filled<number | null>(steps, null), filled<string | null>(steps, null)];
+  for (const [member, column] of metricByMember('load1'))
+    for (const [step, load] of column.entries())
+      if (load !== null && load > (values[step] ?? -1)) [values[step], members[step]] = [load, member];
+  return { values: rounded(values, 2), members };
+}
 
 /** A limit that changed during the range would be wrong beside part of the usage. */
 const unchanged = (limits: readonly (number | null)[]): number | null =>
@@ -77,14 +127,14 @@ function recordedMsOf({ steps, stays, instances, watchedMs, metric }: BreakdownS
 
 export async function readUsageBreakdown(
   deps: BreakdownDeps,
-  query: BreakdownQuery,
+  query: UsageBreakdownQuery,
   pools: NonNullable<PoolsFact['value']>,
 ): Promise<UsageBreakdown> {
   const sources = await readSources(deps, query, {
-    stepMs: STEPS_MS[query.range],
-    series: SERIES,
-    metrics: ['memoryUsed', 'answered'],
-    ofAllMembers: false,
+    stepMs: stepOfRange(query.range, STEPS_MS),
+    series: query.all ? SERIES : SERIES.slice(0, -1),
+    metrics: ['memoryUsed', 'answered', 'load1'],
+    ofAllMembers: query.member === null,
   });
   const { steps, stays, atMs } = sources;
   const recordedMs = recordedMsOf(sources);
@@ -93,19 +143,20 @@ export async function readUsageBreakdown(
   );
 
   /** The share is null if none of the series was measured. */
-  const shareOf = (reading: Reading, names: readonly (keyof UsageShare)[]): number | null => {
+  const shareOf = (reading: Reading, series: readonly number[]): number | null => {
     let sum: number | null = null;
-    for (const name of names) {
-      const mean = meanOf(reading, name);
+    for (const each of series) {
+      const mean = meanOf(reading, each);
       if (mean !== null) sum = (sum ?? 0) + mean;
     }
     return sum === null ? null : (sum * ranMsOf(reading)) / (recordedMs[reading.step] || steps.stepMs);
   };
   const columnOf = (some: readonly User[], name: keyof UsageShare): Column => {
     const column = filled<number | null>(steps, null);
+    const series = [SERIES.indexOf(name)];
     for (const { readings } of some)
       for (const reading of readings) {
-        const share = shareOf(reading, [name]);
+        const share = shareOf(reading, series);
         if (share !== null) addAt(column, reading.step, share);
       }
     return column;
@@ -122,11 +173,17 @@ export async function readUsageBreakdown(
   const peaksOf = (chart: BreakdownChart): ChartPeaks<User> => {
     const totals = filled(steps, 0);
     const peaks = new Map<User, number>();
-    for (const user of users)
-      for (const [step, share] of sumsByStep(user.readings, (each) => shareOf(each, seriesOfChart(chart)))) {
-        addAt(totals, step, share);
-        peaks.set(user, Math.max(peaks.get(user) ?? 0, share));
+    const series = seriesOfChart(chart).map((name) => SERIES.indexOf(name));
+    for (const user of users) {
+      let peak: number | null = null;
+      for (const reading of user.readings) {
+        const share = shareOf(reading, series);
+        if (share === null) continue;
+        addAt(totals, reading.step, share);
+        peak = Math.max(peak ?? 0, share);
       }
+      if (peak !== null) peaks.set(user, peak);
+    }
     return { peaks, highestTotal: Math.max(...totals) };
   };
 
@@ -138,21 +195,22 @@ export async function readUsageBreakdown(
   };
   const hasProxy = ({ key }: User): boolean =>
     stays.byInstance.get(key)?.some(({ instance }) => instance.hasProxy) === true;
-  const describe = (user: User): UsageBreakdown['instances'][number] => {
+  const describe = (user: User): Omit<InstanceStatistics, 'figures'> => {
     const last = lastStayOf(user);
     const totalBytes = user.readings
-      .map((each) => meanOf(each, 'memoryTotalBytes'))
+      .map((each) => meanOf(each, SERIES.indexOf('memoryTotalBytes')))
       .findLast((each) => each !== null);
     const own = stays.byInstance.get(user.key) ?? [];
     const cpuLimitCores = unchanged(own.map(({ instance }) => cpuLimitOf(instance)));
     const memoryLimitBytes = unchanged(
       own.map(({ instance }) => memoryLimitOf(instance, totalBytes ?? null)),
     );
+    const processLimit = unchanged(own.map(({ instance }) => Number(instance.limits?.processes) || null));
     return {
       ...user.ref,
-      ...(last && { type: last.instance.type }),
+      ...(last && { type: last.instance.type, member: last.member }),
       ...goneOf(stays, user.key, last, atMs),
-      usage: usageOf([user]),
+      ...(processLimit !== null && { processLimit }),
       ...(cpuLimitCores !== null && { cpuLimitCores }),
       ...(memoryLimitBytes !== null && { memoryLimitBytes: Math.round(memoryLimitBytes) }),
       ...(isOnZfs(user) && { isOnZfs: true }),
@@ -160,8 +218,19 @@ export async function readUsageBreakdown(
     };
   };
 
-  const charts = BREAKDOWN_CHARTS.map((chart) => ({ chart, ...peaksOf(chart) }));
-  const named = mostNotable(charts, MAX_NAMED);
+  const charts: (ChartPeaks<User> & { chart: BreakdownChart })[] = [];
+  for (const chart of BREAKDOWN_CHARTS) charts.push({ chart, ...(await inTurn(() => peaksOf(chart))) });
+  // A short peak of memory hardly changes the mean of a step.
+  const memory = charts.find(({ chart }) => chart === 'memory');
+  const excessOf = (user: User): number =>
+    (peakOf(user, 'memoryBytes')?.value ?? 0) - (memory?.peaks.get(user) ?? 0);
+  const spikes = users.flatMap((user) =>
+    excessOf(user) > (memory?.peaks.get(user) ?? 0) / 2 ? [[user, excessOf(user)] as const] : [],
+  );
+  const named = mostNotable(
+    [...charts, { peaks: new Map(spikes), highestTotal: memory?.highestTotal ?? 0 }],
+    MAX_NAMED,
+  );
   const others = users.filter((user) => !named.includes(user));
   const instanceMemory = columnOf(users, 'memoryBytes');
   return {
@@ -169,8 +238,15 @@ export async function readUsageBreakdown(
     fromMs: steps.fromMs,
     stepMs: steps.stepMs,
     recorded: recordedMs.map((ms) => ms > 0),
-    instances: named.map(describe),
-    others: { count: others.length, usage: usageOf(others) },
+    instances: named.map((user) => {
+      const memoryPeak = peakOf(user, 'memoryBytes');
+      return { ...describe(user), usage: usageOf([user]), ...(memoryPeak && { memoryPeak }) };
+    }),
+    others: { count: others.length, usage: await inTurn(() => usageOf(others)) },
+    ...(query.all && {
+      all: await inTurn(() => users.map((user) => ({ ...describe(user), figures: statisticsOf(user) }))),
+    }),
+    load: loadOf(sources),
     unaccountedMemoryBytes: sources.metric('memoryUsed').map((used, step) => {
       const rest = used === null || recordedMs[step] === 0 ? null : used - (instanceMemory[step] ?? 0);
       // The two are read at different times, and some servers leave out what the instances count.

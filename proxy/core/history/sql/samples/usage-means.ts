@@ -6,12 +6,12 @@ import type { UnreadableRow } from '#core/history/stored/read.ts';
 import { STORED_SERIES } from '#core/wire/usage-series.ts';
 import type { Sql } from '../tables.ts';
 import type { Tier } from './tiers.ts';
-import { MINUTES_COLUMN, type TrackOwner, USAGE_METRIC, USAGE_TIERS } from './usage-format.ts';
+import { MINUTES_COLUMN, PEAK, type TrackOwner, USAGE_METRIC, USAGE_TIERS } from './usage-format.ts';
 import { readUsageRows } from './usage-reads.ts';
 import { createUsageScanner } from './usage-scan.ts';
 
 /** `sums` and `weights` have the steps of one series after another. */
-type TrackTotals = Pick<UsageMeans, 'runningMs' | 'firstSizeBytes' | 'lastSizeBytes'> & {
+type TrackTotals = Pick<UsageMeans, 'runningMs' | 'peaks' | 'firstSizeBytes' | 'lastSizeBytes'> & {
   sums: number[];
   weights: number[];
 };
@@ -24,8 +24,13 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
   const resolutions = series.map((name) => STORED_SERIES[name].stored.resolution);
   // A size is also known while the instance is stopped.
   const [sizeIndex, measureIndex] = [series.indexOf('sizeBytes'), series.indexOf('sizeMeasure')];
+  const memoryIndex = series.indexOf('memoryBytes');
   const scan = createUsageScanner(
-    [...series.map((name) => STORED_SERIES[name].stored.name), MINUTES_COLUMN],
+    [
+      ...series.map((name) => STORED_SERIES[name].stored.name),
+      MINUTES_COLUMN,
+      ...(memoryIndex === -1 ? [] : [PEAK]),
+    ],
     members,
   );
   const tracks = new Map<TrackOwner, TrackTotals>();
@@ -37,12 +42,13 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
     if (track === undefined) {
       track = {
         runningMs: zeros(length),
+        peaks: [],
         sums: zeros(length * series.length),
         weights: zeros(length * series.length),
       };
       tracks.set(owner, track);
     }
-    const { sums, weights, runningMs } = track;
+    const { sums, weights, runningMs, peaks } = track;
     const end = Math.ceil(Math.min(tier.chunkMs, toMs - rowFromMs) / tier.stepMs);
     for (let step = Math.max(0, Math.floor((fromMs - rowFromMs) / tier.stepMs)); step < end; step += 1) {
       const at = Math.max(0, Math.floor((rowFromMs + step * tier.stepMs - fromMs) / stepMs));
@@ -55,6 +61,9 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
         const slot = index * length + at;
         sums[slot] = (sums[slot] ?? 0) + value * weight;
         weights[slot] = (weights[slot] ?? 0) + weight;
+        const excess = index === memoryIndex ? columns[series.length + 1]?.[step] || 0 : 0;
+        const peak = value + excess * (resolutions[index] ?? 1);
+        if (peak > (peaks[index]?.value ?? -1)) peaks[index] = { value: peak, step: at };
         storedStepMs = Math.max(storedStepMs, tier.stepMs);
         if (index === sizeIndex) {
           track.firstSizeBytes ??= value;

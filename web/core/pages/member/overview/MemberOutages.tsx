@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { memberOutagesOf } from '~domain/account/member-outages.ts';
+import { RANGE_MS } from '~domain/chart-range.ts';
 import { underLastNames } from '~domain/members/renames.ts';
 import { latestProblems } from '~domain/problems/record.ts';
 import { availability, formatUpShare } from '~domain/summary/availability.ts';
@@ -13,7 +14,7 @@ import { memberStates, problemsByMember } from '#web/core/components/lanes/lane-
 import { endLane, lanesOf, lastSeen } from '#web/core/components/lanes/member-lanes.ts';
 import { Ribbon } from '#web/core/components/lanes/Ribbon.tsx';
 import { OutageTable } from '#web/core/components/OutageTable.tsx';
-import { OUTAGE_RANGE, RANGE_CHOICES, RANGE_MS } from '#web/core/url/chart-range.ts';
+import { OUTAGE_RANGE, RANGE_CHOICES } from '#web/core/url/chart-range.ts';
 import { useParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { keepUnits } from '#web/lib/text/keep-units.ts';

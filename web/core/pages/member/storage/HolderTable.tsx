@@ -8,6 +8,7 @@ import { InstanceLink } from '#web/core/components/instances/InstanceLink.tsx';
 import { InstanceShape } from '#web/core/components/instances/InstanceStatus.tsx';
 import { useHeldOrder, usePanelInUse } from '#web/core/pages/overview/held-order.ts';
 import { chosenRange } from '#web/core/url/chart-range.ts';
+import { useChartLink } from '#web/core/url/chart-window.ts';
 import { INSTANCE_SORT } from '#web/core/url/instances.ts';
 import { withParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
@@ -118,7 +119,8 @@ const Cell = ({ className, children }: { className: string; children: ReactNode 
 );
 
 function HolderName({ row, pool }: { row: HolderRow; pool: PoolHistory }) {
-  const { view } = useMember();
+  const { cluster, view } = useMember();
+  const [paths, withRange] = [usePaths(), useChartLink()];
   if (row.kind === 'others') return <OthersLink count={row.count} isShared={pool.isShared} />;
   if (row.kind === 'other-volumes')
     return `${formatCount(row.count)} other ${row.count === 1 ? 'volume' : 'volumes'}`;
@@ -145,7 +147,13 @@ function HolderName({ row, pool }: { row: HolderRow; pool: PoolHistory }) {
   ].filter(Boolean);
   return (
     <>
-      <InstanceLink instance={instance} label={qualifiedName(instance)} className="font-semibold" />{' '}
+      <TextLink
+        to={withRange(paths.instance(cluster, instance.project, instance.name))}
+        look="name"
+        className="font-semibold"
+      >
+        <UntrustedText text={qualifiedName(instance)} />
+      </TextLink>{' '}
       <UntrustedText text={details.join(' ')} className="text-faint" />
     </>
   );

@@ -32,7 +32,7 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
   const { isCurrent } = useFreshness('pools', observedAtMs);
   const totals = new Map(view.snapshot.pools.map((pool) => [pool.name, pool]));
   const { timesMs, stepMs, pools, range, error, isPending } = useStorageHistory();
-  const cursor = useTimeCursor(timesMs, stepMs);
+  const cursor = useTimeCursor(timesMs, stepMs, nowMs);
   const unsizedPools = useQuery(usageQuery(cluster, member.server_name, at)).data?.unsizedPools;
   // The note names all such pools, so only the first one shows it.
   const firstUnsized = value?.find(({ name }) => unsizedPools?.some((each) => each.name === name));

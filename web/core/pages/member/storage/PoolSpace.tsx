@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { UNSHARED_NOTE, isUnshared } from '~domain/resources/sizes.ts';
-import type { SeriesRange } from '~wire/series.ts';
+import type { ChartRange } from '~wire/series.ts';
 import { BINARY_STEPS, valueAt } from '#web/core/components/charts/chart-data.ts';
 import { StackedChart } from '#web/core/components/charts/StackedChart.tsx';
 import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
@@ -16,7 +16,7 @@ import type { PoolHistory } from './pool-history.ts';
 type PoolSpaceProps = {
   pool: PoolHistory;
   timesMs: readonly number[];
-  range: SeriesRange;
+  range: ChartRange;
   cursor: TimeCursor;
   /** Says why the pool reports no sizes. */
   unsizedNote: ReactNode;
@@ -34,7 +34,7 @@ export function PoolSpace({ pool, timesMs, range, cursor, unsizedNote }: PoolSpa
   const used = valueAt(lines[0].values, cursor.at);
   const growthHead = isPartlySized
     ? 'Recorded growth'
-    : `Growth in ${RANGE_CHOICES.find(({ value }) => value === range)?.text}`;
+    : `Growth in ${RANGE_CHOICES.find(({ value }) => value === range)?.text ?? 'this range'}`;
   const note = describeLimits(pool, Boolean(unsizedNote));
   return (
     <>

@@ -1,13 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import type { SeriesRange } from '~wire/series.ts';
+import type { ChartRange } from '~wire/series.ts';
 import { storageQuery } from '#web/core/api/storage-query.ts';
-import { MEMBER_RANGE, coveringRange } from '#web/core/url/chart-range.ts';
-import { useParam } from '#web/core/url/param.ts';
+import { useChartWindow } from '#web/core/url/chart-window.ts';
 import { useMember } from '../member-context.tsx';
 import { type StorageHistory, storageHistoryOf } from './pool-history.ts';
 
-type LoadedHistory = StorageHistory & { range: SeriesRange; error: Error | null; isPending: boolean };
+type LoadedHistory = StorageHistory & { range: ChartRange; error: Error | null; isPending: boolean };
 
 const EMPTY: StorageHistory = { timesMs: [], stepMs: 0, pools: [] };
 
@@ -15,8 +14,8 @@ const EMPTY: StorageHistory = { timesMs: [], stepMs: 0, pools: [] };
 export function useStorageHistory(): LoadedHistory {
   const { cluster, member, at, view, nowMs } = useMember();
   const { recording, rings: slowPolls } = view.snapshot;
-  const range = coveringRange(useParam(MEMBER_RANGE)[0], recording.firstMs, nowMs);
-  const { data, error, isPending } = useQuery(storageQuery(cluster, member.server_name, range, at));
+  const { range, at: end } = useChartWindow(at, nowMs, recording.firstMs);
+  const { data, error, isPending } = useQuery(storageQuery(cluster, member.server_name, range, end));
   const { everyMs } = slowPolls.pools;
   const history = useMemo(
     () => (data === undefined ? EMPTY : storageHistoryOf(data, everyMs)),

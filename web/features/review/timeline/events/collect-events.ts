@@ -9,6 +9,7 @@ import { describeEdit } from '~domain/edits/differences.ts';
 import { groupInherited, sinceOf } from '~domain/edits/echoes.ts';
 import { isInherited } from '~domain/edits/edit-events.ts';
 import { type AuthoredChange, mergeMemberEdits } from '~domain/edits/member-edits.ts';
+import { withoutCopyFreezes } from '~domain/instances/copy-events.ts';
 import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { isReported } from '~domain/problems/interval.ts';
@@ -175,7 +176,7 @@ export function collectEvents(
   );
   const { changes: authored, events } = mergeMemberEdits(
     [...(live?.changes ?? []), ...changes],
-    distinctActivity([], foldMoves(received)).events,
+    distinctActivity([], foldMoves(withoutCopyFreezes(received.toSorted((a, b) => a.atMs - b.atMs)))).events,
   );
   const nearby = instancesIn(events);
   const all = [

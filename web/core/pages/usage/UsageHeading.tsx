@@ -6,25 +6,30 @@ import { useParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { formatInstant } from '#web/lib/time/instant.ts';
 import { Button } from '#web/ui/Button.tsx';
+import { Choice } from '#web/ui/Choice.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
-import { useMember } from '../member-context.tsx';
 import type { UsageRows } from './usage-rows.ts';
+import { SHOWN, useUsageScope } from './usage-scope.ts';
 
 type UsageHeadingProps = { usage: UsageRows; stepMs: number; cursor: TimeCursor };
 
 /** Says which time the table's values are the means of. Its height does not depend on the pointer. */
 export function UsageHeading({ usage: { timesMs, recorded }, stepMs, cursor }: UsageHeadingProps) {
-  const { cluster, nowMs } = useMember();
+  const { cluster, nowMs } = useUsageScope();
   const zone = useZone();
   const paths = usePaths();
   const [requestedMs] = useParam(CHART_TIME);
   const format = (timeMs: number | undefined): string => formatInstant(timeMs ?? nowMs, zone, nowMs);
   const selectedMs = cursor.selected === null ? undefined : timesMs[cursor.selected];
   const step = formatDuration(stepMs);
+  const [listed, setListed] = useParam(SHOWN);
+  const since = format(timesMs[recorded.indexOf(true)]);
   const [title, note] =
-    cursor.at === null
-      ? [`Means since ${format(timesMs[recorded.indexOf(true)])}`, `each point and peak is a mean of ${step}`]
-      : [`At ${format(timesMs[cursor.at])}`, recorded[cursor.at] ? `mean of ${step}` : 'no data'];
+    listed === 'all'
+      ? [`Since ${since}`, 'a mean covers the time in which the instance ran']
+      : cursor.at === null
+        ? [`Means since ${since}`, `each point is a mean of ${step}`]
+        : [`At ${format(timesMs[cursor.at])}`, recorded[cursor.at] ? `mean of ${step}` : 'no data'];
   return (
     <header className="flex flex-wrap items-baseline gap-x-3 gap-y-1 border-b border-line px-5 py-2.5">
       <h2 className="font-semibold max-md:w-full">{title}</h2>
@@ -42,6 +47,14 @@ export function UsageHeading({ usage: { timesMs, recorded }, stepMs, cursor }: U
           Dashboard at this time
         </TextLink>
       )}
+      <Choice
+        label="Instances"
+        options={['largest', 'all'] as const}
+        labels={{ largest: 'Largest', all: 'All instances' }}
+        selected={listed}
+        onSelect={setListed}
+        className={selectedMs === undefined ? 'md:ml-auto' : ''}
+      />
     </header>
   );
 }

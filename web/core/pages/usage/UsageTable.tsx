@@ -6,7 +6,6 @@ import { useZone } from '#web/core/url/display.tsx';
 import { formatPartialTraffic } from '#web/lib/text/proxy-traffic.ts';
 import { formatUsage } from '#web/lib/text/usage-units.ts';
 import { Button } from '#web/ui/Button.tsx';
-import { useMember } from '../member-context.tsx';
 import { formatStepTime } from './step-time.ts';
 import {
   SERIES,
@@ -14,9 +13,11 @@ import {
   type UsageRow,
   type UsageRows,
   burstsOf,
+  limitOf,
   meanOf,
   peakOf,
 } from './usage-rows.ts';
+import { useUsageScope } from './usage-scope.ts';
 import { UsageRowName } from './UsageRowName.tsx';
 
 const COLUMNS = SERIES.map((name) => {
@@ -27,12 +28,6 @@ const COLUMNS = SERIES.map((name) => {
 const CELL = 'md:px-2 md:py-1.5 md:first:pl-5 md:last:pr-5';
 const PHONE_LABEL =
   'max-md:before:block max-md:before:text-sm max-md:before:text-faint max-md:before:content-[attr(data-label)]';
-
-function limitOf(row: UsageRow, name: ShareSeries): number | undefined {
-  if (row.kind !== 'instance') return undefined;
-  if (name === 'cpuCores') return row.instance.cpuLimitCores;
-  return name === 'memoryBytes' ? row.instance.memoryLimitBytes : undefined;
-}
 
 const isOf = (figure: FigureName, name: ShareSeries): boolean =>
   seriesOfFigure(figure).some((each) => each === name);
@@ -51,7 +46,7 @@ type UsageTableProps = { usage: UsageRows; cursor: TimeCursor; onHighlight(key: 
 
 /** The legend of the charts. Peaks keep their text while the cursor moves, and values do not wrap, so that the rows hold still. */
 export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
-  const { nowMs } = useMember();
+  const { nowMs } = useUsageScope();
   const zone = useZone();
   const { timesMs, rows } = usage;
   const { at } = cursor;
@@ -96,7 +91,11 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
             {columns.map(({ name, head, values, bursts, highest, largest }) => {
               if (row.kind === 'rest' && name !== 'memoryBytes')
                 return <td key={name} className="max-md:hidden" />;
-              const [value = null, limit, burst] = [values[index], limitOf(row, name), bursts.get(row.key)];
+              const [value = null, limit, burst] = [
+                values[index],
+                row.kind === 'instance' ? limitOf(row.instance, name) : undefined,
+                bursts.get(row.key),
+              ];
               const isPartial = row.kind === 'instance' && row.instance.hasProxy && isOf('network', name);
               const format = (amount: number): string =>
                 isPartial ? formatPartialTraffic(amount) : formatUsage(USAGE_SERIES[name].unit, amount);

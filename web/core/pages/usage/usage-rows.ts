@@ -2,7 +2,13 @@
 
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { MAX_NAMED, type UsageBreakdown, type UsageShare } from '~wire/breakdown.ts';
-import { BREAKDOWN_CHARTS, type BreakdownChart, USAGE_SERIES, seriesOfChart } from '~wire/usage-series.ts';
+import {
+  BREAKDOWN_CHARTS,
+  type BreakdownChart,
+  type SeriesName,
+  USAGE_SERIES,
+  seriesOfChart,
+} from '~wire/usage-series.ts';
 import { OTHERS_COLOR, REST_COLOR, instanceColor } from '#web/core/components/charts/Swatch.tsx';
 import { axisOf } from '#web/core/components/charts/usage-axis.ts';
 import { sumColumns } from '#web/lib/stack.ts';
@@ -13,7 +19,7 @@ export type ShareSeries = keyof UsageShare;
 export type NamedUsage = UsageBreakdown['instances'][number];
 
 export type UsageRow = { key: string; label: string; color: string; usage: UsageShare } & (
-  | { kind: 'instance'; instance: NamedUsage }
+  | { kind: 'instance'; instance: NamedUsage; memoryPeak?: Peak }
   | { kind: 'others' | 'rest' }
 );
 
@@ -70,6 +76,9 @@ export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | n
       color,
       usage: onAxis(instance.usage),
       instance,
+      ...(instance.memoryPeak && {
+        memoryPeak: { value: instance.memoryPeak.value, at: instance.memoryPeak.step - first },
+      }),
     };
   });
   if (others.count > 0) {
@@ -132,6 +141,15 @@ export function peakOf(values: readonly (number | null)[]): Peak {
   return { value, at: values.indexOf(value) };
 }
 
+const storedPeakOf = (row: UsageRow): Peak | undefined =>
+  row.kind === 'instance' ? row.memoryPeak : undefined;
+
+export function limitOf(instance: Omit<NamedUsage, 'usage'>, name: SeriesName): number | undefined {
+  if (name === 'processes') return instance.processLimit;
+  if (name === 'cpuCores') return instance.cpuLimitCores;
+  return name === 'memoryBytes' ? instance.memoryLimitBytes : undefined;
+}
+
 /** Returns the instance with the highest value of a chart, at one step or in the whole range. */
 export function largestIn(
   rows: readonly UsageRow[],
@@ -143,7 +161,9 @@ export function largestIn(
     .flatMap((row) =>
       areasOf([row], chart).map(({ values }) => ({
         row,
-        ...(at === null ? peakOf(values) : { at, value: values[at] ?? 0 }),
+        ...(at === null
+          ? (chart === 'memory' && storedPeakOf(row)) || peakOf(values)
+          : { at, value: values[at] ?? 0 }),
       })),
     );
   return peaks.filter(({ value }) => value > 0).toSorted((a, b) => b.value - a.value)[0];
@@ -153,7 +173,10 @@ export function largestIn(
 export function burstsOf({ rows, recorded }: UsageRows, name: ShareSeries): Map<string, Peak> {
   const peaks = rows
     .filter(({ kind }) => kind !== 'rest')
-    .map((row) => ({ row, peak: peakOf(row.usage[name] ?? []) }));
+    .map((row) => ({
+      row,
+      peak: (name === 'memoryBytes' && storedPeakOf(row)) || peakOf(row.usage[name] ?? []),
+    }));
   const highest = Math.max(...peaks.map(({ peak }) => peak.value));
   const floor = Math.max(highest * MIN_BURST_SHARE, axisOf(USAGE_SERIES[name].unit).atLeast);
   const bursts = peaks.filter(
@@ -164,12 +187,11 @@ export function burstsOf({ rows, recorded }: UsageRows, name: ShareSeries): Map<
   return new Map(bursts.map(({ row, peak }) => [row.key, peak]));
 }
 
-/** Returns the step that a row links to, or null for the viewed time. An instance is opened when it existed. */
+/** Returns the step that a row links to, or null for the viewed time. A deleted instance is opened when it existed. */
 export function linkStepOf(row: UsageRow, selected: number | null): number | null {
-  if (row.kind !== 'instance') return selected;
+  if (row.kind !== 'instance' || row.instance.gone !== 'deleted') return null;
   const ran = sumColumns(Object.values(row.usage)).map((value) => value !== null);
-  const isDeleted = row.instance.gone === 'deleted';
-  const step = selected !== null && ran[selected] ? selected : isDeleted ? ran.lastIndexOf(true) : -1;
+  const step = selected !== null && ran[selected] ? selected : ran.lastIndexOf(true);
   if (step === -1) return null;
   // It may have been created during the first step of a run.
   return ran[step - 1] === false && ran[step + 1] ? step + 1 : step;

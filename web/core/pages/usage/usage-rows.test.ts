@@ -27,6 +27,7 @@ function rowsOf(instances: NamedUsage[], rest: Partial<UsageBreakdown> = {}): Us
     others: { count: 0, usage: {} },
     unaccountedMemoryBytes: [],
     unmeasured: [],
+    load: { values: [], members: [] },
     withProxy: { count: 0, instances: [] },
     ...rest,
   };

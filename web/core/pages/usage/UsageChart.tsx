@@ -9,9 +9,9 @@ import { useZone } from '#web/core/url/display.tsx';
 import { sumColumns } from '#web/lib/stack.ts';
 import { formatBytes, formatCount } from '#web/lib/text/units.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
-import { useMember } from '../member-context.tsx';
 import { formatStepTime } from './step-time.ts';
 import { type UsageRows, areasOf, largestIn, peakOf, withGaps } from './usage-rows.ts';
+import { useUsageScope } from './usage-scope.ts';
 
 const titleOf = (chart: BreakdownChart): string =>
   chart === 'cpu' ? 'CPU' : chart === 'memory' ? 'Memory' : USAGE_FIGURES[chart].label;
@@ -19,7 +19,8 @@ const titleOf = (chart: BreakdownChart): string =>
 /** Below this share of the member's memory, an axis up to the total would flatten the instances. */
 const MIN_MEMORY_SHARE = 0.25;
 
-function noteOf(chart: BreakdownChart, { cpuThreads, memory }: Member['vitals']): string {
+function noteOf(chart: BreakdownChart, member: Member | null): string {
+  const { cpuThreads, memory } = member?.vitals ?? {};
   if (chart === 'cpu')
     return cpuThreads && cpuThreads > 1
       ? `instances only; 100% is one of ${formatCount(cpuThreads)} threads`
@@ -49,7 +50,7 @@ export function UsageChart({
   highlighted,
   cursor,
 }: UsageChartProps) {
-  const { member, nowMs } = useMember();
+  const { member, nowMs } = useUsageScope();
   const zone = useZone();
   const [title, [series = 'cpuCores']] = [titleOf(chart), seriesOfChart(chart)];
   const axis = axisOf(USAGE_SERIES[series].unit);
@@ -60,7 +61,7 @@ export function UsageChart({
       peak: peakOf(sumColumns(layers.map(({ values }) => values))),
     };
   }, [rows, chart, hasSingleReadings]);
-  const capacity = chart === 'memory' ? (member.vitals.memory?.totalBytes ?? 0) : 0;
+  const capacity = chart === 'memory' ? (member?.vitals.memory?.totalBytes ?? 0) : 0;
   const largest = largestIn(rows, chart, cursor.at);
   const awaitsRate = areas.length === 0 && chart !== 'memory' && recorded.filter(Boolean).length === 1;
   const whyEmpty = awaitsRate
@@ -70,7 +71,7 @@ export function UsageChart({
     <figure aria-label={title} className="flex min-w-0 flex-col gap-1">
       <figcaption className="flex flex-wrap items-baseline gap-x-2">
         <h2 className="font-semibold">{title}</h2>
-        <span className="text-faint">{noteOf(chart, member.vitals)}</span>
+        <span className="text-faint">{noteOf(chart, member)}</span>
       </figcaption>
       {areas.length === 0 ? (
         whyEmpty && <p className="text-soft">{whyEmpty}</p>

@@ -1,0 +1,126 @@
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { Fragment, useMemo, useRef, useState } from 'react';
+import { MINUTE_MS } from '~domain/time.ts';
+import type { UsageBreakdown } from '~wire/breakdown.ts';
+import { BREAKDOWN_CHARTS } from '~wire/usage-series.ts';
+import { usageQuery } from '#web/core/api/instance-queries.ts';
+import { usageBreakdownQuery } from '#web/core/api/member-queries.ts';
+import { MissingUsage } from '#web/core/components/charts/MissingUsage.tsx';
+import { Swatch } from '#web/core/components/charts/Swatch.tsx';
+import { useTimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
+import { whyNoUsage } from '#web/core/components/instances/UsageNote.tsx';
+import { QueryStatusNote } from '#web/core/components/QueryStatusNote.tsx';
+import { usePanelInUse } from '#web/core/pages/overview/held-order.ts';
+import { useChartWindow } from '#web/core/url/chart-window.ts';
+import { useParam } from '#web/core/url/param.ts';
+import { EmptyState } from '#web/ui/EmptyState.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { AllInstances } from './AllInstances.tsx';
+import { describeLacking } from './describe-unmeasured.ts';
+import { LoadChart } from './LoadChart.tsx';
+import { assignSlots, instanceKeys, usageRows } from './usage-rows.ts';
+import { SHOWN, type UsageScope, UsageScopeContext, useUsageScope } from './usage-scope.ts';
+import { UsageChart } from './UsageChart.tsx';
+import { UsageHeading } from './UsageHeading.tsx';
+import { UsageTable } from './UsageTable.tsx';
+
+const PANEL = 'panel min-w-0 rounded-md border border-line bg-surface';
+
+/** Shows which instances used the CPU, memory, network and disks of a member or a cluster. */
+export function UsageView({ scope }: { scope: UsageScope }) {
+  const { cluster, member, at, view, nowMs } = scope;
+  const name = member?.server_name ?? null;
+  const { range, at: end } = useChartWindow(at, nowMs, view.snapshot.recording.firstMs);
+  const [shown] = useParam(SHOWN);
+  const otherList = usageBreakdownQuery(cluster, name, range, end, shown !== 'all');
+  const client = useQueryClient();
+  const query = useQuery({
+    ...usageBreakdownQuery(cluster, name, range, end, shown === 'all'),
+    // The charts are the same with either list, so they stay while the other one loads.
+    placeholderData: () => client.getQueryData(otherList.queryKey),
+  });
+  const readings = useQuery(usageQuery(cluster, name, at));
+  const { data } = query;
+  const status = readings.data?.part.status;
+  // A failed reading of another member says nothing about this one.
+  const reason = status === 'ok' ? null : whyNoUsage(readings, at === 'live');
+  const missing = reason !== null && <MissingUsage reason={reason} isDenied={status === 'refused'} />;
+  const note = (
+    <QueryStatusNote
+      query={query}
+      part={undefined}
+      topic="state"
+      cluster={view.snapshot.cluster}
+      nowMs={nowMs}
+    />
+  );
+  if (data === undefined) return <div className={PANEL}>{note}</div>;
+  if (data.instances.length + data.others.count === 0)
+    return (
+      <div className={PANEL}>
+        <EmptyState title="No usage by instance in this time range">
+          {missing || 'Rollcall reads the usage of running instances once a minute, and recorded none here.'}
+        </EmptyState>
+      </div>
+    );
+  return (
+    <UsageScopeContext value={scope}>
+      {query.error !== null && note}
+      {missing && status !== 'pending' && <p className="px-5 text-soft">{missing}</p>}
+      <Breakdown key={`${range} ${end}`} latest={data} />
+    </UsageScopeContext>
+  );
+}
+
+function Breakdown({ latest }: { latest: UsageBreakdown }) {
+  const section = useRef<HTMLElement>(null);
+  const isInUse = usePanelInUse(section);
+  const [shown, setShown] = useState({ breakdown: latest, slots: assignSlots(instanceKeys(latest), []) });
+  // New data can reorder the rows, change their height and shift the axis, so it waits for the pointer.
+  const hasNewList = latest.all !== undefined && shown.breakdown.all === undefined;
+  if (shown.breakdown !== latest && (!isInUse || hasNewList))
+    setShown({ breakdown: latest, slots: assignSlots(instanceKeys(latest), shown.slots) });
+  const { stepMs } = shown.breakdown;
+  const usage = useMemo(() => usageRows(shown.breakdown, shown.slots), [shown]);
+  const cursor = useTimeCursor(usage.timesMs, stepMs, useUsageScope().nowMs);
+  const [listed] = useParam(SHOWN);
+  const [pointed, setPointed] = useState<string | null>(null);
+  const highlighted = usage.rows.some(({ key }) => key === pointed) ? pointed : null;
+  return (
+    <section ref={section} aria-label="Usage" className="flex flex-col gap-3">
+      <div className={`${PANEL} grid gap-x-8 gap-y-2 px-5 py-3 md:grid-cols-2 xl:grid-cols-3`}>
+        <p aria-hidden="true" className="col-span-full flex flex-wrap gap-x-4 text-sm text-soft">
+          {usage.rows.map(({ key, color, label }) => (
+            <span key={key} className="flex min-w-0 items-center gap-1.5">
+              <Swatch color={color} />
+              <UntrustedText text={label} className="one-line" />
+            </span>
+          ))}
+        </p>
+        {BREAKDOWN_CHARTS.map((chart) => (
+          <Fragment key={chart}>
+            <UsageChart
+              chart={chart}
+              usage={usage}
+              lacking={describeLacking(shown.breakdown, chart)}
+              hasSingleReadings={stepMs === MINUTE_MS}
+              highlighted={highlighted}
+              cursor={cursor}
+            />
+            {chart === 'cpu' && (
+              <LoadChart load={shown.breakdown.load} timesMs={usage.timesMs} cursor={cursor} />
+            )}
+          </Fragment>
+        ))}
+      </div>
+      <div className={`${PANEL} overflow-hidden`}>
+        <UsageHeading usage={usage} stepMs={stepMs} cursor={cursor} />
+        {listed === 'all' ? (
+          <AllInstances all={shown.breakdown.all} />
+        ) : (
+          <UsageTable usage={usage} cursor={cursor} onHighlight={setPointed} />
+        )}
+      </div>
+    </section>
+  );
+}
