@@ -73,12 +73,38 @@ test('a selected time is in the URL, and the links open it', async ({ page }) =>
   await page.reload();
   await expect(page.getByRole('row', { name: /^backup/ })).toContainText(/^backup330%/);
   await expect(page.locator('.u-cursor-x:not(.u-off)')).toHaveCount(4);
-  for (const name of ['backup', '198 other instances', 'Dashboard at this time']) {
+  for (const [name, param] of [
+    ['backup', 'time'],
+    ['Dashboard at this time', 'at'],
+  ] as const) {
     const href = await page.getByRole('link', { name, exact: true }).getAttribute('href');
-    expect(decodeURIComponent(href ?? '')).toContain(`?at=${time}`);
+    expect(decodeURIComponent(href ?? '')).toContain(`?${param}=${time}`);
   }
   await page.getByRole('button', { name: 'Show the whole range' }).click();
   await expect(page.getByRole('heading', { name: /^Means since/ })).toBeVisible();
+});
+
+test('a drag zooms in, and Back zooms out', async ({ page }) => {
+  await serveHistory(page);
+  await page.goto(TAB);
+  const chart = page.locator('.u-over').first();
+  const request = page.waitForRequest(/usage\?range=\d+m&at=/);
+  await chart.hover({ position: { x: 20, y: 40 } });
+  await page.mouse.down();
+  await chart.hover({ position: { x: 160, y: 40 } });
+  await page.mouse.up();
+  await request;
+  expect([paramOf(page, 'range'), paramOf(page, 'time')]).toEqual([expect.stringMatching(/Z\.\..*Z$/), null]);
+  await page.goBack();
+  await expect.poll(() => paramOf(page, 'range')).toBeNull();
+});
+
+test("the cluster's usage lists all instances with their members", async ({ page }) => {
+  await page.goto('/clusters/prod');
+  await page.getByRole('link', { name: 'Memory: usage by instance' }).click();
+  await page.getByText('All instances').click();
+  await expect(page.getByRole('table', { name: 'Usage of all instances' })).toContainText(/on node-1/);
+  await expectAccessible(page, 'the usage of a cluster');
 });
 
 test('the keyboard selects a time in all charts, and a gap has no data', async ({ page }) => {

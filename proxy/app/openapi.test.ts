@@ -135,6 +135,7 @@ describe('the OpenAPI document', () => {
       '/api/clusters/{cluster}/load-trends': [200, 304, 401, 403, 404, 503],
       '/api/clusters/{cluster}/instance-usage': past,
       '/api/clusters/{cluster}/instances': past,
+      '/api/clusters/{cluster}/usage': past,
       '/api/clusters/{cluster}/projects/{project}/instances/{instance}': past,
       '/api/clusters/{cluster}/projects/{project}/instances/{instance}/series': past,
       '/api/clusters/{cluster}/member-config': [200, 400, 401, 403, 404],

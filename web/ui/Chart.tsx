@@ -52,7 +52,7 @@ const HEIGHT_PX = 168;
 const AXIS_PX = 74;
 const MARK_RADIUS_PX = 4;
 /** The minimum distance between time labels. */
-const TICK_PX = 84;
+const TICK_PX = 80;
 /** A shorter drag is a click. */
 const MIN_DRAG_PX = 8;
 const FILL = '14%';

@@ -343,7 +343,7 @@ describe('the first paragraph', () => {
   it('describes the whole incident for any range within it', async () => {
     expect(await first(lost, { fromMs: at(12), toMs: at(13, 25) }, signs)).toBe(QUORUM);
     expect(await first(lost, { fromMs: at(12, 30), toMs: at(13) }, signs)).toBe(
-      `${QUORUM} This report covers only part of the incident.`,
+      `This report covers only part of the incident. The whole incident: ${QUORUM}`,
     );
   });
 

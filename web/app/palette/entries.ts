@@ -111,7 +111,6 @@ function pageEntries({
     pages.push(
       page('Overview', name, paths.cluster(cluster), 'status dashboard'),
       page('Instances', name, paths.instances(cluster), 'containers virtual machines vms'),
-      page('Usage', name, paths.usage(cluster), 'cpu memory network disk load slow'),
       page(
         'Timeline',
         name,
@@ -127,6 +126,7 @@ function pageEntries({
           ]),
       page('Compare two times', name, paths.compare(cluster), 'differences diff'),
       page('Wall', name, paths.wall(cluster)),
+      page('Usage', name, paths.usage(cluster), 'cpu memory network disk load slow'),
     );
   }
   if (cluster === null || clusters.length > 1) {

@@ -16,7 +16,7 @@ import { sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
 import { rejectUnknownParams } from '#core/http/request/query.ts';
 import { ApiError } from '#core/wire/api.ts';
 import { StorageBreakdown, UsageBreakdown } from '#core/wire/breakdown.ts';
-import { ChartQuery } from './chart-range.ts';
+import { ChartQuery, chartRangeOf } from './chart-range.ts';
 import { createReadQueue } from './read-queue.ts';
 
 const MemberParams = z.extend(ClusterParams, { member: z.string() });
@@ -65,7 +65,7 @@ export function registerBreakdowns(app: FastifyInstance, deps: { clusters: Clust
     member: string | null,
     read: (cluster: Cluster, query: BreakdownQuery) => StoreResult<Breakdown>,
   ): Promise<FastifyReply> {
-    const { range } = ChartQuery.parse(request.query);
+    const range = chartRangeOf(request.query);
     const queue = lengthOfRange(range) > DAY_MS ? long : short;
     return sendLiveOrHistorical<Breakdown>(request, reply, deps, {
       live: () => null,

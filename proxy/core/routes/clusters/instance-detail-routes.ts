@@ -22,7 +22,7 @@ import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { InstanceSeries, InstanceUsageResponse } from '#core/wire/instance-usage.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { SeriesRange } from '#core/wire/series.ts';
-import { ChartQuery } from './chart-range.ts';
+import { ChartQuery, chartRangeOf } from './chart-range.ts';
 
 const InstanceParams = z.object({ cluster: z.string(), project: z.string(), instance: z.string() });
 const RangeQuery = z.object({ range: z._default(SeriesRange, 'day'), at: SingleParam });
@@ -165,7 +165,7 @@ export function registerInstanceDetails(
       InstanceSeries,
     ),
     (request, reply) => {
-      const [ref, { range }] = [refOf(request.params), ChartQuery.parse(request.query)];
+      const [ref, range] = [refOf(request.params), chartRangeOf(request.query)];
       return sendLiveOrHistorical<InstanceSeries>(request, reply, deps, {
         live: () => null,
         past: ({ history }, atMs) => history.instanceSeries(ref, range, atMs),

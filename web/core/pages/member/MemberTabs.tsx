@@ -4,7 +4,7 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import { termsOf } from '~domain/members/terms.ts';
 import { RangeLinks } from '#web/core/components/charts/RangeLinks.tsx';
 import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
-import { MEMBER_RANGE, RANGE_CHOICES } from '#web/core/url/chart-range.ts';
+import { MEMBER_RANGE, RANGE_CHOICES, chosenRange } from '#web/core/url/chart-range.ts';
 import { useChartLink } from '#web/core/url/chart-window.ts';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '#web/core/url/paths.ts';
 import { formatCount } from '#web/lib/text/units.ts';
@@ -21,12 +21,14 @@ const LABELS: Readonly<Record<MemberTab, string>> = {
   raw: 'Raw',
 };
 
-const RANGE_CLASS = 'top-0.5 right-0 self-end lg:absolute';
+const hasCharts = (tab: MemberTab): boolean => tab === 'usage' || tab === 'storage';
+
+const RANGE_CLASS = 'top-0.5 right-0 self-end';
 
 export function MemberTabs() {
   const { cluster, member, view, nowMs } = useMember();
   const paths = usePaths();
-  const [{ pathname }, withRange] = [useLocation(), useChartLink()];
+  const [{ pathname, search }, withRange] = [useLocation(), useChartLink()];
   const current = memberTabOf(pathname);
   const { instances } = member.vitals;
   return (
@@ -35,7 +37,11 @@ export function MemberTabs() {
         {MEMBER_TABS.map((tab) => (
           <Tab
             key={tab}
-            to={withRange(paths.member(cluster, member.server_name, tab))}
+            to={
+              hasCharts(tab)
+                ? withRange(paths.member(cluster, member.server_name, tab))
+                : paths.member(cluster, member.server_name, tab, chosenRange(search))
+            }
             isCurrent={tab === current}
             count={
               tab === 'instances' && instances !== null ? formatCount(totalInstances(instances)) : undefined
@@ -46,9 +52,14 @@ export function MemberTabs() {
           </Tab>
         ))}
       </Tabs>
-      {(current === 'usage' || current === 'storage') && <RangeLinks nowMs={nowMs} className={RANGE_CLASS} />}
+      {hasCharts(current) && <RangeLinks nowMs={nowMs} className={`${RANGE_CLASS} xl:absolute`} />}
       {current === 'overview' && (
-        <ParamLinks label="Time range" param={MEMBER_RANGE} choices={RANGE_CHOICES} className={RANGE_CLASS} />
+        <ParamLinks
+          label="Time range"
+          param={MEMBER_RANGE}
+          choices={RANGE_CHOICES}
+          className={`${RANGE_CLASS} md:absolute`}
+        />
       )}
     </div>
   );

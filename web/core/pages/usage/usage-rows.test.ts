@@ -84,11 +84,11 @@ describe('the rows of a member’s usage', () => {
     expect(assignSlots(['new', 'c', 'a'], ['a', 'b', 'c'])).toEqual(['a', 'new', 'c', null, null, null]);
   });
 
-  it('link to a time at which the instance existed', () => {
+  it('link to a time at which a deleted instance existed', () => {
     const usage = { cpuCores: [1, 1, null, null] };
     const { rows } = rowsOf([named('a', usage), { ...named('b', usage), gone: 'deleted' }]);
     expect(rows.map((row) => [null, 0, 3].map((step) => linkStepOf(row, step)))).toEqual([
-      [null, 0, null],
+      [null, null, null],
       [1, 0, 1],
     ]);
   });
