@@ -5,19 +5,17 @@ import { MIN_RANGE_MS, RANGE_MS, lengthOfRange } from '#core/domain/chart-range.
 import { SingleParam } from '#core/http/request/query.ts';
 import { type ChartRange, SeriesRange } from '#core/wire/series.ts';
 
-const Range = z
-  .union([SeriesRange, z.templateLiteral([z.int(), 'm'])])
-  .check(z.refine((range) => lengthOfRange(range) >= MIN_RANGE_MS && lengthOfRange(range) <= RANGE_MS.month));
+const error = 'expected hour, day, week, month, or 10m to 43200m';
 
-/** A union would be reported with the errors of both of its parts. */
-const RangeText = z
-  .string()
-  .check(
-    z.refine((text) => Range.safeParse(text).success, {
-      error: 'expected hour, day, week, month, or 10m to 43200m',
-    }),
-  );
+const isMinutes = (text: string): text is `${number}m` => /^\d+m$/.test(text);
+const isAllowed = (text: string): boolean =>
+  isMinutes(text) && lengthOfRange(text) >= MIN_RANGE_MS && lengthOfRange(text) <= RANGE_MS.month;
 
-export const ChartQuery = z.object({ range: z._default(RangeText, 'day'), at: SingleParam });
+const Range = z.union([SeriesRange, z.string().check(z.refine(isAllowed, { error }))], { error });
 
-export const chartRangeOf = (query: unknown): ChartRange => Range.parse(ChartQuery.parse(query).range);
+export const ChartQuery = z.object({ range: z._default(Range, 'day'), at: SingleParam });
+
+export function chartRangeOf(query: unknown): ChartRange {
+  const { range } = ChartQuery.parse(query);
+  return isMinutes(range) ? range : SeriesRange.parse(range);
+}
