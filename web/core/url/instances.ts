@@ -21,6 +21,8 @@ export const INSTANCE_COLUMNS = [
   'history',
   'started',
   'created',
+  'snapshot',
+  'image',
   'architecture',
   'profiles',
   'description',
@@ -38,6 +40,8 @@ const OPTIONAL_COLUMNS: readonly InstanceColumn[] = [
   'type',
   ...FIGURE_NAMES.filter((figure) => !USAGE_FIGURES[figure].isDefaultColumn),
   'created',
+  'snapshot',
+  'image',
   'profiles',
   'description',
 ];
