@@ -33,6 +33,7 @@ import { TextFilter } from '../TextFilter.tsx';
 import { describeScope } from './affected-rows.ts';
 import { findingsOf } from './findings.ts';
 import {
+  AT_LIMIT,
   HAS_PROBLEM,
   type InstanceRow,
   UNWATCHED,
@@ -299,6 +300,7 @@ export function InstanceList({
 const TRAITS = new Map([
   [HAS_PROBLEM, 'With a problem'],
   [UNWATCHED, 'Unwatched'],
+  [AT_LIMIT, 'At a limit'],
 ]);
 
 const countOf = (status: string, rows: readonly InstanceRow[]): number =>

@@ -27,8 +27,9 @@ import { type InstanceRow, describeLastStatus, isUp, kindOf, shownStatus } from 
 import { InstanceLink } from './InstanceLink.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
 import { InstanceStrip } from './InstanceStrip.tsx';
+import { LimitMark, LimitedValue } from './LimitMark.tsx';
 import { byFigure, figureOf, isHiddenByZfs } from './row-figures.ts';
-import { UsageValue, usageOf } from './UsageValue.tsx';
+import { type UsageMetric, UsageValue, usageOf } from './UsageValue.tsx';
 
 const PROBLEM_LABELS: Readonly<Record<InstanceProblemKind, string>> = {
   stopped: 'Unexpected stop',
@@ -132,13 +133,13 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
   cpu: {
     label: 'CPU',
     track: '3.25rem',
-    cell: ({ usage }, nowMs) => <UsageValue usage={usage} metric="cpu" nowMs={nowMs} />,
+    cell: (row, nowMs) => usageCell(row, 'cpu', nowMs),
   },
   memory: {
     label: 'Memory',
     track: '4.5rem',
     narrow: SECOND_LINE,
-    cell: ({ usage }, nowMs) => memoryCell(usage, nowMs),
+    cell: (row, nowMs) => usageCell(row, 'memory', nowMs),
   },
   ...byFigure((figure) => figureColumn(figure)),
   history: {
@@ -203,18 +204,22 @@ function figureCell(row: InstanceRow, figure: FigureName, nowMs: number): ReactN
   return (
     <>
       {stackedLabel(USAGE_FIGURES[figure].label)}
-      <FigureValue row={row} figure={figure} nowMs={nowMs} />
+      <LimitedValue row={row} figure={figure}>
+        <FigureValue row={row} figure={figure} nowMs={nowMs} />
+      </LimitedValue>
     </>
   );
 }
 
-const memoryCell = (usage: InstanceRow['usage'], nowMs: number): ReactNode =>
-  usage === undefined || usageOf(usage, 'memory') === null ? (
+const usageCell = (row: InstanceRow, metric: UsageMetric, nowMs: number): ReactNode =>
+  row.usage === undefined || usageOf(row.usage, metric) === null ? (
     EMPTY
   ) : (
     <>
-      {stackedLabel('Memory')}
-      <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
+      {stackedLabel(INSTANCE_COLUMN_DEFS[metric].label)}
+      <LimitedValue row={row} figure={metric}>
+        <UsageValue usage={row.usage} metric={metric} nowMs={nowMs} />
+      </LimitedValue>
     </>
   );
 
@@ -262,6 +267,7 @@ function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
           <ProblemMark problem={problem} quiet={quiet} />
         </div>
       )}
+      <LimitMark row={instance} />
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { addressesOf, instanceId, isRunningStatus } from '~domain/instances/inst
 import { asUnknown } from '~domain/instances/unknown-instances.ts';
 import { briefCause } from '~domain/instances/why-stopped.ts';
 import { memoryConfigOf, memoryNeedOf } from '~domain/placement/memory.ts';
+import { type LimitedFigure, figuresAtLimit, limitedAmountsOf } from '~domain/resources/at-limit.ts';
 import type { InstanceGroup } from '~wire/account.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
@@ -39,6 +40,13 @@ export const HAS_PROBLEM = 'problem';
 
 /** The value of the status filter that matches instances that are not watched. */
 export const UNWATCHED = 'unwatched';
+
+/** The value of the status filter that matches instances with a figure at its limit. */
+export const AT_LIMIT = 'at-limit';
+
+/** The last known usage of an unreachable member says nothing about the present. */
+export const reachedLimitsOf = (row: InstanceRow): LimitedFigure[] =>
+  row.usage === undefined || row.status === 'Unknown' ? [] : figuresAtLimit(limitedAmountsOf(row, row.usage));
 
 /** The server reports a crash as Stopped, and nothing about an instance whose host it has given up. */
 export const shownStatus = ({ status, down, staysStopped }: InstanceRow): string =>
@@ -183,6 +191,7 @@ export const statusesOf = (row: InstanceRow): string[] => [
   ...(row.lastStatuses ?? []),
   ...(hasProblem(row) ? [HAS_PROBLEM] : []),
   ...(row.watched === false ? [UNWATCHED] : []),
+  ...(reachedLimitsOf(row).length > 0 ? [AT_LIMIT] : []),
 ];
 
 export const filterInstances = (instances: readonly InstanceRow[], filter: Filter): InstanceRow[] =>

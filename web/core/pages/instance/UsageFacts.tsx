@@ -12,8 +12,8 @@ import {
   seriesOfFigure,
 } from '~wire/usage-series.ts';
 import { Fact, Unknown } from '#web/core/components/FactList.tsx';
+import { describeUsage } from '#web/core/components/instances/describe-usage.ts';
 import { DatedUsage } from '#web/core/components/instances/UsageValue.tsx';
-import { describeUsage } from './describe-usage.ts';
 import { DisksFact } from './DisksFact.tsx';
 import { Note, ReadAt } from './InspectionFacts.tsx';
 

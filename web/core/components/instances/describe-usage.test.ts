@@ -23,6 +23,8 @@ it.each<[SeriesName, Partial<Instance>, Partial<InstanceUsage>, string | undefin
   ['cpuCores', HALF, {}, undefined],
   ['cpuCores', HALF, { cpuCores: 0.49 }, '49% of 50%, at its limit'],
   ['cpuCores', HALF, { cpuCores: 0.46 }, '46% of 50%'],
+  ['cpuCores', HALF, { cpuCores: 0.6 }, '60% of 50%, at its limit'],
+  ['processes', { limits: { processes: '50' } }, { processes: 90 }, '90 of 50, at its limit'],
   ['cpuCores', HALF, { cpuCores: 1.5 }, '150% of 50%'],
   ['cpuCores', { cpuAllowance: '50%' }, { cpuCores: 0.49 }, '49%'],
   ['memoryBytes', {}, { memoryBytes: 500 * MIB, memoryTotalBytes: 512 * MIB }, '500 MiB'],

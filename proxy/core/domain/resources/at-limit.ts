@@ -1,0 +1,40 @@
+/** Decides which of an instance's figures are at their limit. */
+
+import type { InstanceUsage } from '#core/wire/instance-usage.ts';
+import type { Instance } from '#core/wire/instance.ts';
+import { cpuLimitOf, memoryLimitOf, processLimitOf } from './instance-limits.ts';
+
+const LIMITED_FIGURES = ['cpu', 'memory', 'processes'] as const;
+export type LimitedFigure = (typeof LIMITED_FIGURES)[number];
+
+/** `amount` is null if it is unknown, and `limit` if there is none that the instance can reach. */
+export type LimitedAmounts = Record<LimitedFigure, { amount: number | null; limit: number | null }>;
+
+const MIN_SHARE = 0.95;
+/** A rate can be too high, because the server caches its metrics. A far higher one is from before the limit was set. */
+const MAX_CPU_SHARE = 1.5;
+
+export const figuresAtLimit = (amounts: LimitedAmounts): LimitedFigure[] =>
+  LIMITED_FIGURES.filter((figure) => {
+    const { amount, limit } = amounts[figure];
+    if (amount === null || limit === null) return false;
+    return amount >= limit * MIN_SHARE && (figure !== 'cpu' || amount <= limit * MAX_CPU_SHARE);
+  });
+
+type Reading = Pick<InstanceUsage, 'cpuCores' | 'memoryBytes' | 'memoryTotalBytes' | 'processes'>;
+
+function reachableMemoryOf(instance: Instance, { memoryTotalBytes, processes }: Reading): number | null {
+  const limit = memoryLimitOf(instance, memoryTotalBytes);
+  if (instance.type === 'container') return instance.limits?.softMemory ? null : limit;
+  // Only an agent reports processes. Without one, the figure is what QEMU holds, which includes the guest's caches.
+  if (limit === null || processes === undefined) return null;
+  // The guest's kernel keeps a part of the limit for itself.
+  return memoryTotalBytes ?? limit;
+}
+
+/** Pairs a live or stored reading with the limits of the instance's configuration. */
+export const limitedAmountsOf = (instance: Instance, reading: Reading): LimitedAmounts => ({
+  cpu: { amount: reading.cpuCores, limit: cpuLimitOf(instance) },
+  memory: { amount: reading.memoryBytes, limit: reachableMemoryOf(instance, reading) },
+  processes: { amount: reading.processes ?? null, limit: processLimitOf(instance) },
+});
