@@ -48,6 +48,7 @@ import {
   toRows,
 } from './instance-rows.ts';
 import { InstanceColumnsMenu } from './InstanceColumnsMenu.tsx';
+import { InstanceSortMenu } from './InstanceSortMenu.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
 import { InstanceTable } from './InstanceTable.tsx';
 import { InstancesDenied, NoInstances } from './NoInstances.tsx';
@@ -130,7 +131,12 @@ export function InstanceList({
     shown.length === all.length || !isSettled
       ? formatCount(all.length)
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
-  const filled = useFilledColumns(columns, all);
+  const [choice, setChoice] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
+  const withValues = useFilledColumns(columns, all);
+  // After a restart, rates are missing until the second reading.
+  const filled = columns.filter(
+    (column) => withValues.includes(column) || column === sort.column || choice?.includes(column),
+  );
   const available = metricsOnly ? filled.filter((column) => METRICS_COLUMNS.has(column)) : filled;
   const maySelect = at === 'live' && !metricsOnly;
   const ruler = useRef<HTMLDivElement>(null);
@@ -141,8 +147,7 @@ export function InstanceList({
     sorted: sort.column,
     hasCheckbox: maySelect,
   });
-  const [choice, setChoice] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
-  const chosen = choice ?? defaults;
+  const chosen = choice ?? defaults.filter((column) => available.includes(column));
   const visibleColumns = useStableValue(
     available.filter((column) => chosen.includes(column) || column === sort.column),
   );
@@ -198,6 +203,7 @@ export function InstanceList({
           </>
         )}
       </div>
+      <InstanceSortMenu available={available} sort={sort} onChange={setSort} />
       <InstanceColumnsMenu available={available} chosen={chosen} sorted={sort.column} onChange={setChoice} />
     </>
   );

@@ -11,7 +11,7 @@ import { Checkbox } from '#web/ui/Field.tsx';
 import { LongTable } from '#web/ui/LongTable.tsx';
 import { useStableValue } from '#web/ui/useStableValue.ts';
 import { TrackTextures } from '../lanes/Track.tsx';
-import { INSTANCE_COLUMN_DEFS, figureColumn, nameColumn } from './instance-columns.tsx';
+import { INSTANCE_COLUMN_DEFS, figureColumn, nameColumn, shownOnPhone } from './instance-columns.tsx';
 import type { InstanceRow } from './instance-rows.ts';
 import { StripsContext, useStrips } from './InstanceStrip.tsx';
 import { byFigure, isHiddenByZfs } from './row-figures.ts';
@@ -45,6 +45,7 @@ export function InstanceTable(props: InstanceTableProps) {
     () => ({
       ...INSTANCE_COLUMN_DEFS,
       // A phone has room for only the figure that orders the rows.
+      ...(sort.column !== null && { [sort.column]: shownOnPhone(sort.column) }),
       ...byFigure((figure) =>
         figureColumn(figure, { isOnPhone: figure === sort.column, hasZfsNote: zfsNotes[figure] }),
       ),

@@ -190,6 +190,24 @@ const stackedLabel = (label: string): ReactNode => (
   </span>
 );
 
+/** Adds a column to the stacked layout, for as long as it orders the rows. */
+export function shownOnPhone(column: InstanceColumn): TableColumn<InstanceRow> {
+  const usual = INSTANCE_COLUMN_DEFS[column];
+  if (usual.narrow !== undefined) return usual;
+  // The CPU cell has its own label.
+  if (column === 'cpu') return { ...usual, narrow: SECOND_LINE };
+  return {
+    ...usual,
+    narrow: SECOND_LINE,
+    cell: (row, nowMs) => (
+      <>
+        {stackedLabel(usual.label)}
+        {usual.cell(row, nowMs)}
+      </>
+    ),
+  };
+}
+
 function figureCell(row: InstanceRow, figure: FigureName, nowMs: number): ReactNode {
   if (isHiddenByZfs(row, figure))
     return (
