@@ -293,6 +293,7 @@ export function registerFieldDescriptions(): void {
     memoryBytes: 'The mean of each step.',
     memoryMaxBytes: 'The highest reading of each step. Null where only the mean is recorded.',
     memoryLimitBytes: 'The lowest `limits.memory` of each step. Null without a limit or a reading.',
+    processLimit: 'The lowest `limits.processes` of each step. Omitted if the range has none.',
     totals: 'The bytes behind each rate, in the part of the range in which it was measured.',
     measuredMs: 'The length of that part.',
   });

@@ -74,6 +74,7 @@ export const InstanceSeries = z.object({
   memoryBytes: Column,
   memoryMaxBytes: Column,
   memoryLimitBytes: Column,
+  processLimit: z.exactOptional(Column),
   ...figureSeriesSchema(Column).shape,
   totals: Figures,
   /** For how long each of the totals was measured. */

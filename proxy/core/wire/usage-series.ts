@@ -33,7 +33,7 @@ export const USAGE_FIGURES = {
   disk: { label: 'Disk I/O', isDefaultColumn: true, hasChart: true },
   size: { label: 'Size', isDefaultColumn: true, hasChart: true },
   swap: { label: 'Swap', isDefaultColumn: false, hasChart: false },
-  processes: { label: 'Processes', isDefaultColumn: false, hasChart: false },
+  processes: { label: 'Processes', isDefaultColumn: false, hasChart: true },
 } as const satisfies Record<string, UsageFigure>;
 export type FigureName = keyof typeof USAGE_FIGURES;
 

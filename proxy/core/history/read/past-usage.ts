@@ -47,11 +47,16 @@ export function memoryColumnsOf(steps: Steps, points: readonly LimitedUsagePoint
 }
 
 /** Returns the lowest limit of each step that has a reading. */
-function cpuLimitsOf(steps: Steps, points: readonly LimitedUsagePoint[]): (number | null)[] {
-  const read = points.filter(({ cpuCores }) => cpuCores !== null);
-  return peaksOf(steps, read, ({ cpuLimitCores }) =>
-    cpuLimitCores === undefined ? null : -cpuLimitCores,
-  ).map((point) => point?.cpuLimitCores ?? null);
+function lowestLimitsOf(
+  steps: Steps,
+  points: readonly LimitedUsagePoint[],
+  series: 'cpuCores' | 'processes',
+): (number | null)[] {
+  const limit = series === 'cpuCores' ? 'cpuLimitCores' : 'processLimit';
+  const read = points.filter((point) => typeof point[series] === 'number');
+  return peaksOf(steps, read, (point) => (point[limit] === undefined ? null : -point[limit])).map(
+    (point) => point?.[limit] ?? null,
+  );
 }
 
 const readingOf = ({
@@ -114,10 +119,13 @@ export function instanceSeriesOf(
     stepMs,
     fromMs: steps.fromMs,
     cpuCores: meansOf(steps, points, ({ cpuCores }) => cpuCores, digitsOf('cpuCores')),
-    cpuLimitCores: cpuLimitsOf(steps, points),
+    cpuLimitCores: lowestLimitsOf(steps, points, 'cpuCores'),
     memoryBytes: means,
     memoryMaxBytes: peaks.map((peak) => peak?.bytes ?? null),
     memoryLimitBytes: limits,
+    ...(shown.some((point) => point.processLimit) && {
+      processLimit: lowestLimitsOf(steps, points, 'processes'),
+    }),
     ...byFigureSeries((name) =>
       isMeasured(name) ? meansOf(steps, points, (point) => point[name] ?? null, digitsOf(name)) : undefined,
     ),

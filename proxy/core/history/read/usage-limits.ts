@@ -1,6 +1,6 @@
-/** Adds an instance's CPU and memory limits to its stored usage. */
+/** Adds an instance's CPU, memory and process limits to its stored usage. */
 
-import { cpuLimitOf, memoryLimitOf } from '#core/domain/resources/instance-limits.ts';
+import { cpuLimitOf, memoryLimitOf, processLimitOf } from '#core/domain/resources/instance-limits.ts';
 import type { LimitPeriod } from '#core/wire/lead-up.ts';
 import type { Fact, UsagePoint } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';
@@ -11,6 +11,8 @@ export type LimitedUsagePoint = UsagePoint & {
   memoryLimits?: LimitPeriod[];
   /** The lowest during the step. */
   cpuLimitCores?: number;
+  /** The lowest during the step. */
+  processLimit?: number;
 };
 
 /** `facts` are the instance's records in the range of `points`. */
@@ -30,10 +32,12 @@ export function withLimits(points: readonly UsagePoint[], facts: readonly Fact[]
       return bytes === null ? [] : [{ fromMs, toMs, bytes }];
     });
     const cpuLimits = periods.flatMap(({ instance }) => cpuLimitOf(instance) ?? []);
+    const processLimits = periods.flatMap(({ instance }) => processLimitOf(instance) ?? []);
     return {
       ...point,
       ...(memoryLimits.length > 0 && { memoryLimits }),
       ...(cpuLimits.length > 0 && { cpuLimitCores: Math.min(...cpuLimits) }),
+      ...(processLimits.length > 0 && { processLimit: Math.min(...processLimits) }),
     };
   });
 }

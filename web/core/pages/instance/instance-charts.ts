@@ -98,6 +98,13 @@ export function instanceCharts(
       note: figure === 'network' && hasProxy ? 'incomplete' : describeTotals(figure, series, spans),
     };
   };
+  const processes: InstanceChart = {
+    ...chartOf('processes'),
+    lines: [
+      ...optional(filled(isSummarized ? 'mean' : 'count', series.processes ?? [])),
+      ...limit(series.processLimit ?? []),
+    ],
+  };
   return {
     timesMs,
     charts: [
@@ -113,7 +120,7 @@ export function instanceCharts(
         ...axisOf('bytes'),
         note: null,
       },
-      ...CHARTED.map(chartOf),
+      ...CHARTED.map((figure) => (figure === 'processes' ? processes : chartOf(figure))),
     ],
   };
 }
