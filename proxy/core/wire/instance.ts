@@ -69,6 +69,18 @@ export const Instance = z.object({
     }),
   ),
   cpuAllowance: z.exactOptional(z.string()),
+  /** The limits of its NICs and disks as configured, such as `100Mbit`, `30MB` and `500iops`. */
+  rateLimits: z.exactOptional(
+    z.array(
+      z.object({
+        device: z.string(),
+        direction: z.enum(['received', 'sent', 'read', 'written']),
+        value: z.string(),
+      }),
+    ),
+  ),
+  /** Describes the image that it was made from. The guest may have been upgraded since. */
+  image: z.exactOptional(z.string()),
   hasAllLimits: z.exactOptional(z.literal(true)),
   /** The storage pools and managed networks that the instance's devices use. */
   pools: z.exactOptional(z.array(z.string())),

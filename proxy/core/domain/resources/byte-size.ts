@@ -11,3 +11,10 @@ export function parseByteSize(text: string): number | undefined {
   const factor = UNITS.get(unit);
   return amount === undefined || factor === undefined ? undefined : Number(amount) * factor;
 }
+
+/** Returns the bytes per second of a device's limit, such as `100Mbit` or `30MB`. Undefined for `500iops`. */
+export function parseRateLimit(text: string, device: 'nic' | 'disk'): number | undefined {
+  if (device === 'disk') return parseByteSize(text);
+  const bits = parseByteSize(text.replace(/bit$/, 'B'));
+  return bits === undefined ? undefined : bits / 8;
+}

@@ -64,6 +64,16 @@ export const InstanceFact = z.object({
     }),
   ),
   cpuAllowance: optionalText,
+  rateLimits: z.exactOptional(
+    z.array(
+      z.object({
+        device: z.string(),
+        direction: z.enum(['received', 'sent', 'read', 'written']),
+        value: z.string(),
+      }),
+    ),
+  ),
+  image: optionalText,
   /** Without it, `cpuAllowance` and `limits.processes` are unknown. */
   hasAllLimits: z.exactOptional(z.literal(true)),
   pools: z.exactOptional(z.array(z.string())),

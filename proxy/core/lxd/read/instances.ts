@@ -42,6 +42,11 @@ const Device = z.object({
   hwaddr: option,
   'ipv4.address': option,
   'ipv6.address': option,
+  'limits.ingress': option,
+  'limits.egress': option,
+  'limits.read': option,
+  'limits.write': option,
+  'limits.max': option,
 });
 type Device = z.infer<typeof Device> & { name: string };
 const devices = z
@@ -92,6 +97,9 @@ const Options = z.object({
   'boot.autostart.priority': option,
   'user.rollcall.watch': option,
   'user.rollcall.ignore': option,
+  'image.description': option,
+  'image.os': option,
+  'image.release': option,
   'limits.cpu': option,
   'limits.cpu.allowance': option,
   'limits.memory': option,
@@ -115,6 +123,33 @@ const isFalse = (value: string): boolean => /^(?:false|0|no|off)$/i.test(value);
 /** Without NAT, the proxy connects from inside the container, so its traffic is on `lo`. */
 const hidesTraffic = ({ type, listen, nat }: Device): boolean =>
   type === 'proxy' && !listen.startsWith('unix:') && !isTrue(nat);
+
+const RATE_LIMITS = [
+  { type: 'nic', key: 'limits.ingress', direction: 'received' },
+  { type: 'nic', key: 'limits.egress', direction: 'sent' },
+  { type: 'disk', key: 'limits.read', direction: 'read' },
+  { type: 'disk', key: 'limits.write', direction: 'written' },
+] as const;
+
+/** The server lets `limits.max` override the limits of both directions. */
+const rateLimitsOf = (device: Device): NonNullable<Instance['rateLimits']> =>
+  RATE_LIMITS.flatMap(({ type, key, direction }) => {
+    const value = device['limits.max'] || device[key];
+    return type === device.type && value !== '' ? { device: device.name, direction, value } : [];
+  });
+
+const MAX_IMAGE_CHARS = 120;
+
+/** Ubuntu's descriptions lack the name of the release, which people search for. */
+function imageOf({
+  'image.description': description,
+  'image.os': os,
+  'image.release': release,
+}: Options): string {
+  const name = description || os;
+  const full = name.toLowerCase().includes(release.toLowerCase()) ? name : `${name} ${release}`;
+  return full.trim().slice(0, MAX_IMAGE_CHARS).toWellFormed();
+}
 
 const GENERATED_SOURCE = /^(?:cloud-init:config|agent:config|tmpfs:|tmpfs-overlay:)/;
 
@@ -275,6 +310,8 @@ const InstanceSchema = z
       const networks = distinctNames(expanded_devices.map(networkOf));
       const volumes = distinctNames(expanded_devices.map(volumeOf));
       const disks = expanded_devices.flatMap(diskDeviceOf);
+      const rateLimits = expanded_devices.flatMap(rateLimitsOf);
+      const image = expanded_config === null ? '' : imageOf(expanded_config);
       const macs = macsOf(config.all, expanded_devices);
       const placement = placementOf(expanded_devices, expanded_config, config.group);
       const ignore = boundIgnore(expanded_config?.['user.rollcall.ignore'].trim() ?? '');
@@ -287,6 +324,8 @@ const InstanceSchema = z
         ...(config.origin === '' ? {} : { evacuatedFrom: config.origin }),
         ...(instance.status === 'Stopped' && config.power === 'RUNNING' && { stoppedWithMember: true }),
         ...optionsOf(expanded_config, expanded_devices.find(isRootDisk)?.size ?? ''),
+        ...(rateLimits.length > 0 && { rateLimits }),
+        ...(image !== '' && { image }),
         ...(ignore !== '' && { ignore }),
         ...(pools.length > 0 && { pools: internNames(pools) }),
         ...(networks.length > 0 && { networks: internNames(networks) }),

@@ -172,11 +172,16 @@ export const kindOf = ({ type }: Pick<Instance, 'type'>): string =>
 export const isUp = ({ status, lastUsedAtMs }: Pick<Instance, 'status' | 'lastUsedAtMs'>): boolean =>
   (status === 'Running' || status === 'Frozen') && lastUsedAtMs !== null;
 
+/** A build date, such as `(20260101_05:24)`, would match the numbers in the names of other instances. */
+const IMAGE_SERIAL = /\(\d{8}[^)]*\)/;
+
 const searchableFields = (instance: InstanceRow): string[] => [
   qualifiedName(instance),
   instance.location,
   instance.project,
   kindOf(instance),
+  instance.type === 'virtual-machine' ? 'VM' : '',
+  instance.image?.replace(IMAGE_SERIAL, '') ?? '',
   shownStatus(instance),
   instance.lastKnown?.status ?? instance.status,
   instance.architecture,

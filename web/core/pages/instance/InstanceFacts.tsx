@@ -81,6 +81,7 @@ export function InstanceFacts({ instance, usage, stopped, unavailable, history, 
         <TextFact label="Project" text={instance.project} />
         <TextFact label="Type" text={traits.filter((trait) => trait !== '').join(', ')} />
         {instance.description !== '' && <TextFact label="Description" text={instance.description} />}
+        {instance.image !== undefined && <TextFact label="Image" text={instance.image} />}
         <AddressFact instance={instance} nowMs={nowMs} />
         <UsageFacts instance={instance} usage={usage} stopped={stopped} nowMs={nowMs} />
         {live && unavailable !== undefined && instance.status === 'Running' && unmonitored.length > 0 && (

@@ -17,6 +17,7 @@ import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { MARK_STYLES, marksOf } from './chart-marks.ts';
 import { instanceCharts } from './instance-charts.ts';
 import { MissingCharts, type Unmeasured } from './MissingCharts.tsx';
+import { RateLimits } from './RateLimits.tsx';
 
 type UsagePanelProps = {
   cluster: string;
@@ -111,12 +112,16 @@ function UsageCharts({ series, history, unmeasured, unavailable, isDenied, nowMs
             at={crosshair}
             onMove={cursor.onMove}
             controls={cursor}
+            link={<RateLimits instance={history.value} figure={chart.figure} />}
             nowMs={nowMs}
           />
         ))}
       </div>
       <div className="flex flex-col gap-1 text-sm text-soft empty:hidden">
         <MissingCharts charts={missing} unmeasured={unmeasured} />
+        {missing.map(({ title, figure }) => (
+          <RateLimits key={title} instance={history.value} figure={figure} />
+        ))}
         {history.hasMoreEvents && (
           <p>Older edits may not be marked, because the range has too many events.</p>
         )}
