@@ -224,6 +224,7 @@ export function registerFieldDescriptions(): void {
       'that silent host and has not restarted the instance.',
     currentAddresses:
       'Omitted at earlier times, and until the addresses of the running instance have been read.',
+    newestSnapshot: 'Omitted at earlier times, and while the snapshots have not been read.',
     ignore: '`user.rollcall.ignore`, cut to 200 characters. It can have entries that are not valid codes.',
     watched: 'Whether the instance is watched, by any setting. Set only in live lists.',
   });

@@ -6,6 +6,12 @@ import * as z from 'zod/mini';
 export const CurrentAddresses = z.object({ values: z.array(z.string()), observedAtMs: z.number() });
 export type CurrentAddresses = z.infer<typeof CurrentAddresses>;
 
+/** `value` is null if the instance has no snapshot. */
+export const NewestSnapshotReading = z.object({
+  value: z.nullable(z.object({ name: z.string(), createdAtMs: z.number() })),
+  observedAtMs: z.number(),
+});
+
 export const SnapshotSummary = z.object({
   schedule: z.string(),
   /** When the newest snapshot was created. Null if there is none, or if `observedAtMs` is null. */
@@ -32,6 +38,7 @@ export const Inspection = z.object({
     }),
   ),
   snapshots: z.optional(z.object({ lastAtMs: z.nullable(z.number()), observedAtMs: z.number() })),
+  newestSnapshot: z.optional(NewestSnapshotReading),
   snapshotsTimedOut: z.optional(z.literal(true)),
 });
 export type Inspection = z.infer<typeof Inspection>;

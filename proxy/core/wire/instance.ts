@@ -4,7 +4,7 @@
  */
 
 import * as z from 'zod/mini';
-import { CurrentAddresses } from './inspection.ts';
+import { CurrentAddresses, NewestSnapshotReading } from './inspection.ts';
 import { InstanceReason } from './instance-reason.ts';
 
 /** Read from `GET /1.0/instances?recursion=1` (API extension `instances`). */
@@ -31,6 +31,7 @@ export const Instance = z.object({
   /** Addresses configured on the instance's devices. Dynamically assigned addresses are not included. */
   addresses: z.exactOptional(z.array(z.string())),
   currentAddresses: z.exactOptional(CurrentAddresses),
+  newestSnapshot: z.exactOptional(NewestSnapshotReading),
   /**
    * The member that the instance was evacuated from and returns to on restore (`volatile.evacuate.origin`).
    */

@@ -57,6 +57,8 @@ const COST_SHARE = 0.001;
 const SPACING = { minMs: 500, maxMs: 30_000 } as const;
 /** The requests that an idle poll saves up, so that a small cluster is read at once. */
 const BURST_SIZE = 100;
+/** While other reads are due, the optional ones get one turn in this many. */
+const OPTIONAL_TURNS = 10;
 const SNAPSHOT_OPERATIONS: ReadonlySet<string> = new Set([
   'Snapshotting instance',
   'Creating scheduled instance snapshots',
@@ -85,6 +87,10 @@ export type InspectionPoll = {
 type Read = { target: Target; part: Part };
 
 const poolOf = ({ placement }: MonitoredInstance): string => placement?.rootPool ?? '';
+
+/** No check depends on such a read, so it yields to the others, and its failure is no problem. */
+const isOptional = ({ target, part }: Read): boolean =>
+  part === 'snapshots' && target.instance.snapshotPolicy === undefined;
 
 const hasTimedOut = (result: Result<unknown, Failure>): boolean =>
   !result.ok && result.error.kind === 'timeout';
@@ -137,9 +143,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
   const isRead = ({ instance }: Target, part: Part): boolean =>
     part === 'addresses'
       ? isStarted(instance)
-      : instance.snapshotPolicy !== undefined &&
-        instance.status !== UNKNOWN &&
-        deps.monitoring?.()?.ignore?.includes('snapshot-overdue') !== true;
+      : instance.status !== UNKNOWN && deps.monitoring?.()?.ignore?.includes('snapshot-overdue') !== true;
 
   /** Returns the read that has been due the longest. */
   const findDue = (accepts: (read: Read) => boolean): Read | undefined => {
@@ -166,8 +170,13 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     const isUrgent = ({ target, part }: Read): boolean =>
       part === 'addresses'
         ? isBooting(target, nowMs)
-        : target.progress !== 'current' && isWatched(target.instance, watch);
-    return (reads % 2 === 0 ? findDue(isUrgent) : undefined) ?? findDue(() => true);
+        : !isOptional({ target, part }) && target.progress !== 'current' && isWatched(target.instance, watch);
+    const isOptionalTurn = reads % OPTIONAL_TURNS === OPTIONAL_TURNS - 1;
+    return (
+      (reads % 2 === 0 ? findDue(isUrgent) : undefined) ??
+      findDue((read) => isOptional(read) === isOptionalTurn) ??
+      findDue(() => true)
+    );
   };
 
   const originOf = ({ location }: Pick<MonitoredInstance, 'location'>): string | undefined => {
@@ -235,6 +244,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     const result = await findNewest(target, origin);
     const { snapshotsDueMs: wantedMs, instance } = target;
     target.newest = result.ok && wantedMs === Infinity ? result.value : null;
+    target.newestSnapshot = result.ok ? { value: result.value, observedAtMs: now() } : undefined;
     applyStrain(target, 'snapshots', hasTimedOut(result), now());
     applySnapshots(
       target,
@@ -259,7 +269,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
       const startedAtMs = now();
       const result = await (read.part === 'addresses' ? readAddresses : readSnapshots)(read.target, origin);
       if (signal.aborted) return;
-      deps.failures.record(read.part, qualifiedName(read.target.instance), result);
+      if (!isOptional(read)) deps.failures.record(read.part, qualifiedName(read.target.instance), result);
       if (hasTimedOut(result)) poolsBusyUntilMs.set(poolOf(read.target.instance), now() + RETRY_MS);
       costMs += (now() - startedAtMs - costMs) / 4;
       reads += 1;
@@ -322,7 +332,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
       for (const part of ['addresses', 'snapshots'] as const)
         deps.failures.retain(part, (name) => {
           const target = targets.get(instanceId(parseQualifiedName(name)));
-          return target !== undefined && isRead(target, part);
+          return target !== undefined && isRead(target, part) && !isOptional({ target, part });
         });
       // An event is only a reason to look, because the server also sends it for a snapshot that then fails.
       for (const { source, subject, project } of events) {

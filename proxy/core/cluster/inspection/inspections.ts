@@ -33,14 +33,19 @@ export function createInspections(): Inspections {
       changes += 1;
     },
     present(instance) {
-      const currentAddresses = isStarted(instance) && get(instance).addresses;
-      return { ...withoutPlacement(instance), ...(currentAddresses && { currentAddresses }) };
+      const { addresses, newestSnapshot } = get(instance);
+      const currentAddresses = isStarted(instance) && addresses;
+      return {
+        ...withoutPlacement(instance),
+        ...(currentAddresses && { currentAddresses }),
+        ...(newestSnapshot && { newestSnapshot }),
+      };
     },
     share() {
       if (changes > all.size * RESHARE_RATIO) {
-        shared = Array.from(all, ([id, { addresses, snapshots, snapshotsTimedOut }]) => [
+        shared = Array.from(all, ([id, { addresses, snapshots, newestSnapshot, snapshotsTimedOut }]) => [
           id,
-          { addresses, snapshots, snapshotsTimedOut },
+          { addresses, snapshots, newestSnapshot, snapshotsTimedOut },
         ]);
         changes = 0;
       }

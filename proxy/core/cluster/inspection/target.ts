@@ -18,6 +18,8 @@ export const SETTLE_MS = 5 * SECOND_MS;
 export const MAX_SNAPSHOT_MS = HOUR_MS;
 const BOOT = { lastsMs: 2 * MINUTE_MS, everyMs: 20 * SECOND_MS } as const;
 const ADDRESSES_EVERY_MS = 10 * MINUTE_MS;
+/** Without a schedule, no alert depends on the snapshots, and events announce most changes. */
+const UNSCHEDULED = { everyMs: 6 * HOUR_MS, retryMs: 15 * MINUTE_MS } as const;
 export const RETRY_MS = MINUTE_MS;
 const MAX_BACKOFF_MS = 4 * HOUR_MS;
 
@@ -58,11 +60,12 @@ export const createTarget = (
   gapMs: gapMsOf(instance, parser),
   addresses: undefined,
   snapshots: undefined,
+  newestSnapshot: undefined,
   nics: undefined,
   size: undefined,
   addressesDueMs: nowMs + SETTLE_MS,
   sizeDueMs: nowMs + SETTLE_MS,
-  snapshotsDueMs: instance.snapshotPolicy ? nowMs + SETTLE_MS : Infinity,
+  snapshotsDueMs: nowMs + SETTLE_MS,
   backoffs: {},
   newest: null,
   knownSinceMs: nowMs,
@@ -101,6 +104,7 @@ export function applyInstance(
   const isActive = isScheduleActive(instance);
   // A restart does not reset the count, or a nightly reboot would hide a failing daily schedule.
   const hasResumed =
+    is !== undefined &&
     isActive &&
     pausedSinceMs !== null &&
     (pausedSinceMs === target.knownSinceMs || nowMs - pausedSinceMs > SCHEDULE_SLACK_MS);
@@ -186,7 +190,8 @@ export function applySnapshots(target: Target, reading: SnapshotReading | null, 
   if (reading === null || policy === undefined) {
     target.snapshots = undefined;
     target.unreadSinceMs ??= nowMs;
-    target.snapshotsDueMs = nowMs + RETRY_MS;
+    const unscheduledMs = reading === null ? UNSCHEDULED.retryMs : UNSCHEDULED.everyMs;
+    target.snapshotsDueMs = nowMs + (policy === undefined ? unscheduledMs : RETRY_MS);
     return;
   }
   const [allowedMs, expiryMs] = [allowedAgeMs(target.gapMs ?? Infinity), expiryMsOf(policy)];

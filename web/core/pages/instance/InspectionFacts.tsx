@@ -45,18 +45,37 @@ export function AddressFact({ instance, nowMs }: { instance: Instance; nowMs: nu
   );
 }
 
-export function SnapshotFacts({ snapshots, nowMs }: { snapshots: SnapshotSummary; nowMs: number }) {
-  const { schedule, lastAtMs, observedAtMs, nextAtMs, unmonitored } = snapshots;
+export function NewestSnapshotFact({ instance, nowMs }: { instance: Instance; nowMs: number }) {
+  const { value, observedAtMs } = instance.newestSnapshot ?? {};
+  return (
+    <Fact label="Newest snapshot">
+      {value === undefined && <Unknown />}
+      {value === null && 'none'}
+      {value && (
+        <>
+          <UntrustedText text={value.name} />, <Timestamp atMs={value.createdAtMs} nowMs={nowMs} />
+        </>
+      )}
+      {observedAtMs !== undefined && <ReadAt atMs={observedAtMs} nowMs={nowMs} />}
+    </Fact>
+  );
+}
+
+type SnapshotFactsProps = { instance: Instance; snapshots: SnapshotSummary; nowMs: number };
+
+export function SnapshotFacts({ instance, snapshots, nowMs }: SnapshotFactsProps) {
+  const { schedule, lastAtMs, nextAtMs, unmonitored } = snapshots;
+  const hasExpired = lastAtMs !== null && lastAtMs !== instance.newestSnapshot?.value?.createdAtMs;
   return (
     <>
       <Fact label="Snapshots">
         <UntrustedText text={schedule} />
         {unmonitored !== null && <Note>Not monitored: {REASONS[unmonitored]}.</Note>}
       </Fact>
-      {observedAtMs !== null && (
+      {hasExpired && (
         <Fact label="Last snapshot">
-          {lastAtMs === null ? 'none' : <Timestamp atMs={lastAtMs} nowMs={nowMs} />}
-          <ReadAt atMs={observedAtMs} nowMs={nowMs} />
+          <Timestamp atMs={lastAtMs} nowMs={nowMs} />
+          <Note>Expired</Note>
         </Fact>
       )}
       {nextAtMs !== null && (

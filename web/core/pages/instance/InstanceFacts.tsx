@@ -13,7 +13,7 @@ import { Panel } from '#web/ui/Panel.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { describeCpuLimit } from './cpu-limit.ts';
 import { IgnoreFact } from './IgnoreFact.tsx';
-import { AddressFact, SnapshotFacts } from './InspectionFacts.tsx';
+import { AddressFact, NewestSnapshotFact, SnapshotFacts } from './InspectionFacts.tsx';
 import { UsageFacts } from './UsageFacts.tsx';
 
 type InstanceFactsProps = {
@@ -130,7 +130,8 @@ export function InstanceFacts({ instance, usage, stopped, unavailable, history, 
           </span>
         </Fact>
         <IgnoreFact instance={instance} />
-        {snapshots !== undefined && <SnapshotFacts snapshots={snapshots} nowMs={nowMs} />}
+        {live && <NewestSnapshotFact instance={instance} nowMs={nowMs} />}
+        {snapshots !== undefined && <SnapshotFacts instance={instance} snapshots={snapshots} nowMs={nowMs} />}
         <Fact label="Last start">{lastUsedAtMs === null && hasConfig ? 'never' : time(lastUsedAtMs)}</Fact>
         <Fact label="Created">{time(createdAtMs)}</Fact>
       </FactList>
