@@ -10,15 +10,19 @@ export type LimitedFigure = (typeof LIMITED_FIGURES)[number];
 /** `amount` is null if it is unknown, and `limit` if there is none that the instance can reach. */
 export type LimitedAmounts = Record<LimitedFigure, { amount: number | null; limit: number | null }>;
 
-const MIN_SHARE = 0.95;
-/** A rate can be too high, because the server caches its metrics. A far higher one is from before the limit was set. */
-const MAX_CPU_SHARE = 1.5;
+/** The shares of a limit that count as reaching it. */
+const SHARES: Readonly<Record<LimitedFigure, { min: number; max: number }>> = {
+  // A rate wavers, because the server caches its metrics. A far higher one is from before the limit was set.
+  cpu: { min: 0.9, max: 1.5 },
+  memory: { min: 0.95, max: Infinity },
+  processes: { min: 0.95, max: Infinity },
+};
 
 export const figuresAtLimit = (amounts: LimitedAmounts): LimitedFigure[] =>
   LIMITED_FIGURES.filter((figure) => {
     const { amount, limit } = amounts[figure];
     if (amount === null || limit === null) return false;
-    return amount >= limit * MIN_SHARE && (figure !== 'cpu' || amount <= limit * MAX_CPU_SHARE);
+    return amount >= limit * SHARES[figure].min && amount <= limit * SHARES[figure].max;
   });
 
 type Reading = Pick<InstanceUsage, 'cpuCores' | 'memoryBytes' | 'memoryTotalBytes' | 'processes'>;

@@ -22,7 +22,8 @@ const VM = { ...SMALL, type: 'virtual-machine' };
 it.each<[SeriesName, Partial<Instance>, Partial<InstanceUsage>, string | undefined]>([
   ['cpuCores', HALF, {}, undefined],
   ['cpuCores', HALF, { cpuCores: 0.49 }, '49% of 50%, at its limit'],
-  ['cpuCores', HALF, { cpuCores: 0.46 }, '46% of 50%'],
+  ['cpuCores', HALF, { cpuCores: 0.46 }, '46% of 50%, at its limit'],
+  ['cpuCores', HALF, { cpuCores: 0.44 }, '44% of 50%'],
   ['cpuCores', HALF, { cpuCores: 0.6 }, '60% of 50%, at its limit'],
   ['processes', { limits: { processes: '50' } }, { processes: 90 }, '90 of 50, at its limit'],
   ['cpuCores', HALF, { cpuCores: 1.5 }, '150% of 50%'],
