@@ -291,3 +291,33 @@ it('reads no further size for an hour after one has timed out', async () => {
   await run(55);
   expect(measured('state')).toHaveLength(1);
 });
+
+it('reads unscheduled snapshots rarely, and again after an event', async () => {
+  const subject = instance('db', 'node-1');
+  const { server, details, run, measured, announce, symptoms } = setUp(subject);
+  const newest = () => details.inspections.present(subject).newestSnapshot?.value;
+  await run(120);
+  expect(newest()).toEqual({ name: 'snap0', createdAtMs: NOW_MS - DAY_MS });
+  expect(measured('snapshots')).toHaveLength(1);
+  server.snapshots = () => [];
+  announce('snap0');
+  await run(1);
+  expect(newest()).toBeNull();
+  expect(symptoms()).toEqual([]);
+});
+
+it('leaves the newest snapshot unknown if the server refuses the list', async () => {
+  const subject = instance('db', 'node-1');
+  const { server, details, run } = setUp(subject);
+  server.isDenied = true;
+  await run(2);
+  expect(details.inspections.present(subject).newestSnapshot).toBeUndefined();
+});
+
+it('prefers addresses to unscheduled snapshots, without starving them', async () => {
+  const { run, measured } = setUp(
+    ...Array.from({ length: 300 }, (_, index) => instance(`c${index}`, 'node-1')),
+  );
+  await run(1);
+  expect([measured('state').length, measured('snapshots').length]).toEqual([90, 10]);
+});

@@ -40,3 +40,14 @@ test('each step of a series has its lowest known CPU limit', () => {
   const { cpuLimitCores } = instanceSeriesOf('hour', DAY_0 + 3 * MINUTE, withLimits(points, facts));
   expect(cpuLimitCores.slice(-4)).toEqual([null, 2, 0.25, null]);
 });
+
+test('a series has the process limit only while there was one', () => {
+  const points = [0, 1].map((minute) => ({
+    ...usageSample(DAY_0 + minute * MINUTE),
+    stepMs: MINUTE,
+    processes: 9,
+  }));
+  const facts = [limited(0, {}), limited(1, { processes: '10' })];
+  const { processLimit } = instanceSeriesOf('hour', DAY_0 + MINUTE, withLimits(points, facts));
+  expect(processLimit?.slice(-2)).toEqual([null, 10]);
+});
