@@ -405,3 +405,39 @@ it.each([
   ];
   expect(render({ instances, usage, problems, search: `?sort=${sort}` }).names).toEqual(names);
 });
+
+it('marks and filters an instance at a limit whose column is hidden', () => {
+  const instances = [instance('a', 'node-1'), instance('c', 'node-1', { limits: { processes: '100' } })];
+  const { names, rows } = render({ instances, usage: measured, search: '?status=at-limit' });
+  expect(names).toEqual(['c']);
+  expect(rows[0]).toContain('At process limit');
+});
+
+it.each(['?sort=-network', '?columns=name,network'])('keeps a column without values for %s', (search) => {
+  expect(render({ instances: three, usage: [], search }).head).toContain('Network');
+});
+
+it('sorts an instance without a snapshot first, and does not call unread snapshots none', () => {
+  const instances = [
+    instance('a', 'node-1'),
+    instance('b', 'node-1', {
+      newestSnapshot: { value: { name: 's', createdAtMs: NOW_MS }, observedAtMs: NOW_MS },
+    }),
+    instance('c', 'node-1', { newestSnapshot: { value: null, observedAtMs: NOW_MS } }),
+  ];
+  const { names, rows } = render({ instances, usage, search: '?sort=snapshot' });
+  expect(names).toEqual(['c', 'b', 'a']);
+  expect(rows.map((row) => row.includes('none'))).toEqual([true, false, false]);
+});
+
+it.each([
+  ['vm', ['b']],
+  ['bookworm', ['a']],
+  ['0105', []],
+])('finds by type and image for %s', (text, expected) => {
+  const instances = [
+    instance('a', 'node-1', { image: 'Debian bookworm (20260105_05:24)' }),
+    instance('b', 'node-1', { type: 'virtual-machine' }),
+  ];
+  expect(render({ instances, usage, search: `?q=${text}` }).names).toEqual(expected);
+});

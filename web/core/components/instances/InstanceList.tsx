@@ -133,10 +133,9 @@ export function InstanceList({
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
   const [choice, setChoice] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
   const withValues = useFilledColumns(columns, all);
-  // After a restart, rates are missing until the second reading.
-  const filled = columns.filter(
-    (column) => withValues.includes(column) || column === sort.column || choice?.includes(column),
-  );
+  // After a restart, rates are missing until the second reading. An architecture that all share is not missing.
+  const kept = [sort.column, ...(choice ?? []).filter((column) => column !== 'architecture')];
+  const filled = columns.filter((column) => withValues.includes(column) || kept.includes(column));
   const available = metricsOnly ? filled.filter((column) => METRICS_COLUMNS.has(column)) : filled;
   const maySelect = at === 'live' && !metricsOnly;
   const ruler = useRef<HTMLDivElement>(null);

@@ -15,6 +15,9 @@ export function InstanceSortMenu({ available, sort, onChange }: InstanceSortMenu
   const sortable = available.filter((column) => INSTANCE_COLUMN_DEFS[column].sortable !== false);
   return (
     <div className="flex items-center gap-2 md:hidden">
+      <span aria-hidden="true" className="text-sm text-soft">
+        Sort by
+      </span>
       <Select
         compact
         aria-label="Sort by"
@@ -23,7 +26,7 @@ export function InstanceSortMenu({ available, sort, onChange }: InstanceSortMenu
           const column = sortable.find((each) => each === target.value);
           onChange(column === undefined ? { column: null, descending: false } : INSTANCE_SORT.first(column));
         }}
-        className="w-44"
+        className="w-40"
       >
         <option value="">Worst first</option>
         {sortable.map((column) => (

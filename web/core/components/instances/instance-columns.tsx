@@ -158,6 +158,13 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     track: 'minmax(6.5rem,.7fr)',
     cell: ({ createdAtMs }, nowMs) => ago(createdAtMs, nowMs),
   },
+  snapshot: {
+    label: 'Newest snapshot',
+    track: 'minmax(8rem,.6fr)',
+    cell: ({ newestSnapshot }, nowMs) =>
+      newestSnapshot?.value === null ? 'none' : ago(newestSnapshot?.value.createdAtMs ?? null, nowMs),
+  },
+  image: { label: 'Image', track: 'minmax(12rem,1.4fr)', cell: ({ image = '' }) => textCell(image) },
   architecture: { label: 'Architecture', track: '6rem', cell: ({ architecture }) => textCell(architecture) },
   profiles: {
     label: 'Profiles',

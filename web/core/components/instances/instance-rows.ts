@@ -215,6 +215,9 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
   history: () => null,
   started: ({ lastUsedAtMs }) => lastUsedAtMs,
   created: ({ createdAtMs }) => createdAtMs,
+  // An instance without a snapshot comes before the oldest one.
+  snapshot: ({ newestSnapshot }) => (newestSnapshot ? (newestSnapshot.value?.createdAtMs ?? 0) : null),
+  image: ({ image }) => image ?? null,
   architecture: ({ architecture }) => architecture,
   profiles: ({ profiles }) => profiles.join(', '),
   description: ({ description }) => description,
