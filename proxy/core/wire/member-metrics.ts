@@ -44,6 +44,8 @@ const MemoryUsage = z.object({
   measuredBytes: z.exactOptional(z.number()),
   /** The part that the member's instances use. Set only in live snapshots, if the cluster has a ZFS pool. */
   instanceBytes: z.exactOptional(z.number()),
+  /** The limits of its running instances, and the usage of those without one. Set only in live snapshots. */
+  committedBytes: z.exactOptional(z.number()),
   /** Omitted if none are reserved. The whole reservation is part of the member's `usedBytes`. */
   hugePages: z.exactOptional(z.object({ totalBytes: z.number(), usedBytes: z.number() })),
 });

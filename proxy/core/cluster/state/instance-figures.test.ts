@@ -3,7 +3,7 @@ import { instanceId } from '#core/domain/instances/instance.ts';
 import { NOW_MS, instance, vitals } from '#core/domain/testing/snapshots.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
-import { withInstanceFigures } from './instance-figures.ts';
+import { withCommittedMemory, withInstanceFigures } from './instance-figures.ts';
 
 // What LXD 6.9 reports for a `dir` pool on ext4 once writes fail.
 const POOL = { name: 'small', usedBytes: 556_990_464, totalBytes: 601_563_136 };
@@ -65,4 +65,17 @@ test.each<[string, Partial<InstanceCounters>, number | undefined]>([
 
 test('leaves out an instance that has stopped since the reading', () => {
   expect(figuresOf([{ ...DB, status: 'Stopped' }], 'zfs').memory?.instanceBytes).toBe(0);
+});
+
+const LIMITED = { ...DB, limits: { memory: '1kB' } };
+
+test.each([
+  ['limits of running instances', [LIMITED, LIMITED, { ...LIMITED, status: 'Stopped' }], 2000],
+  ['no instances', [], 0],
+  ['neither a limit nor a reading', [DB], undefined],
+  ['an unreachable member', [{ ...LIMITED, status: 'Unknown' }], undefined],
+  ['no instance list', null, undefined],
+])('the committed memory with %s', (_case, listed, expected) => {
+  const measured = vitals({ memory: { totalBytes: 8000, usedBytes: 100, freeBytes: null } });
+  expect(withCommittedMemory(measured, undefined, listed).memory?.committedBytes).toBe(expected);
 });

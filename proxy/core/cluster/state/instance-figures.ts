@@ -1,6 +1,8 @@
 /** Adds to a member's metrics what only the metrics of its instances show. */
 
 import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { isRunning } from '#core/domain/placement/instance.ts';
+import { committedBytesOf, memoryConfigOf, memoryNeededBy } from '#core/domain/placement/memory.ts';
 import { reservedBytesOf } from '#core/domain/resources/file-systems.ts';
 import { poolMetricsOf, poolSpacesOf } from '#core/domain/resources/pools.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
@@ -70,4 +72,22 @@ export function withInstanceFigures(
     ...poolMetricsOf(poolSpacesOf(vitals).map(withReserve)),
     ...(memory && instanceBytes !== undefined && { memory: { ...memory, instanceBytes } }),
   };
+}
+
+/** Adds the memory that the member's running instances may use, if their statuses are known. */
+export function withCommittedMemory(
+  vitals: MemberMetrics,
+  reading: MemberCounters | undefined,
+  listed: readonly MonitoredInstance[] | null,
+): MemberMetrics {
+  const { memory } = vitals;
+  if (memory === null || listed === null || listed.some(({ status }) => status === UNKNOWN)) return vitals;
+  const needs = listed.filter(isRunning).map((instance) => {
+    const counters = reading?.counters.get(instanceId(instance));
+    const used = counters ? usedBytes(counters.memoryTotalBytes, counters.memoryAvailableBytes) : null;
+    const sized = { type: instance.type, expanded_config: memoryConfigOf(instance) };
+    return memoryNeededBy({ ...sized, ...(used !== null && { memoryUsageBytes: used }) }, memory.totalBytes);
+  });
+  const committedBytes = committedBytesOf(needs);
+  return committedBytes === null ? vitals : { ...vitals, memory: { ...memory, committedBytes } };
 }

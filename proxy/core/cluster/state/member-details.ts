@@ -29,7 +29,7 @@ import type { PlacementSettings } from '#core/wire/placement.ts';
 import type { Series } from '#core/wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '#core/wire/snapshot.ts';
 import { type Inspections, type SharedInspections, createInspections } from '../inspection/inspections.ts';
-import { withInstanceFigures } from './instance-figures.ts';
+import { withCommittedMemory, withInstanceFigures } from './instance-figures.ts';
 import {
   type InstanceUsageState,
   type MemberCounters,
@@ -215,8 +215,9 @@ export function createMemberDetails(): MemberDetails {
     )
       return known;
     const from = { state, hardware, poolUsage, unavailablePools, server: server.value, list: pools, counts };
-    const vitals = vitalsOf(record, counts, () => instances.on(server_name));
     const own = counts && (instances.byMember().get(server_name) ?? []);
+    const measured = vitalsOf(record, counts, () => instances.on(server_name));
+    const vitals = withCommittedMemory(measured, reading, instances.list() && own);
     const view = {
       ...from,
       saved,

@@ -64,6 +64,10 @@ export function memoryNeedOf(instance: SizedInstance, hostBytes: number | null):
 export const memoryNeededBy = (instance: SizedInstance, hostBytes: number): number | null =>
   memoryNeedOf(instance, hostBytes)?.bytes ?? null;
 
+/** Adds what running instances may use. A partial sum is a useful lower bound, but a sum of nothing would read as idle. */
+export const committedBytesOf = (needs: readonly (number | null)[]): number | null =>
+  needs.length > 0 && needs.every((bytes) => bytes === null) ? null : sum(needs.map((bytes) => bytes ?? 0));
+
 const runsAfterwards = ({ outcome }: PlannedInstance): boolean =>
   ['restarts', 'starts', 'live-migrates'].includes(outcome);
 

@@ -46,6 +46,10 @@ export function poolMetricsOf(
   return otherPools.length === 0 ? { fullestPool } : { fullestPool, otherPools };
 }
 
+/** The space that instances can still use. */
+export const freeBytesOf = ({ totalBytes, usedBytes, reservedBytes = 0 }: PoolSpace): number =>
+  Math.max(0, totalBytes - usedBytes - reservedBytes);
+
 /** Returns all pools of a member, the fullest first. */
 export const poolSpacesOf = ({ fullestPool, otherPools = [] }: MemberMetrics): PoolSpace[] =>
   fullestPool === null ? [] : [fullestPool, ...otherPools];

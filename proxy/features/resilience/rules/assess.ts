@@ -2,7 +2,7 @@
 
 import { UNKNOWN } from '#core/domain/instances/instance.ts';
 import { isRunning } from '#core/domain/placement/instance.ts';
-import { memoryNeedOf } from '#core/domain/placement/memory.ts';
+import { committedBytesOf, memoryNeedOf } from '#core/domain/placement/memory.ts';
 import type { FailureScenario, MemberCapacity } from '../wire/resilience.ts';
 import { indexCluster, type IndexedCluster } from './cluster.ts';
 import { predictScenario, quorumAfter } from './failure.ts';
@@ -67,8 +67,8 @@ function capacityOf(
       return { project, name, bytes: need?.bytes ?? null, basis: need?.basis ?? 'unknown' };
     })
     .toSorted((a, b) => (b.bytes ?? -1) - (a.bytes ?? -1));
-  // A partial sum is a useful lower bound, but a sum of nothing would read as an idle member.
-  const isKnown = cluster.instancesReadable && instances[0]?.bytes !== null;
-  const committedBytes = isKnown ? instances.reduce((total, { bytes }) => total + (bytes ?? 0), 0) : null;
+  const committedBytes = cluster.instancesReadable
+    ? committedBytesOf(instances.map(({ bytes }) => bytes))
+    : null;
   return { member, totalBytes, usedBytes: memory?.usedBytes ?? null, committedBytes, instances };
 }

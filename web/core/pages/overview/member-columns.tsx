@@ -20,7 +20,16 @@ import type { TableColumn } from '#web/ui/TableRow.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { messageOf, unusualMessageOf } from './member-message.ts';
 import { type MemberRow, otherRoles } from './member-rows.ts';
-import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './metric-cells.tsx';
+import {
+  availableCell,
+  committedCell,
+  instancesCell,
+  loadCell,
+  memoryCell,
+  poolFreeCell,
+  storageCell,
+  uptimeCell,
+} from './metric-cells.tsx';
 
 const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
 
@@ -77,12 +86,15 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     narrow: `${NARROW_METRIC} max-md:before:content-['memory_']`,
     cell: memoryCell,
   },
+  available: { label: 'Memory available', track: '8rem', cell: availableCell },
+  committed: { label: 'Memory committed', track: '8.75rem', cell: committedCell },
   storage: {
     label: 'Storage',
     track: 'minmax(5.75rem,.35fr)',
     narrow: `${NARROW_METRIC} max-md:before:content-['storage_']`,
     cell: storageCell,
   },
+  'pool-free': { label: 'Pool free', track: 'minmax(7.5rem,.4fr)', cell: poolFreeCell },
   instances: {
     label: 'Instances',
     track: 'minmax(8rem,1.7fr)',
@@ -95,6 +107,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     track: '3.5rem',
     cell: versionCell,
   },
+  kernel: { label: 'Kernel', track: 'minmax(9rem,.7fr)', cell: kernelCell },
   history: {
     label: 'Last 24 h',
     track: 'minmax(4.5rem,.6fr)',
@@ -296,6 +309,12 @@ function versionCell({ member, unreachable }: MemberRow): ReactNode {
   const isOutOfDate = unreachable && member.upgrade !== 'waiting';
   return (
     <span className={isOutOfDate ? 'text-faint' : undefined}>{textCell([versionOf(member) ?? ''])}</span>
+  );
+}
+
+function kernelCell({ member, unreachable }: MemberRow): ReactNode {
+  return (
+    <span className={unreachable ? 'text-faint' : undefined}>{textCell([member.host?.kernel ?? ''])}</span>
   );
 }
 

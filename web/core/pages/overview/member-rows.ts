@@ -12,6 +12,7 @@ import {
   isUnreachable,
   readingsOf,
 } from '~domain/members/readings.ts';
+import { freeBytesOf } from '~domain/resources/pools.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { Look } from '~domain/verdict/look.ts';
@@ -167,6 +168,10 @@ const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => 
   database: (member) => ROLE_ORDER[databaseRole(member.roles)],
   load: ({ vitals }) => loadPerThread(vitals) ?? vitals.load?.[0] ?? null,
   memory: ({ vitals }) => memoryShare(vitals),
+  available: ({ vitals: { memory } }) =>
+    memory === null || memory.usedBytes === null ? null : memory.totalBytes - memory.usedBytes,
+  committed: ({ vitals }) => vitals.memory?.committedBytes ?? null,
+  'pool-free': ({ vitals: { fullestPool } }) => fullestPool && freeBytesOf(fullestPool),
   storage: ({ vitals: { fullestPool } }) =>
     fullestPool === null ? null : share(fullestPool.usedBytes, fullestPool.totalBytes),
   instances: ({ vitals }) =>
@@ -176,6 +181,7 @@ const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => 
   'failure-domain': (member) => member.failure_domain,
   groups: (member) => member.groups.toSorted(compareNatural).join(', '),
   version: (member) => versionOf(member) ?? '',
+  kernel: ({ host }) => host?.kernel || null,
   // The history has no order of its own, so it sorts by name.
   history: (member) => member.server_name,
   architecture: (member) => member.architecture,

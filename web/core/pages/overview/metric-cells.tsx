@@ -3,7 +3,7 @@
 import { type ReactNode, lazy } from 'react';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { type Freshness, describeAge, freshnessOf, isInstanceListCurrent } from '~domain/members/readings.ts';
-import { countsReplicas } from '~domain/resources/pools.ts';
+import { countsReplicas, freeBytesOf, poolSpacesOf } from '~domain/resources/pools.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
@@ -16,6 +16,7 @@ import type { Column } from '#web/core/url/overview.ts';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '#web/lib/text/units.ts';
 import { Meter } from '#web/ui/Meter.tsx';
 import { Suspense } from '#web/ui/Suspense.tsx';
+import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import type { MemberRow, RowAge } from './member-rows.ts';
 import { describeMissing } from './totals.ts';
 
@@ -141,6 +142,41 @@ export function storageCell(row: MemberRow, nowMs: number): ReactNode {
   return (
     <MetricCell reading={reading} shared={[row.age, 'storage']} nowMs={nowMs} title={title} bar={used}>
       <Share used={used} limits={poolLimits(row.snapshot, pool.name)} />
+    </MetricCell>
+  );
+}
+
+export function availableCell({ readings: { memory } }: MemberRow, nowMs: number): ReactNode {
+  if (memory === null) return unknown;
+  return (
+    <MetricCell reading={memory} nowMs={nowMs} title={`of ${formatBytes(memory.value.totalBytes)}`}>
+      {formatBytes(memory.value.availableBytes)}
+    </MetricCell>
+  );
+}
+
+export function committedCell({ member, readings: { memory } }: MemberRow, nowMs: number): ReactNode {
+  const bytes = member.vitals.memory?.committedBytes;
+  if (memory === null || bytes === undefined) return unknown;
+  const title = 'The limits of the running instances, and the usage of those without a limit';
+  return (
+    <MetricCell reading={memory} nowMs={nowMs} title={title}>
+      {formatBytes(bytes)}{' '}
+      <span className="text-faint">{formatShare(share(bytes, memory.value.totalBytes))}</span>
+    </MetricCell>
+  );
+}
+
+/** Shows the same pool as the Storage column, and names it if the member has several. */
+export function poolFreeCell({ member, readings: { pool } }: MemberRow, nowMs: number): ReactNode {
+  if (pool === null) return unknown;
+  const all = poolSpacesOf(member.vitals).map(
+    (each) => `${each.name}: ${formatBytes(freeBytesOf(each))} free`,
+  );
+  return (
+    <MetricCell reading={pool} nowMs={nowMs} title={all.join(', ')}>
+      {formatBytes(freeBytesOf(pool.value))}{' '}
+      {all.length > 1 && <UntrustedText text={pool.value.name} className="one-line text-faint" />}
     </MetricCell>
   );
 }
