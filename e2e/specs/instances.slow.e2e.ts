@@ -58,7 +58,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
     await head.click();
     const first = rows.first();
     const [, , project, type, address] = await first.getByRole('cell').all();
-    await expect(address ?? first).toHaveText(/^10\.42\.\d+\.\d+$/);
+    await expect(address ?? first).toHaveText(/^10\.42\.\d+\.\d+$/, { useInnerText: true });
     await expect(address ?? first).toBeInViewport({ ratio: 1 });
     const name = await first.getByRole('rowheader').innerText();
     const matches = all.filter((each) => each.name === name.split('/').at(-1));
