@@ -110,8 +110,8 @@ export type UsageMeans = InstanceRef & {
   runningMs: number[];
   /** For each series of the query, the means over the time in which it was measured. */
   means: (number | null)[][];
-  /** For each series, the highest stored value and its step. That of memory is a single reading. */
-  peaks: ({ value: number; step: number } | undefined)[];
+  /** For each series in turn, the highest stored value and its step, or -1 twice. That of memory is a single reading. */
+  peaks: number[];
   firstSizeBytes?: number;
   lastSizeBytes?: number;
 };

@@ -45,6 +45,8 @@ const UsingInstance = z.extend(NamedInstance, {
 /** A `mean` covers the time in which the instance ran. A `peak` is the highest value at the stored resolution. */
 export const InstanceStatistics = z.extend(UsingInstance, {
   figures: z.partialRecord(z.enum(SERIES_NAMES), z.object({ mean: z.number(), peak: z.number() })),
+  /** The figures whose peak was at the limit that applied then. */
+  atLimit: z.array(z.enum(['cpu', 'memory', 'processes'])),
 });
 export type InstanceStatistics = z.infer<typeof InstanceStatistics>;
 

@@ -1,10 +1,9 @@
 /** Decides which of an instance's figures are at their limit. */
 
 import type { InstanceUsage } from '#core/wire/instance-usage.ts';
-import type { Instance } from '#core/wire/instance.ts';
-import { cpuLimitOf, memoryLimitOf, processLimitOf } from './instance-limits.ts';
+import { type Configured, cpuLimitOf, memoryLimitOf, processLimitOf } from './instance-limits.ts';
 
-const LIMITED_FIGURES = ['cpu', 'memory', 'processes'] as const;
+export const LIMITED_FIGURES = ['cpu', 'memory', 'processes'] as const;
 export type LimitedFigure = (typeof LIMITED_FIGURES)[number];
 
 /** `amount` is null if it is unknown, and `limit` if there is none that the instance can reach. */
@@ -27,7 +26,7 @@ export const figuresAtLimit = (amounts: LimitedAmounts): LimitedFigure[] =>
 
 type Reading = Pick<InstanceUsage, 'cpuCores' | 'memoryBytes' | 'memoryTotalBytes' | 'processes'>;
 
-function reachableMemoryOf(instance: Instance, { memoryTotalBytes, processes }: Reading): number | null {
+function reachableMemoryOf(instance: Configured, { memoryTotalBytes, processes }: Reading): number | null {
   const limit = memoryLimitOf(instance, memoryTotalBytes);
   if (instance.type === 'container') return instance.limits?.softMemory ? null : limit;
   // Only an agent reports processes. Without one, the figure is what QEMU holds, which includes the guest's caches.
@@ -37,7 +36,7 @@ function reachableMemoryOf(instance: Instance, { memoryTotalBytes, processes }: 
 }
 
 /** Pairs a live or stored reading with the limits of the instance's configuration. */
-export const limitedAmountsOf = (instance: Instance, reading: Reading): LimitedAmounts => ({
+export const limitedAmountsOf = (instance: Configured, reading: Reading): LimitedAmounts => ({
   cpu: { amount: reading.cpuCores, limit: cpuLimitOf(instance) },
   memory: { amount: reading.memoryBytes, limit: reachableMemoryOf(instance, reading) },
   processes: { amount: reading.processes ?? null, limit: processLimitOf(instance) },

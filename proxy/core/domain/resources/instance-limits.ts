@@ -3,7 +3,7 @@
 import type { Instance } from '#core/wire/instance.ts';
 import { memoryConfigOf, memoryNeedOf } from '../placement/memory.ts';
 
-type Configured = Pick<Instance, 'type' | 'limits' | 'cpuAllowance' | 'hasAllLimits'>;
+export type Configured = Pick<Instance, 'type' | 'limits' | 'cpuAllowance' | 'hasAllLimits'>;
 
 /** A plain number in `limits.cpu` is a count. Anything else is a set of CPUs, such as `0-3,8`, or a VM's topology. */
 function cpuCountOf(cpus: string): number | null {

@@ -14,6 +14,7 @@ import { useAt } from '#web/core/url/at.tsx';
 import { FILTER, toggleStatus } from '#web/core/url/filters.ts';
 import { CHOSEN_COLUMNS, INSTANCE_SORT, type InstanceColumn } from '#web/core/url/instances.ts';
 import { useParam } from '#web/core/url/param.ts';
+import { usePaths } from '#web/core/url/paths.ts';
 import { useColumns, useSort } from '#web/core/url/remembered.ts';
 import { isInAccessNotice } from '#web/lib/access/access-topics.ts';
 import type { Filter } from '#web/lib/rows.ts';
@@ -23,6 +24,7 @@ import { DocLink } from '#web/ui/DocLink.tsx';
 import { EmptyState } from '#web/ui/EmptyState.tsx';
 import { USUAL_WIDTH_REM } from '#web/ui/LongTable.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useStableValue } from '#web/ui/useStableValue.ts';
 import { useWidthRem } from '#web/ui/useWidthRem.ts';
@@ -170,6 +172,7 @@ export function InstanceList({
   const isOutdated = hasBacklog || !findings.isListCurrent;
   const showsLastKnown = findings.isListCurrent && (hasBacklog || query.error !== null);
   const coverage = describeReducedCoverage(polls, nowMs) ?? describeLongInterval(polls);
+  const usagePath = usePaths().usage(cluster.key);
   const tools = (
     <>
       <InstanceFilters
@@ -178,6 +181,11 @@ export function InstanceList({
         filter={filter}
         onFilter={setFilter}
       />
+      {isPage && (
+        <TextLink to={usagePath} className="text-sm">
+          Usage over time
+        </TextLink>
+      )}
       {/* The summary and the selection share one fixed-size slot, so that selecting never moves the table. */}
       <div
         className={`flex h-7 items-center gap-2 text-sm md:ml-auto md:justify-end ${maySelect ? 'w-88 max-w-full' : 'max-md:hidden'}`}

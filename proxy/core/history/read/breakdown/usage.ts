@@ -2,7 +2,13 @@
 
 import { stepOfRange } from '#core/domain/chart-range.ts';
 import { compareInstances } from '#core/domain/instances/instance.ts';
-import { cpuLimitOf, memoryLimitOf } from '#core/domain/resources/instance-limits.ts';
+import {
+  LIMITED_FIGURES,
+  type LimitedFigure,
+  figuresAtLimit,
+  limitedAmountsOf,
+} from '#core/domain/resources/at-limit.ts';
+import { cpuLimitOf, memoryLimitOf, processLimitOf } from '#core/domain/resources/instance-limits.ts';
 import { type ChartPeaks, mostNotable } from '#core/domain/resources/notable.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { PoolsFact } from '#core/history/stored/member.ts';
@@ -52,8 +58,8 @@ function peakOf({ readings }: User, name: Series): { value: number; step: number
   const series = SERIES.indexOf(name);
   let highest: { value: number; step: number } | undefined;
   for (const { slice, index, step } of readings) {
-    const peak = slice.peaks[series];
-    if (peak?.step === index && peak.value > (highest?.value ?? -1)) highest = { value: peak.value, step };
+    const value = slice.peaks[2 * series + 1] === index ? (slice.peaks[2 * series] ?? -1) : -1;
+    if (value > (highest?.value ?? -1)) highest = { value, step };
   }
   return highest;
 }
@@ -75,6 +81,33 @@ function statisticsOf(user: User): InstanceStatistics['figures'] {
     if (mean !== null && peak !== null) figures[name] = { mean, peak };
   }
   return figures;
+}
+
+const LIMITED_SERIES = { cpu: 'cpuCores', memory: 'memoryBytes', processes: 'processes' } as const;
+
+/** Compares each peak with the limits of its own time, because the usual repair is a higher limit. */
+function limitsReached({ steps, stays }: BreakdownSources, user: User): LimitedFigure[] {
+  const memoryTotalBytes = peakOf(user, 'memoryTotalBytes')?.value ?? null;
+  const processes = peakOf(user, 'processes')?.value;
+  return LIMITED_FIGURES.filter((figure) => {
+    const peak = peakOf(user, LIMITED_SERIES[figure]);
+    if (peak === undefined) return false;
+    const fromMs = steps.fromMs + peak.step * steps.stepMs;
+    const reading = {
+      cpuCores: null,
+      memoryBytes: null,
+      memoryTotalBytes,
+      ...(processes !== undefined && { processes }),
+      [LIMITED_SERIES[figure]]: peak.value,
+    };
+    const own = (stays.byInstance.get(user.key) ?? []).filter(
+      (stay) => isRunning(stay) && stay.fromMs < fromMs + steps.stepMs && stay.toMs > fromMs,
+    );
+    return (
+      own.length > 0 &&
+      own.every(({ instance }) => figuresAtLimit(limitedAmountsOf(instance, reading)).includes(figure))
+    );
+  });
 }
 
 /** Returns the highest load of any member in each step, and whose it was. */
@@ -195,7 +228,7 @@ export async function readUsageBreakdown(
   };
   const hasProxy = ({ key }: User): boolean =>
     stays.byInstance.get(key)?.some(({ instance }) => instance.hasProxy) === true;
-  const describe = (user: User): Omit<InstanceStatistics, 'figures'> => {
+  const describe = (user: User): Omit<InstanceStatistics, 'figures' | 'atLimit'> => {
     const last = lastStayOf(user);
     const totalBytes = user.readings
       .map((each) => meanOf(each, SERIES.indexOf('memoryTotalBytes')))
@@ -205,7 +238,7 @@ export async function readUsageBreakdown(
     const memoryLimitBytes = unchanged(
       own.map(({ instance }) => memoryLimitOf(instance, totalBytes ?? null)),
     );
-    const processLimit = unchanged(own.map(({ instance }) => Number(instance.limits?.processes) || null));
+    const processLimit = unchanged(own.map(({ instance }) => processLimitOf(instance)));
     return {
       ...user.ref,
       ...(last && { type: last.instance.type, member: last.member }),
@@ -244,7 +277,13 @@ export async function readUsageBreakdown(
     }),
     others: { count: others.length, usage: await inTurn(() => usageOf(others)) },
     ...(query.all && {
-      all: await inTurn(() => users.map((user) => ({ ...describe(user), figures: statisticsOf(user) }))),
+      all: await inTurn(() =>
+        users.map((user) => ({
+          ...describe(user),
+          figures: statisticsOf(user),
+          atLimit: limitsReached(sources, user),
+        })),
+      ),
     }),
     load: loadOf(sources),
     unaccountedMemoryBytes: sources.metric('memoryUsed').map((used, step) => {

@@ -42,29 +42,34 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
     if (track === undefined) {
       track = {
         runningMs: zeros(length),
-        peaks: [],
+        peaks: Array<number>(2 * series.length).fill(-1),
         sums: zeros(length * series.length),
         weights: zeros(length * series.length),
       };
       tracks.set(owner, track);
     }
     const { sums, weights, runningMs, peaks } = track;
+    const first = Math.max(0, Math.floor((fromMs - rowFromMs) / tier.stepMs));
     const end = Math.ceil(Math.min(tier.chunkMs, toMs - rowFromMs) / tier.stepMs);
-    for (let step = Math.max(0, Math.floor((fromMs - rowFromMs) / tier.stepMs)); step < end; step += 1) {
+    const [minutes, excesses] = [columns[series.length], columns[series.length + 1]];
+    for (let step = first; step < end; step += 1) {
       const at = Math.max(0, Math.floor((rowFromMs + step * tier.stepMs - fromMs) / stepMs));
-      const ranMs = (columns[series.length]?.[step] ?? 0) * MINUTE_MS || tier.stepMs;
+      const ranMs = (minutes?.[step] ?? 0) * MINUTE_MS || tier.stepMs;
       let hasRun = false;
       for (let index = 0; index < series.length; index += 1) {
-        const value = (columns[index]?.[step] ?? Number.NaN) * (resolutions[index] ?? 1);
+        const resolution = resolutions[index] ?? 1;
+        const value = (columns[index]?.[step] ?? Number.NaN) * resolution;
         if (Number.isNaN(value)) continue;
         const weight = index === sizeIndex || index === measureIndex ? tier.stepMs : ranMs;
         const slot = index * length + at;
         sums[slot] = (sums[slot] ?? 0) + value * weight;
         weights[slot] = (weights[slot] ?? 0) + weight;
-        const excess = index === memoryIndex ? columns[series.length + 1]?.[step] || 0 : 0;
-        const peak = value + excess * (resolutions[index] ?? 1);
-        if (peak > (peaks[index]?.value ?? -1)) peaks[index] = { value: peak, step: at };
-        storedStepMs = Math.max(storedStepMs, tier.stepMs);
+        const peak = index === memoryIndex ? value + (excesses?.[step] || 0) * resolution : value;
+        if (peak > (peaks[2 * index] ?? -1)) {
+          peaks[2 * index] = peak;
+          peaks[2 * index + 1] = at;
+        }
+        if (tier.stepMs > storedStepMs) storedStepMs = tier.stepMs;
         if (index === sizeIndex) {
           track.firstSizeBytes ??= value;
           track.lastSizeBytes = value;
