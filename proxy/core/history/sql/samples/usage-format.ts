@@ -51,7 +51,8 @@ export type UsageTrack = TrackOwner & {
 
 export const MEMORY = CORE_SERIES.memoryBytes.stored;
 /** By how much the highest reading of a step exceeds its value, and in which minute of the step it was taken. */
-export const [PEAK, PEAK_MINUTE] = ['peak', 'peakMinute'];
+export const PEAK = 'peak';
+const PEAK_MINUTE = 'peakMinute';
 /** For how many minutes of a step the instance had a reading. It is missing if that was the whole step, or is unknown. */
 export const MINUTES_COLUMN = 'minutes';
 
