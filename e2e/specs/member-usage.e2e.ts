@@ -44,7 +44,9 @@ async function serveHistory(page: Page, changes: object = {}): Promise<string> {
     withProxy: { count: 0, instances: [] },
     ...changes,
   };
-  await page.route('**/api/clusters/prod/members/node-2/usage?*', (route) => route.fulfill({ json }));
+  await page.route(/\/api\/clusters\/prod(?:\/members\/node-2)?\/usage\?/, (route) =>
+    route.fulfill({ json }),
+  );
   return new Date(fromMs + BURST * STEP_MS).toISOString().replace('.000', '');
 }
 
@@ -100,10 +102,22 @@ test('a drag zooms in, and Back zooms out', async ({ page }) => {
 });
 
 test("the cluster's usage lists all instances with their members", async ({ page }) => {
+  const figures = { processes: { mean: 12, peak: 39 } };
+  const php = {
+    project: 'default',
+    name: 'php',
+    member: 'node-1',
+    processLimit: 40,
+    figures,
+    atLimit: ['processes'],
+  };
+  await serveHistory(page, { all: [php] });
   await page.goto('/clusters/prod');
   await page.getByRole('link', { name: 'Memory: usage by instance' }).click();
   await page.getByText('All instances').click();
-  await expect(page.getByRole('table', { name: 'Usage of all instances' })).toContainText(/on node-1/);
+  await expect(page.getByRole('table', { name: 'Usage of all instances' })).toContainText(
+    /php on node-1Reached its process limit.*39 of 40/,
+  );
   await expectAccessible(page, 'the usage of a cluster');
 });
 

@@ -7,10 +7,9 @@ import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { UnavailableResource } from '#core/wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { operationNoun } from '../instances/instance-requests.ts';
-import { indexProblems } from '../problems/interval.ts';
 import { OUTCOMES } from '../problems/outcomes.ts';
 import { afterCause } from '../problems/phrases.ts';
-import { isMemberOutage } from '../problems/record.ts';
+import { endOf, isMemberOutage } from '../problems/record.ts';
 import { isFromSensor } from '../problems/sensor-reading.ts';
 import { describeDependents, resourceKey } from '../resources/unavailable.ts';
 
@@ -39,10 +38,10 @@ export function problemOfChange(
     problems.filter((each) => !isFromSensor(each)),
     ({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }),
   );
-  const outagesIn = indexProblems(problems.filter(isMemberOutage));
+  const outages = Map.groupBy(problems.filter(isMemberOutage), ({ subject }) => subject.member);
   return ({ kind, before, after, member, atMs }) => {
     if ((kind === 'answering' && after !== 'answering') || (kind === 'status' && after === 'Offline'))
-      return outagesIn(atMs, atMs + 1).find(({ subject }) => subject.member === member);
+      return outages.get(member)?.find((each) => each.since.atMs <= atMs && atMs < endOf(each));
     const isEnd = after === INSTANCE_PROBLEM_PHASES.ended || after === RESOURCE_PHASES.ended;
     if (isEnd || !PROBLEM_CHANGES.includes(kind)) return undefined;
     return byName

@@ -388,3 +388,30 @@ describe('storage by instance', () => {
     expect([pool?.rest, pool?.unsized, pool?.usedBytes.at(-1)]).toEqual([null, unsized, 1000 * MIB]);
   });
 });
+
+describe("a cluster's usage", () => {
+  const limits = { cpu: null, memory: '512MiB', disk: null, processes: '40' };
+  const facts = [placed('spiky', START_MS, { limits }), placed('steady', START_MS, {}, 'node-2')];
+  const usage = [
+    ...ran('spiky', 0, 31, { memoryBytes: 10 * MIB, processes: 4 }),
+    ...ran('spiky', 31, 32, { memoryBytes: 500 * MIB, processes: 4 }),
+    ...ran('spiky', 32, 60, { memoryBytes: 10 * MIB, processes: 4 }),
+    ...ran('steady', 0, 60, { member: 'node-2', cpuCores: 2 }),
+  ];
+
+  it('has the instances of all members, and a peak of one minute after it was summarized', async () => {
+    const { reader, age } = await historyWith({ facts, usage });
+    await age(3 * DAY);
+    const query = { member: null, range: 'week', atMs: END_MS, all: true } as const;
+    expect(UsageBreakdown.parse(await unwrap(reader.usageBreakdown(query))).all).toMatchObject([
+      { name: 'spiky', member: 'node-1', figures: { memoryBytes: { peak: 500 * MIB } }, atLimit: ['memory'] },
+      { name: 'steady', member: 'node-2', figures: { cpuCores: { mean: 2, peak: 2 } }, atLimit: [] },
+    ]);
+  });
+
+  it('covers any number of minutes', async () => {
+    const { reader } = await historyWith({ facts, usage });
+    const found = await unwrap(reader.usageBreakdown({ member: null, range: '15m', atMs: at(40) - 1 }));
+    expect([found?.fromMs, found?.stepMs, found?.recorded.length]).toEqual([at(25), MINUTE, 15]);
+  });
+});
