@@ -17,6 +17,8 @@ test.use({
 
 test('shows the lead-up to the failure of two hosts', async ({ board, page, rollcall, sim }) => {
   test.slow();
+  // A chart that stays low and flat would be omitted.
+  await Promise.all(HOSTS.map((name) => sim.control.setMemoryUse(name, 0.85)));
   await board.open();
   await expect(board.cell('node-5', 'Instances')).toContainText('Running');
   await Promise.all(HOSTS.map((name) => sim.control.cutPower(name)));
@@ -25,8 +27,8 @@ test('shows the lead-up to the failure of two hosts', async ({ board, page, roll
   const panel = page.getByRole('region', { name: 'Impact and lead-up' });
   const lanes = panel.getByRole('list', { name: 'Impact' }).getByRole('listitem');
   const link = (name: string) => panel.getByRole('link', { name, exact: true });
-  const charts = panel.getByRole('img', { name: /of 2 members/ });
-  await expect(charts).toHaveCount(3);
+  const charts = panel.getByRole('img', { name: /^Memory of 2 members/ });
+  await expect(charts).toHaveCount(1);
   await Promise.all(HOSTS.map((name) => sim.control.start(name)));
   await link('After').waitFor({ timeout: 60_000 });
 
@@ -61,7 +63,7 @@ test('shows the lead-up to the failure of two hosts', async ({ board, page, roll
   });
 
   await test.step('the keys and the pointer move one cursor', async () => {
-    await expect(charts).toHaveCount(3);
+    await expect(charts).toHaveCount(1);
     await expect(lanes.first()).toBeVisible();
     const box = await panel.boundingBox();
     const slider = panel.getByRole('slider');
@@ -93,7 +95,7 @@ test('shows the lead-up to the failure of two hosts', async ({ board, page, roll
     });
     await page.goto(path);
     await expect(lanes.first()).toContainText('example.org');
-    await expect(charts).toHaveCount(3);
+    await expect(charts).toHaveCount(1);
     await expect(page.getByRole('region', { name: 'Log' }).getByRole('listitem').nth(1)).toBeInViewport({
       ratio: 1,
     });

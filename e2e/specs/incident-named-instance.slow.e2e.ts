@@ -8,8 +8,8 @@ const memoryTest = test.extend({
   async clusters({ clusters }, use) {
     for (const { control } of clusters.values()) {
       await control.createInstance({ ...INDEXER, member: 'node-1', status: 'Running' });
-      await control.configureInstance({ ...INDEXER, config: { 'limits.memory': '64GiB' } });
-      await control.setInstanceUsage({ ...INDEXER, memoryBytes: 50 * GIB });
+      await control.configureInstance({ ...INDEXER, config: { 'limits.memory': '256GiB' } });
+      await control.setInstanceUsage({ ...INDEXER, memoryBytes: 100 * GIB });
       await control.setMemoryUse('node-1', 0.99);
     }
     await use(clusters);
@@ -22,8 +22,10 @@ memoryTest.use({
 });
 
 memoryTest('an open incident names the instance that fills the memory', async ({ page, sim }) => {
+  memoryTest.slow();
   await page.goto('/clusters/prod');
-  await expect(page.getByRole('main')).toContainText('largest instance is indexer');
+  // A name needs the history, which gets the usage once a minute.
+  await expect(page.getByRole('main')).toContainText('largest instance is indexer', { timeout: 150_000 });
   // Low memory alone would open an incident only after five minutes.
   await sim.control.kill('node-3');
   await page.getByRole('link', { name: 'View incident' }).click();

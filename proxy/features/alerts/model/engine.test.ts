@@ -338,6 +338,15 @@ describe('notifications', () => {
     expect(kinds(cluster.run(20))).toEqual(expected);
   });
 
+  it('keeps the first acknowledgment, and only logs that of a second person', () => {
+    const cluster = new Scenario();
+    cluster.stop('node-4').run(20);
+    cluster.acknowledge('On it');
+    expect(cluster.acknowledge('Me too', 'ben')).toEqual([]);
+    expect(cluster.state.incident?.acknowledgment).toMatchObject({ by: 'ops', comment: 'On it' });
+    expect(cluster.state.incident?.history.at(-1)?.text).toBe('Acknowledged by ben: Me too.');
+  });
+
   it('sends reminders until acknowledged, and clears the acknowledgment for a new problem', () => {
     const cluster = new Scenario({ remindMs: 60_000 });
     expect(kinds(cluster.stop('node-4').run(140))).toEqual(['began', 'reminder', 'reminder']);

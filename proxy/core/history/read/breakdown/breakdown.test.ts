@@ -390,7 +390,7 @@ describe('storage by instance', () => {
 });
 
 describe("a cluster's usage", () => {
-  const limits = { cpu: null, memory: '512MiB', disk: null, processes: '40' };
+  const limits = { memory: '512MiB', processes: '40' };
   const facts = [placed('spiky', START_MS, { limits }), placed('steady', START_MS, {}, 'node-2')];
   const usage = [
     ...ran('spiky', 0, 31, { memoryBytes: 10 * MIB, processes: 4 }),
