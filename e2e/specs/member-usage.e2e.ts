@@ -41,6 +41,7 @@ async function serveHistory(page: Page, changes: object = {}): Promise<string> {
     unaccountedMemoryBytes: column(2 ** 29),
     unmeasured: [{ chart: 'disk', count: 1, onZfs: 1, instances: [db] }],
     load: { values: [], members: [] },
+    unnamedLeaders: [],
     withProxy: { count: 0, instances: [] },
     ...changes,
   };

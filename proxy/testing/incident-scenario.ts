@@ -170,6 +170,6 @@ export class Scenario {
     });
   }
 
-  acknowledge = (comment = ''): ReturnType<Scenario['apply']> =>
-    this.apply(acknowledge(this.state, { by: 'ops', comment }, this.#tracked, this.context));
+  acknowledge = (comment = '', by = 'ops'): ReturnType<Scenario['apply']> =>
+    this.apply(acknowledge(this.state, { by, comment }, this.#tracked, this.context));
 }

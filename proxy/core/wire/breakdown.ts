@@ -65,6 +65,10 @@ export const UsageBreakdown = z.object({
   ),
   /** Every instance that ran during the range. Set only with `all=true`. */
   all: z.exactOptional(z.array(InstanceStatistics)),
+  /** The largest user of a chart in each step in which it is not among `instances`. */
+  unnamedLeaders: z.array(
+    z.object({ chart: z.enum(BREAKDOWN_CHARTS), step: z.number(), name: z.string(), value: z.number() }),
+  ),
   /** The highest load of any member in each step, and that member. It includes the host's own work. */
   load: z.object({ values: Column, members: z.array(z.nullable(z.string())) }),
   /** The sum of all other instances that ran on the member during the range. */

@@ -4,7 +4,8 @@ import { type Param, withParam } from '../url/param.ts';
 type ParamLinksProps<T> = {
   label: string;
   param: Param<T>;
-  choices: readonly { value: T; text: string; title: string }[];
+  /** Back undoes a choice that `isZoom`. */
+  choices: readonly { value: T; text: string; title: string; isZoom?: boolean }[];
   className?: string;
 };
 
@@ -21,11 +22,11 @@ export function ParamLinks<T>({ label, param, choices, className = '' }: ParamLi
       aria-label={label}
       className={`flex h-7 shrink-0 rounded-sm border border-line text-sm ${className}`}
     >
-      {choices.map(({ value, text, title }) => (
+      {choices.map(({ value, text, title, isZoom }) => (
         <Link
           key={text}
           to={{ pathname, search: searchOf(value) }}
-          replace
+          replace={!isZoom}
           preventScrollReset
           title={title}
           aria-current={searchOf(value) === selected || undefined}

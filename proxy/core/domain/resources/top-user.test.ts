@@ -13,6 +13,7 @@ it.each<[string, Use[], Use | undefined, grown: number | undefined, largest: num
   ['nobody among many alike', Array.from({ length: 8 }, () => use(1)), undefined, undefined, undefined],
   ['no growth that is the usual variation', [use(50), use(10, 1)], use(63, 1), undefined, 0],
   ['no growth that is little of the whole growth', [use(5, 3)], use(63, 40), undefined, undefined],
+  ['the largest, if only it grew and the whole did not', [use(50, 50), use(3)], use(63), undefined, 0],
   ['nobody who uses nothing', [use(0)], undefined, undefined, undefined],
 ])('names %s', (_title, users, whole, grown, largest) => {
   expect(topUsers(users, whole)).toEqual({ grown: users[grown ?? -1], largest: users[largest ?? -1] });

@@ -44,8 +44,9 @@ export function topUsers<T extends Use>(
   const isNotable = (whole?.growth ?? totalGrowth) >= Math.max(MIN_GROWTH_BYTES, NOTABLE_SHARE * total);
   const grown = isNotable ? users.find(({ growth = 0 }) => growth > totalGrowth / 2) : undefined;
   const largest = users.find(({ amount }) => amount > total / 2);
+  const unexplained = totalGrowth - Math.max(0, largest?.growth ?? 0);
   const pointsElsewhere =
-    grown === undefined ? totalGrowth > MAX_UNEXPLAINED_SHARE * total : grown !== largest;
+    grown === undefined ? unexplained > MAX_UNEXPLAINED_SHARE * total : grown !== largest;
   return { grown, largest: pointsElsewhere ? undefined : largest };
 }
 

@@ -107,7 +107,7 @@ export function instanceSeriesOf(
   const [lengthMs, finestMs] = [lengthOfRange(range), stepOfRange(range, STEPS_MS)];
   const stepMs = points.reduce((max, point) => Math.max(max, point.stepMs), finestMs);
   // A coarser step at the start can hold most of the range, so it is included.
-  const fromMs = atMs - lengthMs + (stepMs === finestMs ? stepMs : 0);
+  const fromMs = atMs - lengthMs + (stepMs === finestMs ? stepMs : 1);
   const steps = coveringSteps({ fromMs, toMs: atMs + 1 }, stepMs);
   const { means, peaks, limits } = memoryColumnsOf(steps, points);
   const shown = points.filter((point) => point.atMs >= steps.fromMs);

@@ -52,6 +52,7 @@ beforeAll(async () => {
         unaccountedMemoryBytes: [],
         unmeasured: [],
         load: { values: [], members: [] },
+        unnamedLeaders: [],
         withProxy: { count: 0, instances: [] },
       }),
     storageBreakdown: async ({ atMs }) => ok({ nowMs: atMs, fromMs: atMs, stepMs: MINUTE, pools: [] }),

@@ -14,7 +14,7 @@ import { NoHistory } from '#web/core/components/moment/NoHistory.tsx';
 import { QueryStatusNote } from '#web/core/components/QueryStatusNote.tsx';
 import { useDashboard } from '#web/core/components/useDashboard.ts';
 import { useAt } from '#web/core/url/at.tsx';
-import { INSTANCE_RANGE } from '#web/core/url/chart-range.ts';
+import { INSTANCE_RANGE, RANGE_CHOICES } from '#web/core/url/chart-range.ts';
 import { useChartWindow } from '#web/core/url/chart-window.ts';
 import { Failure } from '#web/ui/Failure.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -119,7 +119,15 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
             cluster={cluster}
             history={history}
             nowMs={nowMs}
-            tools={<RangeLinks nowMs={nowMs} className="ml-auto" />}
+            tools={
+              charts.fixed ? (
+                <p className="ml-auto text-sm text-soft">
+                  {RANGE_CHOICES.find((each) => each.value === range)?.title}
+                </p>
+              ) : (
+                <RangeLinks nowMs={nowMs} className="ml-auto" />
+              )
+            }
           />
           <UsagePanel
             cluster={cluster}

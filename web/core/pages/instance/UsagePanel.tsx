@@ -7,9 +7,12 @@ import { instanceSeriesQuery } from '#web/core/api/instance-queries.ts';
 import { describeMarks, hasValues } from '#web/core/components/charts/chart-data.ts';
 import { ChartFigure } from '#web/core/components/charts/ChartFigure.tsx';
 import { MissingUsage } from '#web/core/components/charts/MissingUsage.tsx';
+import { RangeLinks } from '#web/core/components/charts/RangeLinks.tsx';
 import { useTimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { UnsizedPoolsNote } from '#web/core/components/instances/UnsizedPoolsNote.tsx';
+import { CHART_TIME } from '#web/core/url/chart-range.ts';
 import { type ChartWindow, useChartLink } from '#web/core/url/chart-window.ts';
+import { useParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { Panel } from '#web/ui/Panel.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
@@ -37,11 +40,18 @@ const GLYPHS = { diamond: '◆', cross: '✕' } as const;
 export function UsagePanel({ cluster, instance, charts, ...rest }: UsagePanelProps) {
   const { data, error } = useQuery(instanceSeriesQuery(cluster, instance, charts.range, charts.at));
   const [paths, withRange] = [usePaths(), useChartLink()];
-  const member = rest.history.value?.location;
-  const tools = member && (
-    <TextLink to={withRange(paths.member(cluster, member, 'usage'))} className="ml-auto text-sm">
-      Compare with its neighbors
-    </TextLink>
+  const thenMs = useParam(CHART_TIME)[0] ?? charts.fixed?.toMs ?? Infinity;
+  const member = rest.history.spans.findLast((span) => span.member !== null && span.fromMs <= thenMs)?.member;
+  const tools = (
+    <>
+      {member && (
+        <TextLink to={withRange(paths.member(cluster, member, 'usage'))} className="ml-auto text-sm">
+          Compare with its neighbors
+        </TextLink>
+      )}
+      {/* A fixed range applies only to the charts. */}
+      {charts.fixed && <RangeLinks nowMs={rest.nowMs} />}
+    </>
   );
   return (
     <Panel title="Usage" tools={tools}>

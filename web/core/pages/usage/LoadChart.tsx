@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
 import type { UsageBreakdown } from '~wire/breakdown.ts';
 import { StackedChart } from '#web/core/components/charts/StackedChart.tsx';
+import { formatStepTime } from '#web/core/components/charts/step-time.ts';
 import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useChartLink } from '#web/core/url/chart-window.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
-import { formatStepTime } from './step-time.ts';
 import { peakOf } from './usage-rows.ts';
 import { useUsageScope } from './usage-scope.ts';
 

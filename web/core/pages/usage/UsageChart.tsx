@@ -2,14 +2,14 @@ import { useMemo } from 'react';
 import type { Member } from '~wire/snapshot.ts';
 import { type BreakdownChart, USAGE_FIGURES, USAGE_SERIES, seriesOfChart } from '~wire/usage-series.ts';
 import { StackedChart } from '#web/core/components/charts/StackedChart.tsx';
-import { Swatch } from '#web/core/components/charts/Swatch.tsx';
+import { formatStepTime } from '#web/core/components/charts/step-time.ts';
+import { OTHERS_COLOR, Swatch } from '#web/core/components/charts/Swatch.tsx';
 import { axisOf } from '#web/core/components/charts/usage-axis.ts';
 import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { sumColumns } from '#web/lib/stack.ts';
 import { formatBytes, formatCount } from '#web/lib/text/units.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
-import { formatStepTime } from './step-time.ts';
 import { type UsageRows, areasOf, largestIn, peakOf, withGaps } from './usage-rows.ts';
 import { useUsageScope } from './usage-scope.ts';
 
@@ -38,6 +38,8 @@ type UsageChartProps = {
   lacking: string;
   /** Longer steps are means of the readings that exist, so only a real stop leaves them empty. */
   hasSingleReadings: boolean;
+  /** The largest user at the cursor, if it has no area of its own. */
+  unnamed: { name: string; value: number } | undefined;
   highlighted: string | null;
   cursor: TimeCursor;
 };
@@ -47,6 +49,7 @@ export function UsageChart({
   usage: { timesMs, recorded, rows },
   lacking,
   hasSingleReadings,
+  unnamed,
   highlighted,
   cursor,
 }: UsageChartProps) {
@@ -62,7 +65,10 @@ export function UsageChart({
     };
   }, [rows, chart, hasSingleReadings]);
   const capacity = chart === 'memory' ? (member?.vitals.memory?.totalBytes ?? 0) : 0;
-  const largest = largestIn(rows, chart, cursor.at);
+  const largest =
+    unnamed && cursor.at !== null
+      ? { row: { label: unnamed.name, color: OTHERS_COLOR }, value: unnamed.value, at: cursor.at }
+      : largestIn(rows, chart, cursor.at);
   const awaitsRate = areas.length === 0 && chart !== 'memory' && recorded.filter(Boolean).length === 1;
   const whyEmpty = awaitsRate
     ? 'Too little history. A rate takes two readings, which are a minute apart.'

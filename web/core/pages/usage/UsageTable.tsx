@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
 import { type FigureName, USAGE_SERIES, seriesOfFigure } from '~wire/usage-series.ts';
+import { formatStepTime } from '#web/core/components/charts/step-time.ts';
 import { axisOf } from '#web/core/components/charts/usage-axis.ts';
 import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { formatPartialTraffic } from '#web/lib/text/proxy-traffic.ts';
 import { formatUsage } from '#web/lib/text/usage-units.ts';
 import { Button } from '#web/ui/Button.tsx';
-import { formatStepTime } from './step-time.ts';
 import {
   SERIES,
   type ShareSeries,

@@ -84,6 +84,10 @@ function Breakdown({ latest }: { latest: UsageBreakdown }) {
   const usage = useMemo(() => usageRows(shown.breakdown, shown.slots), [shown]);
   const cursor = useTimeCursor(usage.timesMs, stepMs, useUsageScope().nowMs);
   const [listed] = useParam(SHOWN);
+  const { fromMs, unnamedLeaders } = shown.breakdown;
+  const unnamed = unnamedLeaders.filter(
+    ({ step }) => fromMs + step * stepMs === usage.timesMs[cursor.at ?? -1],
+  );
   const [pointed, setPointed] = useState<string | null>(null);
   const highlighted = usage.rows.some(({ key }) => key === pointed) ? pointed : null;
   return (
@@ -104,6 +108,7 @@ function Breakdown({ latest }: { latest: UsageBreakdown }) {
               usage={usage}
               lacking={describeLacking(shown.breakdown, chart)}
               hasSingleReadings={stepMs === MINUTE_MS}
+              unnamed={unnamed.find((each) => each.chart === chart)}
               highlighted={highlighted}
               cursor={cursor}
             />

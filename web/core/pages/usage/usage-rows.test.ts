@@ -28,6 +28,7 @@ function rowsOf(instances: NamedUsage[], rest: Partial<UsageBreakdown> = {}): Us
     unaccountedMemoryBytes: [],
     unmeasured: [],
     load: { values: [], members: [] },
+    unnamedLeaders: [],
     withProxy: { count: 0, instances: [] },
     ...rest,
   };

@@ -394,7 +394,7 @@ describe("a cluster's usage", () => {
   const facts = [placed('spiky', START_MS, { limits }), placed('steady', START_MS, {}, 'node-2')];
   const usage = [
     ...ran('spiky', 0, 31, { memoryBytes: 10 * MIB, processes: 4 }),
-    ...ran('spiky', 31, 32, { memoryBytes: 500 * MIB, processes: 4 }),
+    ...ran('spiky', 31, 32, { memoryBytes: 500 * MIB, processes: 39 }),
     ...ran('spiky', 32, 60, { memoryBytes: 10 * MIB, processes: 4 }),
     ...ran('steady', 0, 60, { member: 'node-2', cpuCores: 2 }),
   ];
@@ -404,7 +404,12 @@ describe("a cluster's usage", () => {
     await age(3 * DAY);
     const query = { member: null, range: 'week', atMs: END_MS, all: true } as const;
     expect(UsageBreakdown.parse(await unwrap(reader.usageBreakdown(query))).all).toMatchObject([
-      { name: 'spiky', member: 'node-1', figures: { memoryBytes: { peak: 500 * MIB } }, atLimit: ['memory'] },
+      {
+        name: 'spiky',
+        member: 'node-1',
+        figures: { memoryBytes: { peak: 500 * MIB } },
+        atLimit: ['memory', 'processes'],
+      },
       { name: 'steady', member: 'node-2', figures: { cpuCores: { mean: 2, peak: 2 } }, atLimit: [] },
     ]);
   });
@@ -414,4 +419,27 @@ describe("a cluster's usage", () => {
     const found = await unwrap(reader.usageBreakdown({ member: null, range: '15m', atMs: at(40) - 1 }));
     expect([found?.fromMs, found?.stepMs, found?.recorded.length]).toEqual([at(25), MINUTE, 15]);
   });
+});
+
+it('counts no size as growth in a range that ends within its only step', async () => {
+  const { reader, age } = await historyWith({
+    facts: [placed('db')],
+    usage: held('db', 0, 60, 700),
+    samples: measured('pool:tank', 1000 * MIB),
+  });
+  await age(100 * DAY);
+  const found = await unwrap(reader.storageBreakdown({ member: 'node-1', range: '30m', atMs: at(40) - 1 }));
+  expect(found).toMatchObject({ stepMs: HOUR, pools: [{ instances: [{ name: 'db', growthBytes: null }] }] });
+});
+
+it('names the largest user of a step, although it is not among the six', async () => {
+  const names = ['a', 'b', 'c', 'd', 'e', 'f'];
+  const usage = [
+    ...names.flatMap((name) => ran(name, 0, 30, { cpuCores: 4 })),
+    ...ran('small', 30, 31, { memoryBytes: MIB }),
+  ];
+  const found = await (
+    await historyWith({ facts: [...names, 'small'].map((name) => placed(name)), usage })
+  ).usage();
+  expect(found.unnamedLeaders).toContainEqual({ chart: 'cpu', step: 30, name: 'small', value: 1 });
 });

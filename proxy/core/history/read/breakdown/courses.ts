@@ -82,7 +82,12 @@ export function firstFigureOf(
   const [atMs, { measure }] = [timeOf(sources, steps.first), latest];
   const isWhole = comparable.length === readings.length;
   // What arrived during these steps can be a part of the whole's figure already.
-  const hasArrived = wasAbsent(sources.stays, key, stays, timeOf(sources, steps.last + 1) - 1);
+  const hasArrived = wasAbsent(
+    sources.stays,
+    key,
+    stays,
+    Math.min(sources.atMs, timeOf(sources, steps.last + 1) - 1),
+  );
   if (isWhole && hasArrived) return { amount: 0, atMs, measure };
   const within = comparable.filter(({ step }) => step >= steps.first && step <= steps.last);
   const first =

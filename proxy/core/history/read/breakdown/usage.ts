@@ -1,6 +1,7 @@
 /** Divides the CPU, memory, network and disk usage of a member or a cluster among its instances. */
 
 import { stepOfRange } from '#core/domain/chart-range.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { compareInstances } from '#core/domain/instances/instance.ts';
 import {
   LIMITED_FIGURES,
@@ -43,6 +44,8 @@ export type UsageBreakdownQuery = BreakdownQuery & { all?: boolean };
 
 type Series = (typeof SERIES)[number];
 type User = { key: string; ref: InstanceRef; readings: Reading[] };
+/** `leaders` has the largest user of each step. */
+type ChartUsers = ChartPeaks<User> & { leaders: Map<number, { user: User; value: number }> };
 
 const namedAmong = (users: readonly User[]): UsageBreakdown['withProxy'] => ({
   count: users.length,
@@ -83,31 +86,29 @@ function statisticsOf(user: User): InstanceStatistics['figures'] {
   return figures;
 }
 
-const LIMITED_SERIES = { cpu: 'cpuCores', memory: 'memoryBytes', processes: 'processes' } as const;
+const LIMITED_SERIES = (['cpuCores', 'memoryBytes', 'processes'] as const).map((name) =>
+  SERIES.indexOf(name),
+);
 
-/** Compares each peak with the limits of its own time, because the usual repair is a higher limit. */
+/** Compares each step with the limits of its own time, because the usual repair is a higher limit. */
 function limitsReached({ steps, stays }: BreakdownSources, user: User): LimitedFigure[] {
+  const running = (stays.byInstance.get(user.key) ?? []).filter(isRunning);
   const memoryTotalBytes = peakOf(user, 'memoryTotalBytes')?.value ?? null;
-  const processes = peakOf(user, 'processes')?.value;
-  return LIMITED_FIGURES.filter((figure) => {
-    const peak = peakOf(user, LIMITED_SERIES[figure]);
-    if (peak === undefined) return false;
-    const fromMs = steps.fromMs + peak.step * steps.stepMs;
-    const reading = {
-      cpuCores: null,
-      memoryBytes: null,
-      memoryTotalBytes,
-      ...(processes !== undefined && { processes }),
-      [LIMITED_SERIES[figure]]: peak.value,
-    };
-    const own = (stays.byInstance.get(user.key) ?? []).filter(
-      (stay) => isRunning(stay) && stay.fromMs < fromMs + steps.stepMs && stay.toMs > fromMs,
-    );
-    return (
-      own.length > 0 &&
-      own.every(({ instance }) => figuresAtLimit(limitedAmountsOf(instance, reading)).includes(figure))
-    );
-  });
+  const reached = new Set<LimitedFigure>();
+  for (const reading of user.readings) {
+    const { slice, index, step } = reading;
+    const highestOf = (series: number): number | null =>
+      slice.peaks[2 * series + 1] === index ? (slice.peaks[2 * series] ?? null) : meanOf(reading, series);
+    const [cpuCores = null, memoryBytes = null, processes = null] = LIMITED_SERIES.map(highestOf);
+    const amounts = { cpuCores, memoryBytes, memoryTotalBytes, ...(processes !== null && { processes }) };
+    const fromMs = steps.fromMs + step * steps.stepMs;
+    // A step in which a limit changed counts only if both limits agree.
+    const [first = [], ...others] = running
+      .filter((stay) => stay.fromMs < fromMs + steps.stepMs && stay.toMs > fromMs)
+      .map(({ instance }) => figuresAtLimit(limitedAmountsOf(instance, amounts)));
+    for (const figure of first) if (others.every((each) => each.includes(figure))) reached.add(figure);
+  }
+  return LIMITED_FIGURES.filter((figure) => reached.has(figure));
 }
 
 /** Returns the highest load of any member in each step, and whose it was. */
@@ -203,7 +204,8 @@ export async function readUsageBreakdown(
     }
     return usage;
   };
-  const peaksOf = (chart: BreakdownChart): ChartPeaks<User> => {
+  const peaksOf = (chart: BreakdownChart): ChartUsers => {
+    const leaders: ChartUsers['leaders'] = new Map();
     const totals = filled(steps, 0);
     const peaks = new Map<User, number>();
     const series = seriesOfChart(chart).map((name) => SERIES.indexOf(name));
@@ -214,10 +216,12 @@ export async function readUsageBreakdown(
         if (share === null) continue;
         addAt(totals, reading.step, share);
         peak = Math.max(peak ?? 0, share);
+        if (share > (leaders.get(reading.step)?.value ?? 0))
+          leaders.set(reading.step, { user, value: share });
       }
       if (peak !== null) peaks.set(user, peak);
     }
-    return { peaks, highestTotal: Math.max(...totals) };
+    return { peaks, leaders, highestTotal: Math.max(...totals) };
   };
 
   const zfsPools = new Set(pools.flatMap(({ name, pool }) => (pool?.driver === 'zfs' ? name : [])));
@@ -251,7 +255,7 @@ export async function readUsageBreakdown(
     };
   };
 
-  const charts: (ChartPeaks<User> & { chart: BreakdownChart })[] = [];
+  const charts: (ChartUsers & { chart: BreakdownChart })[] = [];
   for (const chart of BREAKDOWN_CHARTS) charts.push({ chart, ...(await inTurn(() => peaksOf(chart))) });
   // A short peak of memory hardly changes the mean of a step.
   const memory = charts.find(({ chart }) => chart === 'memory');
@@ -265,6 +269,15 @@ export async function readUsageBreakdown(
     MAX_NAMED,
   );
   const others = users.filter((user) => !named.includes(user));
+  const all: InstanceStatistics[] = [];
+  for (const user of query.all ? users : [])
+    all.push(
+      await inTurn(() => ({
+        ...describe(user),
+        figures: statisticsOf(user),
+        atLimit: limitsReached(sources, user),
+      })),
+    );
   const instanceMemory = columnOf(users, 'memoryBytes');
   return {
     nowMs: atMs,
@@ -276,15 +289,12 @@ export async function readUsageBreakdown(
       return { ...describe(user), usage: usageOf([user]), ...(memoryPeak && { memoryPeak }) };
     }),
     others: { count: others.length, usage: await inTurn(() => usageOf(others)) },
-    ...(query.all && {
-      all: await inTurn(() =>
-        users.map((user) => ({
-          ...describe(user),
-          figures: statisticsOf(user),
-          atLimit: limitsReached(sources, user),
-        })),
+    ...(query.all && { all }),
+    unnamedLeaders: charts.flatMap(({ chart, leaders }) =>
+      [...leaders].flatMap(([step, { user, value }]) =>
+        named.includes(user) ? [] : { chart, step, name: qualifiedName(user.ref), value },
       ),
-    }),
+    ),
     load: loadOf(sources),
     unaccountedMemoryBytes: sources.metric('memoryUsed').map((used, step) => {
       const rest = used === null || recordedMs[step] === 0 ? null : used - (instanceMemory[step] ?? 0);

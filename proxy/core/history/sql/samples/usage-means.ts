@@ -6,7 +6,14 @@ import type { UnreadableRow } from '#core/history/stored/read.ts';
 import { STORED_SERIES } from '#core/wire/usage-series.ts';
 import type { Sql } from '../tables.ts';
 import type { Tier } from './tiers.ts';
-import { MINUTES_COLUMN, PEAK, type TrackOwner, USAGE_METRIC, USAGE_TIERS } from './usage-format.ts';
+import {
+  MINUTES_COLUMN,
+  PEAK,
+  PROCESS_PEAK,
+  type TrackOwner,
+  USAGE_METRIC,
+  USAGE_TIERS,
+} from './usage-format.ts';
 import { readUsageRows } from './usage-reads.ts';
 import { createUsageScanner } from './usage-scan.ts';
 
@@ -24,12 +31,12 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
   const resolutions = series.map((name) => STORED_SERIES[name].stored.resolution);
   // A size is also known while the instance is stopped.
   const [sizeIndex, measureIndex] = [series.indexOf('sizeBytes'), series.indexOf('sizeMeasure')];
-  const memoryIndex = series.indexOf('memoryBytes');
+  const [memoryIndex, processIndex] = [series.indexOf('memoryBytes'), series.indexOf('processes')];
   const scan = createUsageScanner(
     [
       ...series.map((name) => STORED_SERIES[name].stored.name),
       MINUTES_COLUMN,
-      ...(memoryIndex === -1 ? [] : [PEAK]),
+      ...(memoryIndex === -1 ? [] : [PEAK, PROCESS_PEAK]),
     ],
     members,
   );
@@ -51,7 +58,7 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
     const { sums, weights, runningMs, peaks } = track;
     const first = Math.max(0, Math.floor((fromMs - rowFromMs) / tier.stepMs));
     const end = Math.ceil(Math.min(tier.chunkMs, toMs - rowFromMs) / tier.stepMs);
-    const [minutes, excesses] = [columns[series.length], columns[series.length + 1]];
+    const [minutes, excesses, mostProcesses] = columns.slice(series.length);
     for (let step = first; step < end; step += 1) {
       const at = Math.max(0, Math.floor((rowFromMs + step * tier.stepMs - fromMs) / stepMs));
       const ranMs = (minutes?.[step] ?? 0) * MINUTE_MS || tier.stepMs;
@@ -64,7 +71,9 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
         const slot = index * length + at;
         sums[slot] = (sums[slot] ?? 0) + value * weight;
         weights[slot] = (weights[slot] ?? 0) + weight;
-        const peak = index === memoryIndex ? value + (excesses?.[step] || 0) * resolution : value;
+        let peak = value;
+        if (index === memoryIndex) peak += (excesses?.[step] || 0) * resolution;
+        else if (index === processIndex) peak = mostProcesses?.[step] || value;
         if (peak > (peaks[2 * index] ?? -1)) {
           peaks[2 * index] = peak;
           peaks[2 * index + 1] = at;

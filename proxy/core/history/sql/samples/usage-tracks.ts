@@ -5,9 +5,20 @@ import type { UsageSample } from '#core/history/store.ts';
 import { FIGURE_SERIES, STORED_SERIES, STORED_SERIES_NAMES, USAGE_SERIES } from '#core/wire/usage-series.ts';
 import { isStorable } from './packing.ts';
 import type { Tier } from './tiers.ts';
-import { MEMORY, MINUTES_COLUMN, type UsageColumn, type UsageTrack, columnOf } from './usage-format.ts';
+import {
+  MEMORY,
+  MINUTES_COLUMN,
+  PROCESS_PEAK,
+  type UsageColumn,
+  type UsageTrack,
+  columnOf,
+} from './usage-format.ts';
 
 type Peak = { units: number; minute: number };
+
+const PROCESSES = FIGURE_SERIES.processes.stored.name;
+/** Within this factor, the mean shows as well as the peak whether a limit was reached. */
+const NOTABLE_PEAK = 1.05;
 
 /** Their totals are read from the means, so a step counts for as long as the instance ran. */
 const WEIGHTED: ReadonlySet<string> = new Set(
@@ -109,10 +120,15 @@ export function rollUp(
     const peak = hasLostPeak ? null : highestOf(source, tier, steps);
     if (peak !== null) raisePeak(target, at, peak);
     for (const [name, column] of source.columns) {
-      if (name === MINUTES_COLUMN) continue;
+      if (name === MINUTES_COLUMN || name === PROCESS_PEAK) continue;
       const mean = meanOf(column, steps, (step) => (WEIGHTED.has(name) ? (minutes[step - first] ?? 0) : 1));
       // A late sample must not replace the mean of the whole step.
       if (mean !== null) writableColumn(target, name)[at] ??= mean;
     }
+    const most = Math.max(
+      ...steps.map((step) => columnOf(source, PROCESS_PEAK)[step] ?? columnOf(source, PROCESSES)[step] ?? 0),
+    );
+    if (most > NOTABLE_PEAK * (columnOf(target, PROCESSES)[at] ?? 0))
+      writableColumn(target, PROCESS_PEAK)[at] ??= most;
   }
 }
