@@ -55,7 +55,7 @@ function liveSizesOf({ members }: Cluster, member: string, nowMs: number): NonNu
 }
 
 export function registerBreakdowns(app: FastifyInstance, deps: { clusters: Clusters; now(): number }): void {
-  // A month of a large cluster holds about 100 MiB while it is read. Short ranges do not wait for those.
+  // A long range holds all of its readings in memory while it is read. Short ranges do not wait for those.
   const long = createReadQueue<Breakdown>({ concurrency: 1, maxJobs: 6 });
   const short = createReadQueue<Breakdown>({ concurrency: 3, maxJobs: 60 });
 

@@ -171,7 +171,7 @@ export async function readUsageBreakdown(
     ofAllMembers: query.member === null,
   });
   const { steps, stays, atMs } = sources;
-  const recordedMs = recordedMsOf(sources);
+  const recordedMs = await inTurn(() => recordedMsOf(sources));
   const users = Array.from(sources.instances, ([key, own]): User => ({ key, ...own })).toSorted((a, b) =>
     compareInstances(a.ref, b.ref),
   );
@@ -195,10 +195,10 @@ export async function readUsageBreakdown(
       }
     return column;
   };
-  const usageOf = (some: readonly User[]): UsageShare => {
+  const usageOf = async (some: readonly User[]): Promise<UsageShare> => {
     const usage: UsageShare = {};
     for (const name of SHARES) {
-      const column = columnOf(some, name);
+      const column = await inTurn(() => columnOf(some, name));
       if (column.some((value) => value !== null))
         usage[name] = rounded(column, digitsOf(name) + Number(name === 'cpuCores'));
     }
@@ -278,24 +278,26 @@ export async function readUsageBreakdown(
         atLimit: limitsReached(sources, user),
       })),
     );
-  const instanceMemory = columnOf(users, 'memoryBytes');
+  const instanceMemory = await inTurn(() => columnOf(users, 'memoryBytes'));
   return {
     nowMs: atMs,
     fromMs: steps.fromMs,
     stepMs: steps.stepMs,
     recorded: recordedMs.map((ms) => ms > 0),
-    instances: named.map((user) => {
-      const memoryPeak = peakOf(user, 'memoryBytes');
-      return { ...describe(user), usage: usageOf([user]), ...(memoryPeak && { memoryPeak }) };
-    }),
-    others: { count: others.length, usage: await inTurn(() => usageOf(others)) },
+    instances: await Promise.all(
+      named.map(async (user) => {
+        const memoryPeak = peakOf(user, 'memoryBytes');
+        return { ...describe(user), usage: await usageOf([user]), ...(memoryPeak && { memoryPeak }) };
+      }),
+    ),
+    others: { count: others.length, usage: await usageOf(others) },
     ...(query.all && { all }),
     unnamedLeaders: charts.flatMap(({ chart, leaders }) =>
       [...leaders].flatMap(([step, { user, value }]) =>
         named.includes(user) ? [] : { chart, step, name: qualifiedName(user.ref), value },
       ),
     ),
-    load: loadOf(sources),
+    load: await inTurn(() => loadOf(sources)),
     unaccountedMemoryBytes: sources.metric('memoryUsed').map((used, step) => {
       const rest = used === null || recordedMs[step] === 0 ? null : used - (instanceMemory[step] ?? 0);
       // The two are read at different times, and some servers leave out what the instances count.
