@@ -7,7 +7,7 @@ import type { ReviewResponse } from '#core/wire/review.ts';
 import type { ExportResponse } from '#features/review/wire/export.ts';
 import type { Api } from '../checker.ts';
 import type { Span } from './spans.ts';
-import { CLUSTER_PATH, read } from './views.ts';
+import { CLUSTER_PATH, readAsStated } from './views.ts';
 
 /** `page` is what an incident's page shows. */
 export type Exports = { json: ExportResponse; markdown: string; csv: string; page: ReviewResponse };
@@ -27,12 +27,12 @@ const queryOf = ({ fromMs, toMs }: Span): string =>
 
 async function readExports(api: Api, query: string): Promise<Exports> {
   const file = (format: string): Promise<string> =>
-    read(api, `${CLUSTER_PATH}/export?format=${format}&${query}`);
+    readAsStated(api, `${CLUSTER_PATH}/export?format=${format}&${query}`);
   return {
     json: JSON.parse(await file('json')),
     markdown: await file('md'),
     csv: await file('csv'),
-    page: JSON.parse(await read(api, `${CLUSTER_PATH}/review?${query}`)),
+    page: JSON.parse(await readAsStated(api, `${CLUSTER_PATH}/review?${query}`)),
   };
 }
 
@@ -48,7 +48,7 @@ export async function readAllExports(
   incidents: readonly Incident[],
 ): Promise<AllExports> {
   const timeline: InstanceSpans = JSON.parse(
-    await read(api, `${CLUSTER_PATH}/instance-spans?${queryOf(run)}`),
+    await readAsStated(api, `${CLUSTER_PATH}/instance-spans?${queryOf(run)}`),
   );
   const down = timeline.instances.flatMap(({ spans }) =>
     spans.filter(({ condition }) => condition === 'down'),

@@ -27,11 +27,15 @@ export type View = {
   run?: MaintenanceRun;
 };
 
-export async function read(api: Api, path: string): Promise<string> {
+/** Keeps the times of Rollcall's clock. */
+export async function readAsStated(api: Api, path: string): Promise<string> {
   const { status, text } = await api(path);
   if (status !== 200) throw new Error(`GET ${path} returned ${status}: ${text}`);
-  return inTrueTime(text);
+  return text;
 }
+
+export const read = async (api: Api, path: string): Promise<string> =>
+  inTrueTime(await readAsStated(api, path));
 
 export function digestOf({ level, reasons }: Verdict): string {
   const problems = reasons

@@ -8,6 +8,7 @@ import { RELEASES, type Release, readReleased, readReleasedJson } from '#testing
 import { openTokens } from '../auth/tokens.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import { IncidentsResponse } from '../wire/incident.ts';
+import { type InstanceSpan, InstanceSpans } from '../wire/instance-history.ts';
 import { ReviewResponse } from '../wire/review.ts';
 import { createHistoryReader } from './read/reader.ts';
 import { readResumeState } from './resume/resume-state.ts';
@@ -506,6 +507,28 @@ describe.each(['9add86ba', 'f6ef6b6d'] as const)('%s', (release) => {
   });
 });
 
+/** These releases drew an instance as down with its host until the next reading, past the end of its own downtime. */
+function endingWithDowntime(response: unknown) {
+  const { instances, ...rest } = InstanceSpans.parse(response);
+  const corrected = instances.map(({ spans: released, ...instance }) => {
+    const spans: InstanceSpan[] = [];
+    for (const span of released) {
+      const [last, endMs] = [spans.at(-1), span.downtime?.endedAtMs ?? span.toMs];
+      const { member, state, status } = span;
+      if (span.downWithHost && endMs < span.toMs)
+        spans.push(
+          { ...span, toMs: endMs },
+          { fromMs: endMs, toMs: span.toMs, member, state, status, condition: 'unknown' },
+        );
+      else if (last?.condition === 'unknown' && span.condition === 'unknown' && last.member === member)
+        last.toMs = span.toMs;
+      else spans.push(span);
+    }
+    return { ...instance, spans };
+  });
+  return { ...rest, instances: corrected };
+}
+
 describe('9add86ba', () => {
   const expected = RecordedOutages.parse(readReleasedJson('expected.json', '9add86ba'));
 
@@ -518,7 +541,9 @@ describe('9add86ba', () => {
       members: { ...members, 'node-3': { ...members['node-3'], up } },
     }));
     await expectResponses(await open('9add86ba'), {
-      [`${API}/instance-spans?from=${expected.range.from}&to=${spans.to}`]: spans.response,
+      [`${API}/instance-spans?from=${expected.range.from}&to=${spans.to}`]: endingWithDowntime(
+        spans.response,
+      ),
       [`${API}/uptime?at=${availability.at}`]: { ranges },
     });
   });
@@ -543,7 +568,7 @@ describe('aa509cd3', () => {
   it.each(SOURCES)('reads the spans and the availability from the %s', async (_source, open) => {
     const { instanceSpans: spans, availability, range } = expected;
     await expectResponses(await open('aa509cd3'), {
-      [`${API}/instance-spans?from=${range.from}&to=${spans.to}`]: spans.response,
+      [`${API}/instance-spans?from=${range.from}&to=${spans.to}`]: endingWithDowntime(spans.response),
       [`${API}/uptime?at=${availability.at}`]: availability.response,
     });
   });

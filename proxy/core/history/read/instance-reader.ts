@@ -185,14 +185,17 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     const gaps = [...dataGapsOf(context, unreadable), ...tail].filter((gap) => gap.fromMs <= atMs);
     const readability = readabilityOf(context, unreadable);
     const readPeriod = async (period: NamedPeriod) => {
-      const states = store.over(
-        cluster,
-        ['instance-state'],
-        period.fromMs,
-        period.toMs > atMs && knownAtMs > atMs ? now() + 1 : period.toMs,
-        instanceName(period.ref),
+      const untilMs = period.toMs > atMs && knownAtMs > atMs ? now() + 1 : period.toMs;
+      const interruptionsSince = async (sinceMs: number): Promise<Interruption[]> => {
+        const states = store.over(cluster, ['instance-state'], sinceMs, untilMs, instanceName(period.ref));
+        return interruptionsOf(await unwrap(states), unreadable);
+      };
+      const within = await interruptionsSince(period.fromMs);
+      // Only an earlier version of an open record may say that the instance had failed.
+      const open = within.find(
+        (each) => each.record.noticedAtMs < period.fromMs && each.untilMs > period.fromMs,
       );
-      const interruptions = interruptionsOf(await unwrap(states), unreadable);
+      const interruptions = open ? await interruptionsSince(open.record.noticedAtMs) : within;
       const spans = instanceSpans({
         facts: period.facts,
         readability,
