@@ -1,0 +1,38 @@
+/** Schemas for `/api/digest`. Texts can contain untrusted names from the cluster. */
+
+import * as z from 'zod/mini';
+
+/** A piece of a sentence. `path` is the page with its evidence, relative to the root of the dashboard. */
+export const DigestPart = z.object({
+  text: z.string(),
+  path: z.exactOptional(z.string()),
+  isStrong: z.exactOptional(z.literal(true)),
+});
+export type DigestPart = z.infer<typeof DigestPart>;
+
+/** The texts of `parts` make up whole sentences without the cluster's name. */
+const DigestLine = z.object({ cluster: z.string(), parts: z.array(DigestPart) });
+
+/** `topic` is a short label, such as `Space` or `CPU`. New values can appear. */
+export const DigestFinding = z.extend(DigestLine, { topic: z.string() });
+export type DigestFinding = z.infer<typeof DigestFinding>;
+
+export const DigestEvent = z.extend(DigestLine, {
+  kind: z.enum(['incident', 'deleted', 'stopped', 'membership', 'edit', 'reboot', 'upgrade', 'gap']),
+  atMs: z.number(),
+});
+export type DigestEvent = z.infer<typeof DigestEvent>;
+
+/** Each note is a sentence. It counts what has no line, says what is unknown, or says that there is nothing. */
+const Notes = z.array(z.array(DigestPart));
+
+/** Response to `GET /api/digest`. A section without lines has at least one note. */
+export const Digest = z.object({
+  fromMs: z.number(),
+  toMs: z.number(),
+  /** Describes `toMs` and the day before it, whatever the range. The most important line comes first. */
+  worthALook: z.object({ lines: z.array(DigestFinding), notes: Notes }),
+  /** The most important things that happened in the range, newest first. An open incident is not among them. */
+  happened: z.object({ lines: z.array(DigestEvent), notes: Notes }),
+});
+export type Digest = z.infer<typeof Digest>;
