@@ -29,6 +29,7 @@ function coreImports(layer: string): string[] {
 export const FEATURE_USES: Record<'proxy' | 'web', Record<string, string[]>> = {
   proxy: {
     demo: ['alerts', '../sim'],
+    digest: ['resilience', 'review'],
     doctor: ['setup'],
     maintenance: ['actions'],
     resilience: ['actions'],

@@ -21,6 +21,7 @@ import { registerStatic } from '../core/http/plugins/static.ts';
 import { createQuota } from '../core/http/quota.ts';
 import type { TlsServer } from '../core/http/tls/server.ts';
 import { createActions } from '../features/actions/actions.ts';
+import { createDigests } from '../features/digest/digests.ts';
 import { FEATURES } from './features.ts';
 import { registerFieldDescriptions } from './field-descriptions.ts';
 
@@ -64,10 +65,11 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
     gauges: [],
     acceptUpgrades: (matches) => void upgradeMatchers.push(matches),
   };
-  const actions = createActions(featureDeps);
+  const services = { actions: createActions(featureDeps), digests: createDigests(featureDeps) };
   const lifecycles: FeatureLifecycle[] = [];
   const features = deps.demoFeature === undefined ? FEATURES : [deps.demoFeature, ...FEATURES];
-  for (const feature of features) lifecycles.push((await feature(app, { ...featureDeps, actions })) ?? {});
+  for (const feature of features)
+    lifecycles.push((await feature(app, { ...featureDeps, ...services })) ?? {});
   await registerStatic(app, {
     staticDir,
     root: access.root,

@@ -1,3 +1,4 @@
+import type { Digests } from '../core/http/digests.ts';
 import type { Feature } from '../core/http/feature.ts';
 import { authFeature } from '../core/routes/auth/feature.ts';
 import { clustersFeature } from '../core/routes/clusters/feature.ts';
@@ -11,6 +12,7 @@ import type { Actions } from '../features/actions/actions.ts';
 import { actionsFeature } from '../features/actions/feature.ts';
 import { alertsFeature } from '../features/alerts/feature.ts';
 import { auditFeature } from '../features/audit/feature.ts';
+import { digestFeature } from '../features/digest/feature.ts';
 import { maintenanceFeature } from '../features/maintenance/feature.ts';
 import { metricsFeature } from '../features/metrics/feature.ts';
 import { notesFeature } from '../features/notes/feature.ts';
@@ -22,7 +24,7 @@ import { settingsFeature } from '../features/settings/feature.ts';
 import { enrollFeature } from '../features/setup/enroll/feature.ts';
 
 /** Features are registered, started and stopped in this order. It is also the order of the OpenAPI document. */
-export const FEATURES: readonly Feature<{ actions: Actions }>[] = [
+export const FEATURES: readonly Feature<{ actions: Actions; digests: Digests }>[] = [
   clustersFeature,
   searchFeature,
   servicesFeature,
@@ -41,6 +43,7 @@ export const FEATURES: readonly Feature<{ actions: Actions }>[] = [
   settingsFeature,
   installationFeature,
   exportFeature,
+  digestFeature,
   streamFeature,
   metricsFeature,
   forwardFeature,

@@ -117,6 +117,8 @@ const NO_PAST: HistoryReader = {
   occurrences: nothing,
   samples: nothing,
   digestOccurrences: nothing,
+  lastingEvents: nothing,
+  strain: nothing,
   sampleSteps: nothing,
   instanceUsage: nothing,
   usageOnMember: nothing,

@@ -98,6 +98,8 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
       ),
     changes: (query) => opened.value.changes({ cluster: 'prod', ...query }),
     occurrences: (query) => opened.value.occurrences({ cluster: 'prod', ...query }),
+    lastingEvents: (range) => opened.value.lastingEvents({ cluster: 'prod', ...range }),
+    strain: () => told({ recordedMs: 0, lacksUsage: false, atLimit: [], overloads: [] }),
     digestOccurrences: (query) => opened.value.digestOccurrences({ cluster: 'prod', ...query }),
     samples: (query) => opened.value.samples({ cluster: 'prod', ...query }),
     sampleSteps: (wanted) => opened.value.sampleSteps(wanted),

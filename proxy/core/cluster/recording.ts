@@ -98,6 +98,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         (await flushUpTo(toMs)).transitions(fromMs, toMs, ...rest),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
       occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
+      lastingEvents: async (range) => (await flushUpTo(range.toMs)).lastingEvents(range),
       digestOccurrences: async (query) => (await flushUpTo(query.toMs)).digestOccurrences(query),
       instanceUsage: async (instance, fromMs, toMs) =>
         (await flushUpTo(toMs)).instanceUsage(instance, fromMs, toMs),
@@ -107,6 +108,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       series: past.series,
       usageBreakdown: past.usageBreakdown,
       storageBreakdown: past.storageBreakdown,
+      strain: past.strain,
       rises: async (query) => (await flushUpTo(query.atMs)).rises(query),
       samples: past.samples,
       sampleSteps: past.sampleSteps,

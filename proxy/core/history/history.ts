@@ -21,6 +21,7 @@ import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
 import type { RisesQuery } from './read/breakdown/rises.ts';
 import type { StorageQuery } from './read/breakdown/storage.ts';
+import type { Strain, StrainQuery } from './read/breakdown/strain.ts';
 import type { UsageBreakdownQuery } from './read/breakdown/usage.ts';
 import type { ShownProblem, ShownProblemsQuery } from './read/shown-problems.ts';
 import type { Transitions } from './read/transitions.ts';
@@ -32,6 +33,7 @@ import type {
   Page,
   ParsedRows,
   DigestQuery,
+  LastingEvents,
   ListQuery,
   OccurrenceDigest,
   Steps,
@@ -88,6 +90,7 @@ export type HistoryReader = InstanceReader & {
   /** Returns what each instance used of the member or the cluster in the range that ends at `atMs`. */
   usageBreakdown(query: UsageBreakdownQuery): ReadResult<UsageBreakdown | undefined>;
   storageBreakdown(query: StorageQuery): ReadResult<StorageBreakdown | undefined>;
+  strain(query: StrainQuery): ReadResult<Strain>;
   /** Returns the input of `topHolder`. */
   rises(query: RisesQuery): ReadResult<Rise[] | undefined>;
   /** Returns the usage of the day before `atMs`, relative to the capacity that `members` have. */
@@ -123,6 +126,7 @@ export type HistoryReader = InstanceReader & {
   occurrences(
     query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined },
   ): ReadResult<Page<Occurrence> & ParsedRows<Occurrence>>;
+  lastingEvents(range: { fromMs: number; toMs: number }): ReadResult<LastingEvents>;
   digestOccurrences(query: Omit<DigestQuery, 'cluster'>): ReadResult<OccurrenceDigest>;
   /** Returns the finest steps, from `wanted` up, in which `samples` still has the range. */
   sampleSteps(wanted: Steps): ReadResult<Steps>;

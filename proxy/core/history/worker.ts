@@ -107,6 +107,7 @@ export function openInThread(
     over: parsing((...args) => call('unparsedOver', ...args)),
     changes: (query) => call('changes', query),
     occurrences: (query) => call('occurrences', query),
+    lastingEvents: (range) => call('lastingEvents', range),
     digestOccurrences: (query) => call('digestOccurrences', query),
     operationsUnderWay: (cluster, atMs) => call('operationsUnderWay', cluster, atMs),
     samples: (query) => call('samples', query),

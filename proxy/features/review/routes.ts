@@ -150,12 +150,12 @@ async function loadReport(
   const [account] = collected.value.findings.accounts;
   const problems = account ? [...account.open, ...account.ended] : [];
   const [{ history }, watch] = [cluster.value, cluster.value.monitoring()?.watch];
-  const { occurrences } = collected.value.rangeHistory;
-  const changes = hasChart
+  const { firstMs } = collected.value.rangeHistory.statusHistory;
+  const changes = (incident ? hasChart : hasFigures)
     ? await catchStoreErrors<Partial<IncidentChanges>>(() =>
         incident
           ? readIncidentChanges(history, incident, { toMs, zone, problems, watch })
-          : readRangeChanges(history, hasFigures ? occurrences : [], Math.min(toMs, nowMs), watch),
+          : readRangeChanges(history, { fromMs, toMs: Math.min(toMs, nowMs) }, firstMs, watch),
       )
     : null;
   if (changes?.ok === false) return err({ status: 503, body: historyUnavailable(changes.error) });

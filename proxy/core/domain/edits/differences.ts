@@ -20,10 +20,11 @@ const isOfDevice = (key: string): boolean => /^[^\s.]+ /.test(key);
 const isMask = (key: string): boolean => key.startsWith('none ');
 
 /** Devices, profiles and limits decide whether an instance can run, so a shortened list must keep them. */
-function rankOf(difference: Difference): number {
-  const isDecisive = isOfDevice(difference.key) || /^(?:profiles$|limits\.)/.test(difference.key);
-  return isDecisive ? 0 : hasValues(difference) ? 1 : 2;
-}
+export const isDecisive = ({ key }: Difference): boolean =>
+  isOfDevice(key) || /^(?:profiles$|limits\.)/.test(key);
+
+const rankOf = (difference: Difference): number =>
+  isDecisive(difference) ? 0 : hasValues(difference) ? 1 : 2;
 
 /** The most important come first. A device that was added or removed stands for its options. */
 export function differencesOf(earlier: Settings, later: Settings): Difference[] {

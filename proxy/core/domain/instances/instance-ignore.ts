@@ -7,16 +7,17 @@ import { suggest } from '../text/suggest.ts';
 
 export const IGNORE_KEY = 'user.rollcall.ignore';
 
-/** The quiet failures whose subject can be an instance. */
+/** The quiet failures whose subject can be an instance, and its lines in the digest. */
 const INSTANCE_CODES: readonly string[] = [
   'instance-memory-full',
   'instance-disk-full',
   'oom-kills',
   'snapshot-overdue',
   'operation-stuck',
-] satisfies QuietCode[];
+  'at-limit',
+] satisfies (QuietCode | 'at-limit')[];
 
-/** Over twice the length of a list of all codes. */
+/** About twice the length of a list of all codes. */
 const MAX_LENGTH = 200;
 
 /** The ellipsis makes the last entry invalid, so a value that was cut always gets a warning. */

@@ -10,9 +10,9 @@ import { unwrap } from './store-reads.ts';
 const MAX_PAGE = 1000;
 
 /** Returns a function that replaces one of `items` with what the list shows for it. */
-async function readJoin(
+export async function readJoin(
   store: HistoryStore,
-  { cluster, fromMs, toMs, member, text }: OccurrenceQuery,
+  { cluster, fromMs, toMs, member, text }: Omit<OccurrenceQuery, 'limit'>,
   items: readonly Occurrence[],
 ): Promise<(item: Occurrence) => Occurrence[]> {
   const joins = await readJoins(store, cluster, items.filter(hasEvidence));

@@ -32,12 +32,14 @@ import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { readMemoryRises, readPoolRises } from './breakdown/rises.ts';
 import { readStorageBreakdown } from './breakdown/storage.ts';
+import { readStrain } from './breakdown/strain.ts';
 import { readUsageBreakdown } from './breakdown/usage.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
 import { incidentsDuring } from './incidents.ts';
 import { createInstanceReader } from './instance-reader.ts';
 import { readJoinedEvents } from './joined-events.ts';
 import { lastSeenAt } from './last-seen.ts';
+import { readLastingEvents } from './lasting-events.ts';
 import { readRenames, readFollowedSamples } from './member-names.ts';
 import { reconstructOperations } from './past-operations.ts';
 import { readProblems } from './problem-reader.ts';
@@ -276,6 +278,8 @@ export function createHistoryReader({
     ...createInstanceReader({ store, cluster, read, trailingGap, now }),
     changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
     occurrences: (query) => reportUnreadable(joinedEvents({ cluster, ...query })),
+    lastingEvents: (range) =>
+      reportUnreadable(catchStoreErrors(() => readLastingEvents(store, { cluster, ...range }))),
     digestOccurrences: (query) => reportUnreadable(store.digestOccurrences({ cluster, ...query })),
     sampleSteps: (wanted) => store.sampleSteps(wanted),
     samples: ({ namedAtMs, ...query }) =>
@@ -338,6 +342,7 @@ export function createHistoryReader({
           })),
         );
       }),
+    strain: (query) => read((unreadable) => readStrain({ store, cluster, trailingGap, unreadable }, query)),
     rises: (query) =>
       readMember(query.member, query.atMs, ['pools'], async ({ pools }, past, unreadable) => {
         const deps = { store, cluster, trailingGap, unreadable };

@@ -10,6 +10,7 @@ import { type UnparsedOver, parseFact, parsing } from '../unparsed-facts.ts';
 import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';
 import { digestOccurrences } from './digest.ts';
 import { factsAt, factsOver } from './facts.ts';
+import { listLastingEvents } from './lasting-events.ts';
 import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';
 import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
 import { listRecords, putRecords } from './records.ts';
@@ -79,6 +80,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
     unparsedOver,
     changes: (query) => run(() => listChanges(db, query)),
     occurrences: (query) => run(() => listOccurrences(db, query)),
+    lastingEvents: (range) => run(() => listLastingEvents(db, range)),
     digestOccurrences: (query) => reading((snapshot) => digestOccurrences(snapshot, query)),
     operationsUnderWay: (cluster, atMs) => run(() => operationsUnderWay(db, cluster, atMs)),
     samples: (query) => reading((snapshot) => readSamples(snapshot, query)),

@@ -128,6 +128,14 @@ export function openMemory(): MemoryStore {
           query,
         ),
       ),
+    lastingEvents(range) {
+      const { items } = page(of(range.cluster).occurrences, { ...range, limit: Infinity });
+      return stored({
+        items: items.filter(({ kind }) => kind === 'lifecycle'),
+        shortLived: 0,
+        unreadable: [],
+      });
+    },
     digestOccurrences(query) {
       const { items: all } = page(of(query.cluster).occurrences, { ...query, limit: Infinity });
       const { items = [], others = [] } = Object.groupBy(all, ({ kind }, index) =>

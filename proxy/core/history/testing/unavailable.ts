@@ -13,6 +13,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     over: refuse,
     changes: refuse,
     occurrences: refuse,
+    lastingEvents: refuse,
     digestOccurrences: refuse,
     operationsUnderWay: refuse,
     samples: refuse,

@@ -131,17 +131,21 @@ function versionFindings({ members, server }: IndexedCluster): ResilienceFinding
 const daysLeft = ({ usedBytes, totalBytes, bytesPerDay }: PoolGrowth): number =>
   Math.max(0, totalBytes - usedBytes) / bytesPerDay;
 
-/** Returns one finding for each pool, the most urgent first. */
-function poolFindings({ poolGrowth, server, isStandalone }: IndexedCluster): ResilienceFinding[] {
-  const filling = poolGrowth
+/** The most urgent comes first. */
+export const fillingPoolsOf = (poolGrowth: readonly PoolGrowth[]): PoolGrowth[] =>
+  poolGrowth
     .filter((each) => each.bytesPerDay > 0 && each.totalBytes > 0 && daysLeft(each) <= POOL_HORIZON_DAYS)
     .toSorted((a, b) => daysLeft(a) - daysLeft(b));
-  return [...Map.groupBy(filling, ({ pool }) => pool)].flatMap(([pool, group]) => {
+
+export const describeTimeLeft = (pool: PoolGrowth): string =>
+  daysLeft(pool) < 1 ? 'within a day' : `in about ${counted(Math.round(daysLeft(pool)), 'day')}`;
+
+/** Returns one finding for each pool. */
+function poolFindings({ poolGrowth, server, isStandalone }: IndexedCluster): ResilienceFinding[] {
+  return [...Map.groupBy(fillingPoolsOf(poolGrowth), ({ pool }) => pool)].flatMap(([pool, group]) => {
     const [first] = group;
     if (first === undefined) return [];
     const members = group.flatMap(({ member }) => member ?? []);
-    const days = daysLeft(first);
-    const when = days < 1 ? 'within a day' : `in about ${counted(Math.round(days), 'day')}`;
     const where = first.member === null ? '' : ` on ${first.member}`;
     const more =
       members.length > 1
@@ -151,7 +155,7 @@ function poolFindings({ poolGrowth, server, isStandalone }: IndexedCluster): Res
     return {
       code: 'pool-filling',
       members,
-      text: `Pool ${pool}${where} will be full ${when} at its current growth.${more}`,
+      text: `Pool ${pool}${where} will be full ${describeTimeLeft(first)} at its current growth.${more}`,
       fix: 'Enlarge the pool, or delete unused snapshots, images and volumes.',
       command: commandWithName(clientOf(server.product), ['storage', 'info', ...target], pool),
     };

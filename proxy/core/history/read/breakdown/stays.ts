@@ -31,6 +31,8 @@ const StayFact = z.extend(
     volumes: true,
     uuid: true,
     hasProxy: true,
+    ephemeral: true,
+    ignore: true,
   }),
   { placement: z.exactOptional(z.object({ rootPool: z.string() })) },
 );
@@ -122,7 +124,7 @@ function followNames(stays: readonly Omit<Stay, 'member'>[]): Stays['identify'] 
 export const VOLUME = 'custom';
 
 function volumeStayOf(volume: Volume): Pick<Stay, 'member' | 'instance'> {
-  const unknown = { status: 'Stopped', createdAtMs: null, lastUsedAtMs: null };
+  const unknown = { status: 'Stopped', ephemeral: false, createdAtMs: null, lastUsedAtMs: null };
   const instance = { ...volumeRefOf(volume), type: VOLUME, ...unknown, placement: { rootPool: volume.pool } };
   return { member: volume.member, instance };
 }
