@@ -156,6 +156,7 @@ describe('the OpenAPI document', () => {
       '/api/clusters/{cluster}/trends': past,
       '/api/clusters/{cluster}/services': [200, 401, 403, 404],
       '/api/clusters/{cluster}/uptime': past,
+      '/api/digest': [200, 400, 401, 403, 503],
       '/api/displays': [200, 401, 403, 404, 503],
       '/api/tokens': [200, 401, 403, 404, 503],
       '/api/enrolment': [200, 401, 403, 404],

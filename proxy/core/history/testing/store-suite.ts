@@ -342,6 +342,25 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       );
     });
 
+    test('lists the creations and deletions of lasting instances, and counts the short-lived ones', async () => {
+      const done = (action: string, subject: string, atMs: number) => {
+        const plain = lifecycle(atMs, subject);
+        return plain.kind === 'lifecycle' ? { ...plain, event: { ...plain.event, action } } : plain;
+      };
+      await write(1, DAY_0 + 10, {
+        occurrences: [
+          done('instance-created', 'job', DAY_0),
+          done('instance-started', 'db', DAY_0 + 1),
+          done('instance-deleted', 'job', DAY_0 + 2),
+          done('instance-deleted', 'db', DAY_0 + 3),
+        ],
+      });
+      expect(valueOf(await store.lastingEvents(everything))).toMatchObject({
+        items: [{ event: { action: 'instance-deleted', subject: 'db' } }],
+        shortLived: 1,
+      });
+    });
+
     test('lists the evidence of edits after a row, and counts no comparison as an event', async () => {
       const plain = lifecycle(DAY_0, 'web-1');
       const withFields = (fields: object) =>
