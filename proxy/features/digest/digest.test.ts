@@ -1,12 +1,23 @@
+import { pino } from 'pino';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Metric, toStoredValue } from '#core/domain/resources/metrics.ts';
 import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
-import { GIB, NOW_MS, instance, snapshotOf, threeHealthy, vitals } from '#core/domain/testing/snapshots.ts';
+import {
+  GIB,
+  NOW_MS,
+  type SnapshotOverrides,
+  instance,
+  snapshotOf,
+  threeHealthy,
+  vitals,
+} from '#core/domain/testing/snapshots.ts';
 import { instanceKind } from '#core/history/facts.ts';
 import { incidentRecords } from '#core/history/read/incidents.ts';
 import { createHistoryReader } from '#core/history/read/reader.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import { openSqlite } from '#core/history/sqlite.ts';
+import type { Batch } from '#core/history/store.ts';
+import type { PastIncident } from '#core/history/stored/incident-records.ts';
 import {
   DAY,
   HOUR,
@@ -114,13 +125,19 @@ function incident(id: string, startedAtMs: number, more: object = {}, member = '
   };
 }
 
+type Recorded = Partial<Batch> & {
+  incidents?: PastIncident[];
+  snapshot?: SnapshotOverrides;
+  firstMs?: number;
+};
+
 async function site({
   facts = [],
   incidents = [],
   snapshot: more = {},
   firstMs = FIRST_MS,
   ...records
-}: any = {}) {
+}: Recorded = {}) {
   const store = await unwrap(openSqlite(':memory:'));
   onTestFinished(() => store.close());
   const poll = { status: 'ok', failure: null, failingSinceMs: null, observed: 'fresh', everyMs: 1 };
@@ -154,9 +171,9 @@ async function site({
     onUnreadable: (rows) => expect(rows).toEqual([]),
     now,
   });
-  const monitoring = () => ({ watch: { include: ['*/*'], exclude: ['*/scratch'] } }) as never;
+  const monitoring = () => ({ watch: { include: ['*/*'], exclude: ['*/scratch'] } });
   const clusters = createTestClusters([snapshot], () => ({ history, monitoring }));
-  const digests = createDigests({ store, log: console as never, now });
+  const digests = createDigests({ store, log: pino({ level: 'silent' }), now });
   const read = async (request: object = {}) =>
     Digest.parse(
       await unwrap(digests({ clusters: clusters.all(), lengthMs: 7 * DAY, toMs: null, ...request })),
@@ -433,10 +450,13 @@ it('names the last incident before a range that has none', async () => {
 });
 
 it('keeps only what concerns the given projects', async () => {
-  const subject = { kind: 'instance', name: 'cart', project: 'shop', member: 'node-1' };
+  const subject = { kind: 'instance' as const, name: 'cart', project: 'shop', member: 'node-1' };
   const own = incident('own', ago(HOUR));
   const { read } = await site({
-    incidents: [incident('other', ago(2 * HOUR)), { ...own, problems: [{ ...own.problems[0], subject }] }],
+    incidents: [
+      incident('other', ago(2 * HOUR)),
+      { ...own, problems: own.problems.map((each) => ({ ...each, subject })) },
+    ],
     facts: [placed('db'), placed('cart', { project: 'shop' })],
     usage: ['default/db', 'shop/cart'].flatMap((key) => {
       const [project, name = ''] = key.split('/');
