@@ -2,8 +2,10 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
+import { type ApiClient, type ApiFailure, createApiClient } from '#core/cli/api-client.ts';
 import type { CommandArgs } from '#core/cli/command-line.ts';
 import type { CommandName } from '#core/cli/commands.ts';
+import { type Connection, type ConnectionSources, resolveConnection } from '#core/cli/connection.ts';
 import { EXIT, type Output, errorOutput, successOutput } from '#core/cli/output.ts';
 import { isLoopback, parseDuration } from '#core/config/values.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
@@ -16,8 +18,6 @@ import {
   MaintenanceRun,
 } from '#core/wire/maintenance-run.ts';
 import type { MaintenanceStep } from '#core/wire/maintenance-summary.ts';
-import { type ApiClient, type ApiFailure, createApiClient } from './api-client.ts';
-import { type Connection, type ConnectionSources, resolveConnection } from './connection.ts';
 import { formatJson, formatRun } from './format.ts';
 import { findRun, readRun } from './runs-client.ts';
 import { startRun } from './start.ts';

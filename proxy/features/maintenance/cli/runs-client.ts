@@ -1,10 +1,10 @@
 /** The maintenance routes of one cluster. */
 
 import * as z from 'zod/mini';
+import type { ApiClient, ApiFailure } from '#core/cli/api-client.ts';
 import { INVOCATION } from '#core/util/invocation.ts';
 import { err, ok, type Result } from '#core/util/result.ts';
 import { MaintenanceReport, MaintenanceRuns } from '#core/wire/maintenance-run.ts';
-import type { ApiClient, ApiFailure } from './api-client.ts';
 
 const ClusterKeys = z.object({ clusters: z.array(z.object({ key: z.string(), name: z.string() })) });
 

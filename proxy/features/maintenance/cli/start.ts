@@ -2,13 +2,13 @@
 
 import { randomUUID } from 'node:crypto';
 import * as z from 'zod/mini';
+import type { ApiClient, ApiFailure } from '#core/cli/api-client.ts';
 import type { CommandArgs } from '#core/cli/command-line.ts';
 import { EXIT, type Output, errorOutput, successOutput } from '#core/cli/output.ts';
 import { isOutOfService } from '#core/domain/maintenance/maintenance.ts';
 import { ok, type Result } from '#core/util/result.ts';
 import { MaintenancePlan, MaintenanceRun } from '#core/wire/maintenance-run.ts';
 import { OutOfServiceMembers } from '#core/wire/maintenance.ts';
-import type { ApiClient, ApiFailure } from './api-client.ts';
 import { formatJson, formatPlan, formatRun } from './format.ts';
 import { findCluster } from './runs-client.ts';
 

@@ -1,14 +1,14 @@
 /** `rollcall maintenance wait`: polls a run until it needs the caller. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createApiClient } from '#core/cli/api-client.ts';
 import type { CommandArgs } from '#core/cli/command-line.ts';
+import type { Connection } from '#core/cli/connection.ts';
 import { EXIT, type Output, errorOutput } from '#core/cli/output.ts';
 import { formatDuration } from '#core/config/values.ts';
 import { formatLines } from '#core/util/escape-control-characters.ts';
 import { withManualPaths } from '#core/util/manual.ts';
 import type { MaintenanceReport, MaintenanceRun } from '#core/wire/maintenance-run.ts';
-import { createApiClient } from './api-client.ts';
-import type { Connection } from './connection.ts';
 import { describeWait, formatJson, formatRun } from './format.ts';
 import { findRun, readRun } from './runs-client.ts';
 

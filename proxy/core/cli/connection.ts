@@ -1,16 +1,16 @@
-/** Determines the server and the credentials for `rollcall maintenance`. */
+/** Determines the server and the credentials for a command that uses the API. */
 
 import { resolve } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
-import type { CommandArgs } from '#core/cli/command-line.ts';
-import { localAddressOf } from '#core/cli/health.ts';
-import type { Config } from '#core/config/config.ts';
-import { type Environment, read } from '#core/config/environment.ts';
-import { type Files, readText } from '#core/config/files.ts';
-import type { ConfigResult } from '#core/config/parse-config.ts';
-import { formatListen } from '#core/config/values.ts';
-import { INVOCATION } from '#core/util/invocation.ts';
-import { err, ok, type Result } from '#core/util/result.ts';
+import type { Config } from '../config/config.ts';
+import { type Environment, read } from '../config/environment.ts';
+import { type Files, readText } from '../config/files.ts';
+import type { ConfigResult } from '../config/parse-config.ts';
+import { formatListen } from '../config/values.ts';
+import { INVOCATION } from '../util/invocation.ts';
+import { err, ok, type Result } from '../util/result.ts';
+import type { CommandArgs } from './command-line.ts';
+import { localAddressOf } from './health.ts';
 
 /** Contains the token. Never log this object. */
 export type Connection = {

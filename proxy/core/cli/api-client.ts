@@ -6,8 +6,8 @@ import { request as requestHttps } from 'node:https';
 import { text as readBody } from 'node:stream/consumers';
 import { TLSSocket } from 'node:tls';
 import type * as z from 'zod/mini';
-import { err, ok, type Result } from '#core/util/result.ts';
-import { ApiError } from '#core/wire/api.ts';
+import { err, ok, type Result } from '../util/result.ts';
+import { ApiError } from '../wire/api.ts';
 import type { Connection } from './connection.ts';
 
 /** Only `unavailable` is temporary. `conflict` is a 409 response. */
