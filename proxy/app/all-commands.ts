@@ -16,7 +16,7 @@ import { type UserCommand, userCommand } from '../core/cli/user.ts';
 import type { Config } from '../core/config/config.ts';
 import { type Files, systemFiles } from '../core/config/files.ts';
 import type { ConfigResult } from '../core/config/parse-config.ts';
-import { testAlerts } from '../features/alerts/cli/alerts.ts';
+import { testAlerts, testDigest } from '../features/alerts/cli/alerts.ts';
 import { doctorCommand } from '../features/doctor/command.ts';
 import { systemLookup } from '../features/doctor/dns.ts';
 import { type MaintenanceCliCommand, maintenanceCommand } from '../features/maintenance/cli/maintenance.ts';
@@ -98,7 +98,10 @@ export const HANDLERS: Readonly<Record<Exclude<CommandName, 'start'>, Handler>> 
   unenroll: ({ given, env, cwd, streams: { stdin, stdout }, readSettings }) =>
     unenrollCommand({ given, env, cwd, stdin, stdout, readSettings, pause }),
   passwd: ({ streams }) => passwdCommand({ stdin: streams.stdin, prompt: streams.stderr }),
-  'alerts test': withConfig((config, { given }) => testAlerts(config, given)),
+  'alerts test': (context) =>
+    context.given.switches.has('digest')
+      ? testDigest({ ...context, files: systemFiles })
+      : withConfig((config, { given }) => testAlerts(config, given))(context),
   'user add': ofUser('user add'),
   'user list': ofUser('user list'),
   'user passwd': ofUser('user passwd'),

@@ -17,6 +17,7 @@ export const testChannel = (
   topic: null,
   secret: null,
   extraKinds: [],
+  digest: null,
   levels: null,
   clusters: null,
   members: null,

@@ -69,6 +69,7 @@ export const SWITCHES = {
   'keep-damaged': { help: 'import damaged rows as they are instead of failing' },
   'dry-run': { help: 'print the plan without changing anything' },
   'no-revoke': { help: 'remove a cluster that is gone for good, without contacting it' },
+  digest: { help: 'send the digest instead of a test alert' },
   yes: { help: 'ask no questions' },
 } as const;
 
@@ -299,8 +300,11 @@ export const COMMANDS = [
     summary: 'send a test alert',
     details:
       'Sends a test alert to all configured channels, or only to CHANNEL, and prints the results. Exits with code 1 if any\n' +
-      'delivery fails. Rollcall does not need to be running.',
-    options: ['config'],
+      'delivery fails. Rollcall does not need to be running.\n' +
+      '\n' +
+      '--digest sends the digest now, to the channels that have the digest option, or to CHANNEL. For that, Rollcall must be\n' +
+      'running. If login is enabled, set ROLLCALL_TOKEN to an operator token or pass --token-file.',
+    options: ['config', 'digest', 'url', 'token-file', 'ca-file'],
     operand: { name: 'CHANNEL', required: false },
   },
   {

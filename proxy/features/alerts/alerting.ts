@@ -79,7 +79,7 @@ export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs' | 'timeZone' | 'logDe
 
 /** Messages are stored before they are sent, but a store that hangs delays alerting only by this long. */
 const STORE_WAIT_MS = 2000;
-const withTimeout = (work: Promise<unknown>): Promise<unknown> =>
+export const withTimeout = (work: Promise<unknown>): Promise<unknown> =>
   Promise.race([work, pause(STORE_WAIT_MS, undefined, { ref: false })]);
 
 /** Loads the stored state. Nothing is evaluated or sent until `setActive(true)`. */

@@ -16,6 +16,7 @@ import { SingleParam, quoted } from '#core/http/request/query.ts';
 import { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '#core/wire/alerts.ts';
 import { ApiError } from '#core/wire/api.ts';
 import type { Alerting } from './alerting.ts';
+import { isReadByPeople } from './formats/delivery-note.ts';
 import { validateSilence } from './silence-draft.ts';
 import { CSRF_NOTE, saveFailed } from './write-errors.ts';
 
@@ -27,13 +28,18 @@ export type AlertRoutesDeps = {
   now(): number;
 };
 
+type SendDigests = (channels: readonly AlertChannel[]) => Promise<AlertTestResponse>;
+
 const Params = z.object({ id: z.string() });
-const TestQuery = z.object({ channel: SingleParam });
+const TestQuery = z.object({ channel: SingleParam, digest: z.optional(z.enum(['true', 'false'])) });
 /** Large enough for the longest reason and names in multibyte characters. */
 const BODY_LIMIT = 4096;
 
-export function registerAlerts(app: FastifyInstance, deps: AlertRoutesDeps): void {
-  const { alerting, channels, clusters, audit, now } = deps;
+export function registerAlerts(
+  app: FastifyInstance,
+  deps: AlertRoutesDeps & { sendDigests: SendDigests },
+): void {
+  const { alerting, channels, clusters, audit, sendDigests, now } = deps;
   app.get(
     '/api/alerts',
     {
@@ -127,13 +133,13 @@ export function registerAlerts(app: FastifyInstance, deps: AlertRoutesDeps): voi
       schema: {
         tags: ['alerts'],
         summary: 'Send a test alert and return the result for each channel',
-        description: `For operators. Tests every channel that \`GET /api/alerts\` lists for the caller, or only the one named by \`channel\`.${CSRF_NOTE}`,
+        description: `For operators. Tests every channel that \`GET /api/alerts\` lists for the caller, or only the one named by \`channel\`. With \`digest=true\`, it sends the digest instead, to that channel or to those with the \`digest\` option.${CSRF_NOTE}`,
         querystring: TestQuery,
         response: { 200: AlertTestResponse, 400: ApiError },
       },
     },
     async (request, reply) => {
-      const { channel } = TestQuery.parse(request.query);
+      const { channel, digest } = TestQuery.parse(request.query);
       const visible = visibleChannels(channels, viewerOf(request));
       const selected = visible.filter(({ name }) => channel === undefined || name === channel);
       if (channel !== undefined && selected.length === 0) {
@@ -142,7 +148,16 @@ export function registerAlerts(app: FastifyInstance, deps: AlertRoutesDeps): voi
           .code(400)
           .send(apiError('unknown-channel', `There is no channel ${quoted(channel)}.`, remedy));
       }
-      return reply.send(await alerting.test(selected));
+      if (digest !== 'true') return reply.send(await alerting.test(selected));
+      const readers = selected.filter((each) =>
+        channel === undefined ? each.digest !== null : isReadByPeople(each),
+      );
+      if (readers.length > 0) return reply.send(await sendDigests(readers));
+      const problem =
+        channel === undefined
+          ? 'No channel has the digest option.'
+          : `The channel ${quoted(channel)} cannot receive a digest.`;
+      return reply.code(400).send(apiError('no-digest-channel', problem, 'Name a chat or email channel.'));
     },
   );
 }

@@ -12,7 +12,7 @@ import { sendMail } from './delivery/smtp.ts';
 import { alertmanager, renewAlerts } from './formats/alertmanager.ts';
 import { discord } from './formats/discord.ts';
 import { toMail } from './formats/email.ts';
-import type { Format, HttpClient } from './formats/format.ts';
+import type { Format, HttpClient, OutgoingMessage } from './formats/format.ts';
 import { mattermost } from './formats/mattermost.ts';
 import { ntfy } from './formats/ntfy.ts';
 import { pagerduty } from './formats/pagerduty.ts';
@@ -47,7 +47,7 @@ const FORMATS: Record<Exclude<AlertChannel['type'], 'email'>, Format> = {
 
 export async function send(
   channel: AlertChannel,
-  message: AlertMessage,
+  message: OutgoingMessage,
   stopSignal: AbortSignal,
   { recipients = channel.to, timeoutMs = TIMEOUT_MS }: SendOptions = {},
 ): Promise<DeliveryResult> {

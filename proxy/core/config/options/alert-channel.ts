@@ -50,6 +50,9 @@ export const ChannelOptions = z.strictObject({
   )
     .optional()
     .describe('Further kinds of message that a webhook receives.'),
+  digest: choice(['weekly', 'daily', 'off'], 'not a schedule')
+    .optional()
+    .describe('Sends a digest on Monday, or every day, at 08:00 in timeZone. For chat and email channels.'),
   levels: listOf(
     oneOf(LEVELS, 'not an alert level'),
     'list degraded, critical or unknown, or remove the line',
@@ -82,6 +85,7 @@ const LIMITED_OPTIONS: readonly [options: Option[], types: readonly ChannelType[
     ['pagerduty', 'telegram', ...BEARER_TYPES],
   ],
   [['chat', 'topic'], ['telegram']],
+  [['digest'], ['email', 'slack', 'mattermost', 'discord', 'teams', 'telegram', 'ntfy']],
 ];
 
 /** Returns null if the channel is invalid, and reports why. */
@@ -91,6 +95,7 @@ export function readChannel(channel: ChannelSection, clusters: readonly string[]
   reportOptions(channel, type);
   const protocols = type === 'email' ? ['smtps:', 'smtp:'] : ['https:', 'http:'];
   const url = readSecret(channel, 'url', parseUrl(protocols), files) ?? URL.parse(DEFAULT_URLS[type] ?? '');
+  const digest = channel.get('digest') ?? 'off';
   const options = {
     login: readLogin(channel.at(TargetOptions), url, files),
     token: readSecret(channel, 'token', type === 'telegram' ? parseBotToken : parseToken, files) ?? null,
@@ -99,6 +104,7 @@ export function readChannel(channel: ChannelSection, clusters: readonly string[]
     ...readAddresses(channel, type),
     topic: type === 'telegram' ? (channel.get('topic') ?? null) : null,
     extraKinds: listOrNull(channel.get('extraKinds')) ?? [],
+    digest: digest === 'off' ? null : digest,
     /** This filter and the next three match all alerts if they are null. */
     levels: listOrNull(channel.get('levels')),
     clusters: listOrNull(readClusterIds(channel, clusters)),

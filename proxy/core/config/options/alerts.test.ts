@@ -134,6 +134,9 @@ it.each([
     '{ type: slack, url: "https://x", clusters: [nope] }',
     /clusters\[0\]: "nope" is not a configured cluster; use prod/,
   ],
+  ['{ type: webhook, url: "https://x", digest: weekly }', /digest: is not supported for webhook; remove it/],
+  ['{ type: pagerduty, token: k, digest: daily }', /digest: is not supported for pagerduty/],
+  ['{ type: slack, url: "https://x", digest: monthly }', /digest: "monthly" is not a schedule/],
   ['{ type: slack, url: "https://x", secret: s }', /secret: is not supported for slack/],
   [
     '{ type: slack, url: "https://x" }\n    - { type: slack, url: "https://y" }',

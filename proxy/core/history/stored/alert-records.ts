@@ -147,3 +147,9 @@ export const StoredChannelStatus = z.object({
   lastError: z.exactOptional(z.object({ atMs: z.number(), message: text })),
 });
 export type StoredChannelStatus = z.infer<typeof StoredChannelStatus>;
+
+export const DIGEST_KIND = 'digest-times';
+
+/** One row per recipient of a digest. The next one covers the time since `fromMs`, and is attempted at `dueMs`. */
+export const StoredDigestTimes = z.object({ id: text, fromMs: z.number(), dueMs: z.number() });
+export type StoredDigestTimes = z.infer<typeof StoredDigestTimes>;

@@ -4,12 +4,14 @@ import type * as z from 'zod/mini';
 import { LEADER_LANE, VERDICT_LANE, memberOfInstanceKind, memberOfLane } from '../facts.ts';
 import { StoredActionRun } from '../stored/action-run.ts';
 import {
+  DIGEST_KIND,
   RECURRING_SILENCE_KIND,
   STATE_KIND,
   StoredAcknowledgment,
   StoredAlert,
   StoredChannelStatus,
   StoredClusterState,
+  StoredDigestTimes,
   StoredMessage,
   StoredRecurringSilence,
   StoredSilence,
@@ -88,6 +90,7 @@ const RECORDS = new Map<string, z.ZodMiniType>([
   ['message', StoredMessage],
   ['firing', StoredMessage],
   ['channel-status', StoredChannelStatus],
+  [DIGEST_KIND, StoredDigestTimes],
   ['action', StoredActionRun],
   [LATEST_RUN_KIND, StoredMaintenanceRun],
   [LOST_RUN_KIND, StoredLostRun],

@@ -1,7 +1,12 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { systemFiles } from '#core/config/files.ts';
+import { DEFAULT_ALERTS } from '#core/config/options/alerts.ts';
 import { fileWith, parse } from '#core/config/testing/settings.ts';
+import { testChannel } from '#testing/alert-channel.ts';
+import { listen, makeApp } from '#testing/app.ts';
+import { makeHistory } from '#testing/history.ts';
 import { startReceiver } from '#testing/http-receiver.ts';
-import { testAlerts } from './alerts.ts';
+import { testAlerts, testDigest } from './alerts.ts';
 
 const CHANNELS = `alerts:
   channels:
@@ -52,4 +57,34 @@ test('sends a test to PagerDuty, Teams and Telegram', async () => {
     '/v2/enqueue',
     '/v2/enqueue',
   ]);
+});
+
+test('asks the running server to send the digest, to channels that can receive it', async () => {
+  const { url, requests } = await startReceiver();
+  const channels = [
+    testChannel('slack', `${url}/slack`, { digest: 'weekly' }),
+    testChannel('discord', `${url}/discord`),
+    testChannel('webhook', `${url}/webhook`),
+  ];
+  const app = await makeApp({
+    config: { alerts: { ...DEFAULT_ALERTS, channels } },
+    history: await makeHistory(),
+  });
+  onTestFinished(() => app.close());
+  const values = { url: `http://127.0.0.1:${await listen(app)}` };
+  const digest = (operand: string | null) =>
+    testDigest({
+      given: { values, switches: new Set(), operand },
+      env: {},
+      cwd: '/',
+      files: systemFiles,
+      readSettings: () => parse(''),
+    });
+  expect(await digest(null)).toMatchObject({ exitCode: 0, stdout: 'slack: sent\n' });
+  expect(await digest('discord')).toMatchObject({ exitCode: 0, stdout: 'discord: sent\n' });
+  expect(await digest('webhook')).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining('cannot receive a digest'),
+  });
+  expect(requests.map(({ body }) => body.includes('Worth a look'))).toEqual([true, true]);
 });

@@ -4,9 +4,8 @@ import * as z from 'zod/mini';
 import type { AlertChannel } from '#core/config/config.ts';
 import { truncate } from '#core/domain/text/truncate.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
-import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { DeliveryResult } from '../delivery/errors.ts';
-import { type Format, type HttpClient, endpointOf, incidentIdOf } from './format.ts';
+import { type Format, type HttpClient, type OutgoingMessage, endpointOf, incidentIdOf } from './format.ts';
 
 const PATH = '/api/v2/alerts';
 const MAX_DESCRIPTION_LENGTH = 4000;
@@ -43,7 +42,7 @@ export const alertmanager: Format = async (channel, message, http) => {
 /** Extends the alerts of open incidents, and restores them after a restart of Alertmanager. */
 export const renewAlerts = (
   channel: AlertChannel,
-  messages: readonly AlertMessage[],
+  messages: readonly OutgoingMessage[],
   http: HttpClient,
 ): Promise<DeliveryResult<unknown>> => post(channel, messages.map(toAlert), http);
 
@@ -59,7 +58,7 @@ const post = (
  */
 async function findPrevious(
   channel: AlertChannel,
-  { alert, incident }: AlertMessage,
+  { alert, incident }: OutgoingMessage,
   http: HttpClient,
 ): Promise<PostedAlert[]> {
   if (alert === null || incident === undefined) return [];
@@ -71,7 +70,7 @@ async function findPrevious(
   return firing.filter(({ labels }) => labels['id'] === incident.id);
 }
 
-function toAlert(message: AlertMessage): PostedAlert {
+function toAlert(message: OutgoingMessage): PostedAlert {
   const { kind, title, text, link, atMs, alert } = message;
   const startsAtMs = alert?.beganAtMs ?? atMs;
   const openUntilMs = kind === 'ended' ? (alert?.endedAtMs ?? atMs) : Date.now() + TTL_MS;

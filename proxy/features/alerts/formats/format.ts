@@ -4,6 +4,13 @@ import type { AlertChannel } from '#core/config/config.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
 import type { DeliveryResult } from '../delivery/errors.ts';
 import type { HttpRequest, HttpResponse } from '../delivery/http.ts';
+import type { Section } from './sections.ts';
+
+/** A digest is never stored or sent to a webhook. Its `text` is the plain form of `sections`. */
+export type OutgoingMessage = Omit<AlertMessage, 'kind'> & {
+  kind: AlertMessage['kind'] | 'digest';
+  sections?: readonly Section[];
+};
 
 /** Sends a request with the channel's credentials and CA. */
 export type HttpClient = (request: HttpRequest) => Promise<DeliveryResult<HttpResponse>>;
@@ -11,7 +18,7 @@ export type HttpClient = (request: HttpRequest) => Promise<DeliveryResult<HttpRe
 /** Delivers a message over HTTP. Text from a cluster must not become markup or a mention. */
 export type Format = (
   channel: AlertChannel,
-  message: AlertMessage,
+  message: OutgoingMessage,
   http: HttpClient,
 ) => Promise<DeliveryResult<unknown>>;
 
@@ -24,5 +31,5 @@ export function endpointOf(base: string, path: string): URL {
 }
 
 /** The identity of a message's incident. */
-export const incidentIdOf = ({ id, alert, incident }: AlertMessage): string =>
+export const incidentIdOf = ({ id, alert, incident }: OutgoingMessage): string =>
   incident?.id ?? alert?.id ?? id;

@@ -2,10 +2,9 @@
 
 import { truncate } from '#core/domain/text/truncate.ts';
 import { ok } from '#core/util/result.ts';
-import type { AlertMessage } from '#core/wire/alerts.ts';
 import { type DeliveryError, permanent } from '../delivery/errors.ts';
 import type { HttpResponse } from '../delivery/http.ts';
-import { type Format, endpointOf, incidentIdOf } from './format.ts';
+import { type Format, type OutgoingMessage, endpointOf, incidentIdOf } from './format.ts';
 
 const MAX_SUMMARY_LENGTH = 1024;
 const MAX_KEY_LENGTH = 255;
@@ -31,7 +30,7 @@ export const pagerduty: Format = async ({ url, token }, message, http) => {
   return ok(undefined);
 };
 
-function actionsOf({ kind, incident }: AlertMessage): ('trigger' | 'acknowledge' | 'resolve')[] {
+function actionsOf({ kind, incident }: OutgoingMessage): ('trigger' | 'acknowledge' | 'resolve')[] {
   if (kind === 'ended') return ['resolve'];
   if (kind === 'acknowledged') return ['acknowledge'];
   if (kind === 'test') return ['trigger', 'resolve'];
@@ -39,7 +38,7 @@ function actionsOf({ kind, incident }: AlertMessage): ('trigger' | 'acknowledge'
   return (incident?.acknowledgment ?? null) === null ? ['trigger'] : ['trigger', 'acknowledge'];
 }
 
-function describe({ kind, title, text, link, atMs, alert }: AlertMessage): object {
+function describe({ kind, title, text, link, atMs, alert }: OutgoingMessage): object {
   return {
     payload: {
       summary: truncate(title, MAX_SUMMARY_LENGTH, (part) => Buffer.byteLength(part)),

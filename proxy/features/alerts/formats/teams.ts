@@ -36,7 +36,9 @@ const explain = ({ status, json }: HttpResponse): DeliveryError | null =>
     : null;
 
 export const teams: Format = ({ url }, message, http) => {
-  const { title, text, link } = message;
+  const { title, text, link, sections } = message;
+  // Clients differ in whether they keep a line break within a paragraph.
+  const paragraphs = sections === undefined ? [text] : text.split(/\n+/);
   const color = COLORS[toneOf(message)];
   const content = {
     type: 'AdaptiveCard',
@@ -44,7 +46,7 @@ export const teams: Format = ({ url }, message, http) => {
     msteams: { width: 'Full' },
     body: [
       paragraph(truncate(title, MAX_TITLE_LENGTH), { weight: 'Bolder', size: 'Medium', color }),
-      paragraph(truncate(text, MAX_LENGTH)),
+      ...paragraphs.map((each) => paragraph(truncate(each, MAX_LENGTH))),
     ],
     ...(link !== null && { actions: [{ type: 'Action.OpenUrl', title: LINK_LABEL, url: link }] }),
   };

@@ -1,11 +1,11 @@
 import { truncate } from '#core/domain/text/truncate.ts';
-import type { AlertMessage } from '#core/wire/alerts.ts';
+import type { OutgoingMessage } from './format.ts';
 
 export const MAX_TITLE_LENGTH = 250;
 export const LINK_LABEL = 'Open in Rollcall';
 
 /** Joins the title, text and link in at most `limit` characters. The link is never shortened. */
-export function plainText({ title, text, link }: AlertMessage, limit: number): string {
+export function plainText({ title, text, link }: OutgoingMessage, limit: number): string {
   const head = `${truncate(title, MAX_TITLE_LENGTH)}\n`;
   const tail = link === null ? '' : `\n${link}`;
   return head + truncate(text, limit - head.length - tail.length) + tail;

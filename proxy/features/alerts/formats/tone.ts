@@ -1,6 +1,6 @@
 /** The color of a message, for the formats that can show one. */
 
-import type { AlertMessage } from '#core/wire/alerts.ts';
+import type { OutgoingMessage } from './format.ts';
 
 export type MessageTone = 'critical' | 'warning' | 'resolved' | 'neutral';
 
@@ -12,7 +12,7 @@ const COLORS: Record<MessageTone, string> = {
   neutral: '#7f8b98',
 };
 
-export function toneOf({ kind, alert, incident }: AlertMessage): MessageTone {
+export function toneOf({ kind, alert, incident }: OutgoingMessage): MessageTone {
   if (alert === null) return 'neutral';
   if (incident !== undefined && incident.endedAtMs !== null) return 'resolved';
   // The problems of this channel have ended, but the incident has others.
@@ -24,4 +24,4 @@ export function toneOf({ kind, alert, incident }: AlertMessage): MessageTone {
 }
 
 /** Returns the color as `#rrggbb`. */
-export const colorOf = (message: AlertMessage): string => COLORS[toneOf(message)];
+export const colorOf = (message: OutgoingMessage): string => COLORS[toneOf(message)];

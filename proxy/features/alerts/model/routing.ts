@@ -31,14 +31,16 @@ export type Surroundings = {
 
 const LISTS = [...OUTCOMES, 'pending', 'unread'];
 
+type Affecting = Pick<TrackedProblem, 'key' | 'subject' | 'code' | 'params' | 'severity'>;
+
 /** If Rollcall cannot tell whose instances a problem affects, it may affect those of any project. */
-function affects(
-  problem: TrackedProblem,
+export function affects(
+  problem: Affecting,
   projects: readonly string[],
-  { problems, situation }: Surroundings,
+  { problems, situation }: { problems: readonly Affecting[]; situation: Situation | null },
 ): boolean {
   const { subject, code, params, severity } = problem;
-  const listsAny = (each: TrackedProblem): boolean =>
+  const listsAny = (each: Affecting): boolean =>
     LISTS.some((list) => instancesIn(each, list, projects).count > 0);
   if (subject.kind === 'instance') return projects.includes(subject.project ?? 'default');
   if (

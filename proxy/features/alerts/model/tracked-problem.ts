@@ -25,7 +25,7 @@ export const hasKind = <T extends TrackedProblem>(problem: T): problem is T & De
   problem.code in KINDS;
 
 /** That no member responds at the end of an upgrade is no escalation. */
-export const severityOf = ({ key, level }: ProblemRecord): Severity =>
+export const severityOf = ({ key, level }: Pick<ProblemRecord, 'key' | 'level'>): Severity =>
   level === 'notice' || key === UPGRADE_KEY ? 'degraded' : level;
 
 type Description = Pick<TrackedProblem, 'key' | 'subject' | 'cause' | 'code' | 'params'>;

@@ -1,0 +1,103 @@
+/** Builds the digest message of a channel. */
+
+import type { Cluster } from '#core/cluster/cluster.ts';
+import type { AlertChannel } from '#core/config/config.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { situationOf } from '#core/domain/problems/situation.ts';
+import { capitalize } from '#core/domain/text/clause.ts';
+import { formatMessageTime, timePartsOf } from '#core/domain/text/local-time.ts';
+import { reformatTimestamps } from '#core/domain/text/utc.ts';
+import type { StoreResult } from '#core/history/store.ts';
+import type { Digests } from '#core/http/digests.ts';
+import { ok } from '#core/util/result.ts';
+import type { DigestPart } from '#core/wire/digest.ts';
+import type { OutgoingMessage } from '../formats/format.ts';
+import { type Line, type Section, textOf } from '../formats/sections.ts';
+import { idOf } from '../model/ids.ts';
+import { type StatusLine, statusLinesOf } from './status.ts';
+
+export type DigestSources = {
+  clusters: { all(): readonly Cluster[] };
+  digests: Digests;
+  publicUrl: string | null;
+  timeZone: string;
+};
+
+const WORST_FIRST: readonly StatusLine['level'][] = ['critical', 'unknown', 'degraded', 'notice', 'ok'];
+
+/** For example `Sat 2 Jan, 14:03`. */
+function formatDay(atMs: number, timeZone: string): string {
+  const { day, minute } = timePartsOf(atMs, timeZone);
+  const weekday = new Date(atMs).toLocaleDateString('en-GB', { weekday: 'short', timeZone });
+  return `${weekday} ${day.replace(/ \d+$/, '')}, ${minute}`;
+}
+
+/** `toMs` is now. The ID depends only on `fromMs`, so that a retry has the same one. */
+export async function buildDigestMessage(
+  { clusters: all, digests, publicUrl, timeZone }: DigestSources,
+  channel: AlertChannel,
+  { fromMs, toMs }: { fromMs: number; toMs: number },
+): StoreResult<OutgoingMessage> {
+  const { projects } = channel;
+  const clusters = all.all().filter(({ key }) => channel.clusters?.includes(key) ?? true);
+  const snapshots = clusters.map(({ view }) => view().snapshot);
+  const digest = await digests({ clusters, lengthMs: toMs - fromMs, toMs, projects });
+  if (!digest.ok) return digest;
+  const { worthALook, happened } = digest.value;
+
+  const names = new Map(snapshots.map(({ cluster }) => [cluster.key, cluster.name]));
+  const formatTime = (atMs: number): string => formatMessageTime(atMs, timeZone, toMs);
+  const linkTo = (path: string | undefined): string | null =>
+    publicUrl === null || path === undefined ? null : publicUrl + path;
+  const lineOf = (label: string | null, cluster: string | null, parts: readonly DigestPart[]): Line => ({
+    label,
+    cluster: cluster === null || names.size === 1 ? null : (names.get(cluster) ?? cluster),
+    parts: parts.map(({ text, path, isStrong = false }) => ({
+      text: reformatTimestamps(text, toMs, formatTime),
+      link: linkTo(path),
+      isStrong,
+    })),
+  });
+  const status = snapshots
+    .flatMap((snapshot) =>
+      statusLinesOf(situationOf(snapshot, toMs, formatTime), projects).map((line) => ({
+        ...line,
+        cluster: snapshot.cluster.key,
+      })),
+    )
+    .toSorted((a, b) => WORST_FIRST.indexOf(a.level) - WORST_FIRST.indexOf(b.level));
+  const sections: Section[] = [
+    {
+      heading: `Status on ${formatDay(toMs, timeZone)} ${timePartsOf(toMs, timeZone).zone}`,
+      lines: status.map(({ level, cluster, text }) =>
+        lineOf(level === 'ok' ? 'OK' : capitalize(level), cluster, [{ text }]),
+      ),
+      notes: [],
+    },
+    {
+      heading: 'Worth a look',
+      lines: worthALook.lines.map(({ topic, cluster, parts }) => lineOf(topic, cluster, parts)),
+      notes: worthALook.notes.map((parts) => lineOf(null, null, parts)),
+    },
+    {
+      heading: `Since ${formatDay(fromMs, timeZone)}`,
+      lines: happened.lines.map(({ atMs, cluster, parts }) =>
+        lineOf(formatDay(atMs, timeZone), cluster, parts),
+      ),
+      notes: happened.notes.map((parts) => lineOf(null, null, parts)),
+    },
+  ];
+  const [first, second] = clusters;
+  const page = first === undefined || second ? '/' : `/clusters/${encodeURIComponent(first.key)}`;
+  const scope = projects === null ? '' : ` for ${nameList(projects)}`;
+  return ok({
+    id: `${idOf(channel.name, fromMs)}-digest`,
+    kind: 'digest',
+    atMs: toMs,
+    title: `${nameList([...names.values()])}: ${channel.digest ?? 'weekly'} digest${scope}, ${timePartsOf(toMs, timeZone).day}`,
+    text: textOf(sections, channel.type === 'email' ? 'email' : 'chat'),
+    sections,
+    link: linkTo(`${page}?at=${new Date(toMs).toISOString()}`),
+    alert: null,
+  });
+}

@@ -1,0 +1,22 @@
+import type { AlertChannel } from '#core/config/config.ts';
+import type { AlertTestResponse } from '#core/wire/alerts.ts';
+import { send } from '../send.ts';
+import { type DigestSources, buildDigestMessage } from './message.ts';
+import { PERIODS } from './schedule.ts';
+
+/** Sends the digest of one period up to `toMs`, without affecting the schedule. */
+export async function sendDigestsNow(
+  sources: DigestSources,
+  channels: readonly AlertChannel[],
+  toMs: number,
+): Promise<AlertTestResponse> {
+  const results = channels.map(async (channel) => {
+    const { name, digest } = channel;
+    const fromMs = toMs - PERIODS[digest ?? 'weekly'].lengthMs;
+    const message = await buildDigestMessage(sources, channel, { fromMs, toMs });
+    if (!message.ok) return { name, problem: `the history could not be read: ${message.error.message}` };
+    const sent = await send(channel, message.value, new AbortController().signal);
+    return { name, problem: sent.ok ? null : sent.error.reason };
+  });
+  return { channels: await Promise.all(results) };
+}
