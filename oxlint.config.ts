@@ -154,7 +154,10 @@ const restrictions = [
   restrict('proxy/**', CROSS_BOUNDARY_FILES, [PROXY]),
   restrict('proxy/{app,features,core/routes,core/http,core/cluster,core/auth}/**', TESTS, [
     PROXY,
-    { group: ['**/history/sqlite.ts', '**/history/postgres.ts'], message: 'Only main.ts selects the store.' },
+    {
+      group: ['**/history/sqlite.ts', '**/history/postgres.ts'],
+      message: 'Only start.ts selects the store.',
+    },
   ]),
   restrict('proxy/{core,features/*}/wire/**', TESTS, [
     PROXY,

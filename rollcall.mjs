@@ -15,7 +15,7 @@ process.env.ROLLCALL_LAUNCHER ??= fileURLToPath(import.meta.url);
 // These apply to the process that runs the command, which is started or executed below.
 for (const [name, value] of Object.entries(ALLOCATOR)) process.env[name] ??= value;
 
-// A service reloads on SIGHUP (proxy/main.ts), so the signal must not end it while it loads.
+// A service reloads on SIGHUP (proxy/app/start.ts), so the signal must not end it while it loads.
 if (process.argv[2] === 'start' && ![0, 1, 2].some(isatty)) process.on('SIGHUP', () => {});
 
 if (existsSync(new URL('proxy/main.ts', import.meta.url))) {

@@ -2,6 +2,8 @@ import { basename, resolve } from 'node:path';
 import { defineConfig, normalizePath, type Plugin } from 'vite';
 
 const MAIN = 'proxy/main.ts';
+/** Each step of a command's start loads the next, and names the chunk with the code that it adds. */
+const STEPS = { 'command-line': MAIN, settings: 'proxy/app/run-command.ts', server: 'proxy/app/start.ts' };
 const HISTORY_WORKER = 'proxy/core/history/worker/thread.ts';
 const DOCTOR_WORKER = 'proxy/features/doctor/history-thread.ts';
 const DOCTOR_PROCESS = 'proxy/features/doctor/blocks-process.ts';
@@ -13,7 +15,7 @@ export default defineConfig({
   publicDir: false,
   plugins: [workerUrls()],
   // Bundling drops the unused parts of these packages, which saves several megabytes of memory.
-  ssr: { noExternal: ['zod', 'kysely', 'commander', 'fastify-type-provider-zod'] },
+  ssr: { noExternal: ['zod', 'kysely', 'commander', 'yaml', 'fastify-type-provider-zod'] },
   build: {
     ssr: true,
     outDir: 'compiled',
@@ -44,13 +46,15 @@ export default defineConfig({
 
 type ModuleGraph = { getModuleInfo(id: string): { isEntry: boolean; importers: readonly string[] } | null };
 
-/** Groups modules into a few chunks, so that the server and the history worker load only the code that they need. */
+/** Groups modules into a few chunks, so that commands, the server and the history worker load only the code that they need. */
 function chunkName(id: string, graph: ModuleGraph): string | null {
   // Entries use top-level await, so a lazy chunk that imported an entry would deadlock.
   if (graph.getModuleInfo(id)?.isEntry === true) return null;
   const importers = staticImporters(id, graph);
   const isUsedBy = (path: string): boolean => importers.has(normalizePath(resolve(path)));
-  if (isUsedBy(MAIN)) return isUsedBy(HISTORY_WORKER) || isUsedBy(POSTGRES_STORE) ? 'shared' : 'server';
+  const [step] = Object.entries(STEPS).find(([, path]) => isUsedBy(path)) ?? [];
+  if (step !== undefined)
+    return isUsedBy(HISTORY_WORKER) || isUsedBy(POSTGRES_STORE) ? `${step}-shared` : step;
   if (isUsedBy(HISTORY_WORKER)) return 'history';
   if (isUsedBy(POSTGRES_STORE)) return 'postgres-store';
   return isUsedBy(LAZY_MODULES) ? 'lazy' : 'commands';

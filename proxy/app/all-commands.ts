@@ -1,5 +1,5 @@
 /**
- * The handler of each command but `start`. The server does not need these modules at startup, so they are loaded
+ * The handler of each command but `start` and `health`. The server does not need these modules at startup, so they are loaded
  * for a command, or when a user adds a cluster in the browser.
  */
 
@@ -7,7 +7,6 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { check, configErrorOutput } from '../core/cli/check.ts';
 import type { CommandArgs } from '../core/cli/command-line.ts';
 import type { CommandName } from '../core/cli/commands.ts';
-import { healthCommand } from '../core/cli/health.ts';
 import { type HistoryCommand, history } from '../core/cli/history/history.ts';
 import type { Output } from '../core/cli/output.ts';
 import { passwdCommand } from '../core/cli/passwd.ts';
@@ -86,13 +85,12 @@ const ofHistory = (command: HistoryCommand): Handler =>
     history(command, { config, given, pid, cwd, out: streams.stdout }),
   );
 
-export const HANDLERS: Readonly<Record<Exclude<CommandName, 'start'>, Handler>> = {
+export const HANDLERS: Readonly<Record<Exclude<CommandName, 'start' | 'health'>, Handler>> = {
   setup: setupCommand,
   check: withData((settings) => check(settings, Date.now())),
   doctor: withData((settings, { given, cwd, pid }) =>
     doctorCommand({ given, cwd, settings, pid, now: Date.now, lookup: systemLookup }),
   ),
-  health: ({ readSettings }) => healthCommand(readSettings()),
   enroll: ({ given, env, cwd, streams: { stdin } }) =>
     enrollCommand({ given, env, cwd, stdin, place: systemPlace, nowMs: Date.now(), pause }),
   unenroll: ({ given, env, cwd, streams: { stdin, stdout }, readSettings }) =>

@@ -99,7 +99,7 @@ export type CommandInfo = {
 
 const MAINTENANCE_OPTIONS = ['cluster', 'run', 'json', 'url', 'token-file', 'ca-file', 'config'] as const;
 
-/** All `rollcall` commands. Add a new command here and to `main.ts`, which runs it. */
+/** All `rollcall` commands. Add a new command here and to `app/all-commands.ts`, which runs it. */
 export const COMMANDS = [
   {
     name: 'setup',

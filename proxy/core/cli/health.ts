@@ -1,7 +1,5 @@
 /** `rollcall health`: a liveness check for containers and scripts. */
 
-import { get as getHttp } from 'node:http';
-import { get as getHttps } from 'node:https';
 import type { ListenAddress } from '../config/config.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
 import { formatListen, LOOPBACK } from '../config/values.ts';
@@ -57,8 +55,10 @@ function requestHealth(address: ListenAddress, usesTls: boolean): Promise<Result
     rejectUnauthorized: false,
     signal: AbortSignal.timeout(TIMEOUT_MS),
   };
+  // An import would evaluate every export, and thereby load Node's WebSocket client.
+  const { get } = usesTls ? process.getBuiltinModule('node:https') : process.getBuiltinModule('node:http');
   return new Promise((resolve) => {
-    (usesTls ? getHttps : getHttp)(options, (response) => {
+    get(options, (response) => {
       const url = `${usesTls ? 'https' : 'http'}://${formatListen(address)}`;
       resolve(response.statusCode === 200 ? ok(url) : err(`HTTP ${response.statusCode}`));
       response.destroy();

@@ -214,14 +214,16 @@ export function parseFingerprint(text: string): Parsed<string> {
 }
 
 const MAX_NAME_LENGTH = 63;
-const EMOJI = /\p{RGI_Emoji}/gv;
+const ASCII = /^[ -~]*$/;
+/** Compiling this takes as long as starting Node, so it is no literal. */
+const EMOJI = String.raw`\p{RGI_Emoji}`;
 
 /** Creates a parser for display names, such as "Büro Köln". `what` names the field in error messages. */
 const parseName =
   (what: string) =>
   (text: string): Parsed<string> => {
     // An emoji can consist of many code points, some of them invisible.
-    const plain = text.replaceAll(EMOJI, 'x');
+    const plain = ASCII.test(text) ? text : text.replaceAll(new RegExp(EMOJI, 'gv'), 'x');
     if (/[\p{C}\p{Zl}\p{Zp}]/u.test(plain))
       return invalid(`${quote(text)} is not valid as ${what}`, 'remove its control and invisible characters');
     if (/[\p{L}\p{N}]/u.test(plain) && Array.from(plain).length <= MAX_NAME_LENGTH)

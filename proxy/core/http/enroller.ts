@@ -1,7 +1,7 @@
 import type { Result } from '../util/result.ts';
 import type { Enrollment, EnrollmentDraft } from '../wire/enrollment.ts';
 
-/** Adds a cluster to the configuration file. `main.ts` provides it, because applying the result can restart the service. */
+/** Adds a cluster to the configuration file. `app/start.ts` provides it, because applying the result can restart the service. */
 export type Enroller = {
   /** An absolute path. */
   configFile: string;
