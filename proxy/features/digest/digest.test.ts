@@ -415,7 +415,7 @@ it('tells a reboot once, and joins the members of an upgrade', async () => {
   });
   expect(lines).toEqual([
     'node-3 rebooted.',
-    'node-2 rebooted',
+    'node-2 rebooted.',
     'All 3 members were upgraded from LXD 5.21.9 to 5.21.10.',
   ]);
 });
@@ -435,17 +435,17 @@ it('keeps the latest and the worst incidents beside other kinds, and counts the 
     ],
   });
   expect([lines[0], ...lines.slice(3)]).toEqual([
-    'latest',
+    'latest.',
     expect.stringContaining('ana changed db'),
     'There is no data for 2 h, because Rollcall was stopped.',
-    'worst',
+    'worst.',
     'Also 6 other incidents.',
   ]);
 });
 
 it('names the last incident before a range that has none', async () => {
   expect(await past({ incidents: [incident('old', ago(9 * DAY))] })).toEqual([
-    'No incidents. The last one was 9 d earlier: old',
+    'No incidents. The last one was 9 d earlier: old.',
   ]);
 });
 
@@ -467,7 +467,7 @@ it('keeps only what concerns the given projects', async () => {
   const { worthALook, happened } = await read({ projects: ['shop'] });
   expect([textsOf(worthALook), textsOf(happened)]).toEqual([
     [expect.stringMatching(/^shop\/cart was/)],
-    ['own'],
+    ['own.'],
   ]);
 });
 
@@ -496,7 +496,9 @@ describe('/api/digest', () => {
     const { happened } = Digest.parse(
       (await get(`days=2&at=${new Date(ago(2 * DAY)).toISOString()}`)).json(),
     );
-    expect(happened.lines).toMatchObject([{ parts: [{ text: 'early', path: '/incidents/early' }] }]);
+    expect(happened.lines).toMatchObject([
+      { parts: [{ text: 'early', path: '/incidents/early' }, { text: '.' }] },
+    ]);
   });
 
   it.each(['days=0', 'days=31', 'days=week', 'cluster=other', 'at=soon'])('rejects %s', async (query) => {

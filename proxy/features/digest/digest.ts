@@ -114,7 +114,7 @@ function withoutIncidents(all: readonly ClusterFacts[], toMs: number): DigestPar
     .toSorted((a, b) => b.startedAtMs - a.startedAtMs);
   if (last === undefined) return sentence`${none}`;
   const place = all.length > 1 ? ` in ${last.name}` : '';
-  return sentence`${none} The last one was ${formatDuration(toMs - last.startedAtMs)} earlier${place}: ${incidentLink(last)}`;
+  return sentence`${none} The last one was ${formatDuration(toMs - last.startedAtMs)} earlier${place}: ${incidentLink(last)}.`;
 }
 
 export const digestOf = (all: readonly ClusterFacts[], scope: DigestScope): Digest => ({

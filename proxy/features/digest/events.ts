@@ -169,7 +169,7 @@ function incidentLines({ key: cluster, incidents, toMs }: ClusterFacts): EventCa
     const { startedAtMs: atMs, endedAtMs, severity } = incident;
     if (endedAtMs === null || endedAtMs > toMs) return [];
     const rank = SEVERITIES.indexOf(severity) + 1 / (2 + endedAtMs - atMs);
-    return [{ cluster, kind: 'incident', atMs, parts: [incidentLink(incident)], count: 1, rank }];
+    return [{ cluster, kind: 'incident', atMs, parts: sentence`${incidentLink(incident)}.`, count: 1, rank }];
   });
 }
 

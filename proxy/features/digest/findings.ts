@@ -8,7 +8,7 @@ import { formatDuration } from '#core/domain/text/duration.ts';
 import { formatBytes, formatCount } from '#core/domain/text/quantities.ts';
 import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
 import type { Overload, TimeAtLimit } from '#core/history/read/breakdown/strain.ts';
-import type { DigestFinding, DigestPart } from '#core/wire/digest.ts';
+import type { DigestFinding } from '#core/wire/digest.ts';
 import { describeTimeLeft } from '../resilience/rules/findings.ts';
 import type { ResilienceFinding } from '../resilience/wire/resilience.ts';
 import { instanceLink, pathOf, sentence, strong } from './parts.ts';
@@ -88,7 +88,7 @@ function resilienceLine(
   { code, text }: ResilienceFinding,
 ): FindingCandidate {
   const path = pathOf(['clusters', cluster, 'resilience'], { at: atMs });
-  const parts: DigestPart[] = sentence`${text} ${{ text: 'See the fix', path }}.`;
+  const parts = [{ text, path }];
   return { cluster, topic: TOPICS[code] ?? 'Resilience', parts, others: { noun: 'finding', path } };
 }
 

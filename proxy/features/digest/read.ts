@@ -157,7 +157,8 @@ async function readIncidents(
         ? projects.includes(subject.project ?? 'default')
         : outages.some((each) => each.fromMs <= (endedAtMs ?? toMs) && startedAtMs < (each.toMs ?? toMs)),
     );
-    if (concerns) own.push(summary);
+    // Whom an open incident affects may not be known yet.
+    if (concerns || summary.endedAtMs === null) own.push(summary);
   }
   return own;
 }
