@@ -20,14 +20,22 @@ test('the overview is the page of the server', async ({ board, page }) => {
   await page.goto(HOME);
   await board.started();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('node-1 is online');
-  for (const name of ['Trends', 'Instances', 'Recent incidents', 'Activity', 'Outages', 'Details'])
+  for (const name of [
+    'Trends',
+    'Worth a look',
+    'Instances',
+    'The last 7 days',
+    'Activity',
+    'Outages',
+    'Details',
+  ])
     await expect(panelOf(page, name)).toBeVisible();
   await expect(panelOf(page, 'Members')).toHaveCount(0);
   await expect(panelOf(page, 'Details')).toContainText('CertificateExpires');
   await expectAccessibleInBothThemes(page, 'the server page');
 });
 
-test('the overview shows a pool that will soon be full', async ({ page }) => {
+test('the Storage tab shows a pool that will soon be full', async ({ page }) => {
   const finding = {
     code: 'pool-filling',
     members: [],
@@ -40,7 +48,7 @@ test('the overview shows a pool that will soon be full', async ({ page }) => {
     const response = await route.fetch();
     await route.fulfill({ response, json: { ...(await response.json()), findings: [finding] } });
   });
-  await page.goto(HOME);
+  await page.goto(`${SERVER}/storage`);
   await expect(page.getByRole('region', { name: /^Findings/ })).toContainText(finding.text);
 });
 
@@ -57,7 +65,7 @@ test('the tabs keep their place and the focus', async ({ board, page }) => {
     await expect(tab).toBeFocused();
     expect(await tabsOf(page).boundingBox()).toEqual(before);
   }
-  await expect(panelOf(page, 'Recent incidents')).toBeVisible();
+  await expect(panelOf(page, 'The last 7 days')).toBeVisible();
 });
 
 test('the tabs stay on one row on a phone, with the current one in view', async ({ page }) => {

@@ -1,8 +1,9 @@
 /** What the features add to the core's pages. The code is loaded on first use. */
 
-import { type ComponentType, lazy } from 'react';
-import type { Slots } from '../core/components/slots.tsx';
-import { Suspense } from '../ui/Suspense.tsx';
+import { type ComponentType, type ReactNode, lazy } from 'react';
+import type { DigestProps, Slots } from '../core/components/slots.tsx';
+import { useAt } from '../core/url/at.tsx';
+import { Suspense, useHydrating } from '../ui/Suspense.tsx';
 
 function onDemand<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
@@ -22,6 +23,17 @@ const alerts = () => import('../features/alerts/slots.tsx');
 const StepAction = onDemand(async () => (await actions()).StepAction);
 const HeaderActions = onDemand(async () => (await actions()).HeaderActions);
 const HeaderSilence = onDemand(async () => (await alerts()).HeaderSilence);
+const DigestPanels = onDemand(async () => (await import('../features/digest/DigestPanels.tsx')).DigestPanels);
+
+/** Hydration would wait for the code of server-rendered panels, so the first page only reserves their space. */
+function Digest(props: DigestProps): ReactNode {
+  const [isHydrating, at] = [useHydrating(), useAt()];
+  return (
+    <div className="grid min-h-64 lg:min-h-32">
+      {!isHydrating && <DigestPanels key={`${props.cluster} ${at}`} {...props} />}
+    </div>
+  );
+}
 
 export const SLOTS: Slots = {
   AssumedHealing: onDemand(
@@ -30,6 +42,7 @@ export const SLOTS: Slots = {
   BandStep: (props) => (props.item.nextStep?.action ? <StepAction {...props} /> : props.children),
   BandIncident: onDemand(async () => (await alerts()).BandAcknowledge),
   BandOutlook: onDemand(async () => (await import('../features/resilience/MemberOutlook.tsx')).MemberOutlook),
+  Digest,
   HeaderTools: (props) => (
     <>
       <HeaderSilence {...props} />
@@ -39,9 +52,7 @@ export const SLOTS: Slots = {
   HeaderNote: onDemand(
     async () => (await import('../features/alerts/components/SilenceNote.tsx')).SilenceNote,
   ),
+  PoolForecast: onDemand(async () => (await import('../features/resilience/PoolForecast.tsx')).PoolForecast),
   // An error would be repeated in every row.
   RowTools: onDemand(async () => (await import('../features/actions/RowActions.tsx')).RowActions, null),
-  ServerFindings: onDemand(
-    async () => (await import('../features/resilience/ServerFindings.tsx')).ServerFindings,
-  ),
 };

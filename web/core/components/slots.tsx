@@ -13,6 +13,7 @@ import type { IncidentSummary } from '~wire/incident.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { Operation } from '~wire/operation.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
 import type { ClusterDashboard } from './useDashboard.ts';
 
@@ -36,15 +37,27 @@ export type RowProps =
   | { kind: 'operation'; operation: Operation }
   | { kind: 'warning'; warning: Warning };
 
+export type DigestProps = {
+  /** Omit it for all clusters, and pass `nameOf`. */
+  cluster?: string;
+  nameOf?: (cluster: string) => string;
+  /** The cluster whose database availability is shown. */
+  availabilityOf?: ClusterSnapshot;
+  /** The digest is loaded again when one of these opens or ends. */
+  incidents: readonly ({ id: string } | null | undefined)[];
+  nowMs: number;
+};
+
 export type Slots = {
   AssumedHealing: ComponentType<{ cluster: string }>;
   BandStep: ComponentType<StepProps>;
   BandIncident: ComponentType<{ incident: IncidentSummary }>;
   BandOutlook: ComponentType<{ cluster: string; member: string }>;
+  Digest: ComponentType<DigestProps>;
   HeaderTools: ComponentType<HeaderProps>;
   HeaderNote: ComponentType<{ cluster: string; member: string | null; instance?: InstanceRef }>;
+  PoolForecast: ComponentType<{ cluster: string; member: string }>;
   RowTools: ComponentType<RowProps>;
-  ServerFindings: ComponentType<{ cluster: string }>;
 };
 
 const Empty = () => null;
@@ -54,10 +67,11 @@ export const SlotsContext = createContext<Slots>({
   BandStep: ({ children }) => children,
   BandIncident: Empty,
   BandOutlook: Empty,
+  Digest: Empty,
   HeaderTools: Empty,
   HeaderNote: Empty,
+  PoolForecast: Empty,
   RowTools: Empty,
-  ServerFindings: Empty,
 });
 
 function slot<Name extends keyof Slots>(name: Name): (props: ComponentProps<Slots[Name]>) => ReactNode {
@@ -71,7 +85,8 @@ export const AssumedHealing = slot('AssumedHealing');
 export const BandStep = slot('BandStep');
 export const BandIncident = slot('BandIncident');
 export const BandOutlook = slot('BandOutlook');
+export const Digest = slot('Digest');
 export const HeaderTools = slot('HeaderTools');
 export const HeaderNote = slot('HeaderNote');
+export const PoolForecast = slot('PoolForecast');
 export const RowTools = slot('RowTools');
-export const ServerFindings = slot('ServerFindings');

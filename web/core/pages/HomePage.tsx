@@ -1,5 +1,4 @@
 import { worstLook } from '~domain/verdict/look.ts';
-import { hasServerRows } from '~domain/verdict/server-rows.ts';
 import { describeSite } from '#web/lib/status/clusters-sentence.ts';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import { Button, ButtonLink } from '#web/ui/Button.tsx';
@@ -11,13 +10,13 @@ import { useInstallation } from '../api/installation.ts';
 import { CommandLine } from '../components/CommandLine.tsx';
 import { useLevelIcon } from '../components/frame/useLevelIcon.ts';
 import { NoHistory } from '../components/moment/NoHistory.tsx';
+import { Digest } from '../components/slots.tsx';
 import { useAt } from '../url/at.tsx';
 import { useGrouping } from '../url/fleet.ts';
 import { usePaths } from '../url/paths.ts';
 import { ClusterGroups } from './fleet/ClusterGroups.tsx';
 import { labelNames } from './fleet/labels.ts';
 import { SiteBand } from './fleet/SiteBand.tsx';
-import { SiteIncidents } from './fleet/SiteIncidents.tsx';
 import { useClusters } from './fleet/useClusters.ts';
 
 /** States the first problem of the site, and lists its clusters and standalone servers in the order of attention. */
@@ -63,7 +62,11 @@ export function HomePage() {
         )}
       </div>
       <ClusterGroups clusters={clusters} label={label} proxyLost={proxyLost} />
-      {hasServerRows(clusters) && <SiteIncidents key={at} clusters={clusters} nowMs={nowMs} />}
+      <Digest
+        nameOf={(cluster) => clusters.find(({ key }) => key === cluster)?.name ?? cluster}
+        incidents={clusters.map(({ incident }) => incident)}
+        nowMs={nowMs}
+      />
     </main>
   );
 }

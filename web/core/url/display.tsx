@@ -1,6 +1,6 @@
 /**
- * The user's time zone, theme, table columns and sort orders, which are stored in the browser. Shared links do not carry the
- * zone and theme.
+ * The user's time zone, theme, table columns, sort orders and digest range, which are stored in the browser.
+ * Shared links do not carry the zone and theme.
  */
 
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
@@ -12,9 +12,9 @@ import { type Param, withParam } from './param.ts';
 export type Theme = 'system' | 'light' | 'dark';
 const COLUMNS_KEYS = ['memberColumns', 'instanceColumns'] as const;
 const SORT_KEYS = ['memberSort', 'instanceSort'] as const;
-export type TableKey = (typeof COLUMNS_KEYS | typeof SORT_KEYS)[number];
-/** A table's choices are written as in `?columns=` and `?sort=`. If one is missing or empty, the default applies. */
-export type Appearance = { zone: Zone; theme: Theme } & { [Key in TableKey]?: string };
+export type RememberedKey = (typeof COLUMNS_KEYS | typeof SORT_KEYS)[number] | 'digestDays';
+/** Choices are written as in `?columns=`, `?sort=` and `?days=`. If one is missing or empty, the default applies. */
+export type Appearance = { zone: Zone; theme: Theme } & { [Key in RememberedKey]?: string };
 
 export const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 /** The zones that are offered without searching. */
@@ -46,6 +46,8 @@ function parseChoices(query: URLSearchParams | string | undefined): Partial<Appe
     const text = params.get(key) ?? '';
     if (/^worst,[a-z-]{1,30}$/.test(text)) choices[key] = text;
   }
+  const digestDays = params.get('digestDays') ?? '';
+  if (/^\d\d?$/.test(digestDays)) choices.digestDays = digestDays;
   return choices;
 }
 
@@ -137,10 +139,11 @@ export function DisplayProvider({ children }: { children: ReactNode }) {
     instanceColumns = '',
     memberSort = '',
     instanceSort = '',
+    digestDays = '',
   } = useSyncExternalStore(subscribe, getCurrent, () => rendered);
   const display = useMemo(
-    () => ({ zone, theme, memberColumns, instanceColumns, memberSort, instanceSort, choose }),
-    [zone, theme, memberColumns, instanceColumns, memberSort, instanceSort],
+    () => ({ zone, theme, memberColumns, instanceColumns, memberSort, instanceSort, digestDays, choose }),
+    [zone, theme, memberColumns, instanceColumns, memberSort, instanceSort, digestDays],
   );
   return <DisplayContext value={display}>{children}</DisplayContext>;
 }

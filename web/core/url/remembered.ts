@@ -1,19 +1,19 @@
-/** The columns and the order of a table, which the browser remembers. */
+/** URL parameters that the browser remembers, such as the columns and the order of a table. */
 
 import { useLayoutEffect, useMemo } from 'react';
 import { useLocation } from 'react-router';
 import type { Sort } from '#web/lib/rows.ts';
-import { type TableKey, useDisplay } from './display.tsx';
+import { type RememberedKey, useDisplay } from './display.tsx';
 import { type Param, useParam } from './param.ts';
 
 type Remembered<T> = [value: T, set: (value: T) => void];
 
 /** The URL's value, or else the one that the user last chose. Only `set` changes that choice. */
-function useRemembered<T>(
+export function useRemembered<T>(
   name: string,
   param: Param<T>,
-  key: TableKey,
-  toSaved: (value: T) => T,
+  key: RememberedKey,
+  toSaved = (value: T): T => value,
 ): Remembered<T> {
   const display = useDisplay();
   const route = useLocation();
@@ -39,9 +39,9 @@ function useRemembered<T>(
   ];
 }
 
-export const useColumns = <T>(param: Param<T>, key: TableKey): Remembered<T> =>
-  useRemembered('columns', param, key, (columns) => columns);
+export const useColumns = <T>(param: Param<T>, key: RememberedKey): Remembered<T> =>
+  useRemembered('columns', param, key);
 
 /** An order that was chosen on an earlier visit must not hide what has failed since, so it is saved with `worstFirst`. */
-export const useSort = <T extends Sort<string | null>>(param: Param<T>, key: TableKey): Remembered<T> =>
+export const useSort = <T extends Sort<string | null>>(param: Param<T>, key: RememberedKey): Remembered<T> =>
   useRemembered('sort', param, key, (sort) => ({ ...sort, worstFirst: true }));

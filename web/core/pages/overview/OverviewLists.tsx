@@ -1,12 +1,8 @@
 import { lazy } from 'react';
 import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
-import { useAt } from '#web/core/url/at.tsx';
 import { Suspense } from '#web/ui/Suspense.tsx';
 import { ActivityPanel } from './ActivityPanel.tsx';
 
-const RecentIncidents = lazy(async () => ({
-  default: (await import('./RecentIncidents.tsx')).RecentIncidents,
-}));
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
 const OperationsAndWarnings = lazy(async () => ({
   default: (await import('./OperationsAndWarnings.tsx')).OperationsAndWarnings,
@@ -15,15 +11,11 @@ const OperationsAndWarnings = lazy(async () => ({
 /** The first major version of LXD and Incus that can have the features in `ServicesPanel`. */
 const MIN_SERVICES_VERSION = 6;
 
-/** The recent incidents, activity, services, operations and warnings. */
+/** The activity, services, operations and warnings. */
 export function OverviewLists({ board: { view, nowMs } }: { board: ClusterDashboard }) {
-  const at = useAt();
   const { snapshot, moment } = view;
   return (
     <div className="board-lists">
-      <Suspense>
-        <RecentIncidents key={`${snapshot.cluster.key} ${at}`} snapshot={snapshot} nowMs={nowMs} />
-      </Suspense>
       <ActivityPanel view={view} nowMs={nowMs} />
       {moment === null && parseInt(snapshot.cluster.serverVersion ?? '') >= MIN_SERVICES_VERSION && (
         <Suspense>

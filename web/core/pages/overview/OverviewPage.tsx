@@ -3,6 +3,7 @@ import { useParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { Band } from '#web/core/components/band/Band.tsx';
 import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
+import { Digest } from '#web/core/components/slots.tsx';
 import { type ClusterDashboard, useDashboard } from '#web/core/components/useDashboard.ts';
 import { DETAILS } from '#web/core/url/overview.ts';
 import { useParam } from '#web/core/url/param.ts';
@@ -93,6 +94,12 @@ function ClusterOverview({ board }: { board: ClusterDashboard }) {
             verdict={verdict}
             look={board.look}
             changes={changes}
+            nowMs={nowMs}
+          />
+          <Digest
+            cluster={snapshot.cluster.key}
+            availabilityOf={snapshot}
+            incidents={[snapshot.incident]}
             nowMs={nowMs}
           />
           <Trends board={board} />

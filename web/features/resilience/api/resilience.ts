@@ -1,6 +1,7 @@
 /** Queries for failure predictions. `outdated.ts` invalidates the live ones. */
 
 import { queryOptions } from '@tanstack/react-query';
+import { MINUTE_MS } from '~domain/time.ts';
 import type { Resilience, ScenarioDetail } from '~features/resilience/wire/resilience.ts';
 import { get } from '#web/core/api/client.ts';
 import { keyOf } from '#web/core/api/queries.ts';
@@ -15,6 +16,14 @@ export const resilienceQuery = (cluster: string, at: At) =>
     queryKey: keyOf(at, 'cluster', cluster, 'resilience', 'all'),
     queryFn: ({ signal }) => get<Resilience>(resilienceApiPaths.assessment(cluster, at), signal),
     ...CACHE_OPTIONS,
+  });
+
+/** Pools grow over days, so this has its own key, which the changes of a cluster do not invalidate. */
+export const forecastQuery = (cluster: string, at: At) =>
+  queryOptions({
+    ...resilienceQuery(cluster, at),
+    queryKey: keyOf(at, 'cluster', cluster, 'forecast'),
+    refetchInterval: at === 'live' && MINUTE_MS,
   });
 
 export const scenarioQuery = (cluster: string, members: readonly string[], at: At) =>

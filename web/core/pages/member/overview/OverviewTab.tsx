@@ -2,7 +2,7 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import { usageQuery } from '#web/core/api/instance-queries.ts';
 import { instancesQuery, serverQuery } from '#web/core/api/member-queries.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
-import { ServerFindings } from '#web/core/components/slots.tsx';
+import { Digest } from '#web/core/components/slots.tsx';
 import { MissingNotes } from '#web/core/pages/overview/MissingNotes.tsx';
 import { OverviewLists } from '#web/core/pages/overview/OverviewLists.tsx';
 import { useMember } from '../member-context.tsx';
@@ -38,8 +38,8 @@ export function OverviewTab() {
           nowMs={board.nowMs}
           className="text-sm text-soft"
         />
+        <Digest cluster={board.cluster} incidents={[board.view.snapshot.incident]} nowMs={board.nowMs} />
         <ServerInstances />
-        <ServerFindings cluster={board.cluster} />
         <OverviewLists board={board} />
         <div className="grid grid-cols-[minmax(0,1fr)] items-start gap-3 xl:grid-cols-[minmax(0,1fr)_22.5rem]">
           <MemberOutages {...history} />

@@ -4,6 +4,7 @@ import { usageQuery } from '#web/core/api/instance-queries.ts';
 import { detailQuery, hardwareQuery } from '#web/core/api/member-queries.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
 import { storageQuery } from '#web/core/api/storage-query.ts';
+import { PoolForecast } from '#web/core/components/slots.tsx';
 import { MEMBER_RANGE, chosenRange } from '#web/core/url/chart-range.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
@@ -30,6 +31,7 @@ export function StorageTab() {
   return (
     <>
       <UnavailablePanel />
+      <PoolForecast cluster={cluster} member={name} />
       <PoolPanel query={useQuery(detailQuery(cluster, name, at))} />
       {part?.status !== 'ok' && <MemberQueryNote query={hardware} part={part} topic="resources" />}
       {value !== null && (

@@ -1,0 +1,66 @@
+/** The panels "Worth a look" and "The last 7 days". */
+
+import type { Page } from '@playwright/test';
+import { expect, expectAccessible, test } from '../fixtures.ts';
+
+const panelOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+
+test.use({ certificate: 'admin', plans: { prod: { members: 3 } } });
+
+test('the lines arrive below the members table, stay text and link to their evidence', async ({
+  board,
+  page,
+}) => {
+  const released = Promise.withResolvers<void>();
+  const parts = [
+    { text: '<b>node-2</b>', path: '/clusters/prod/members/node-2/storage' },
+    { text: ' fills up.' },
+  ];
+  // A forecast needs days of history.
+  await page.route('**/api/digest?*', async (route) => {
+    const response = await route.fetch();
+    const worthALook = { lines: [{ cluster: 'prod', topic: 'Space', parts }], notes: [] };
+    await released.promise;
+    await route.fulfill({ response, json: { ...(await response.json()), worthALook } });
+  });
+  await board.open();
+  const panel = panelOf(page, 'Worth a look');
+  await expect(panel).toContainText('Loading…');
+  await expect(board.verdict).toContainText('instances are running');
+  const topsOf = async () => [(await board.table.boundingBox())?.y, (await board.totals.boundingBox())?.y];
+  const before = await topsOf();
+  released.resolve();
+  await expect(panel.getByRole('listitem')).toHaveText('Space<b>node-2</b> fills up.');
+  await expect(panel).toContainText('None of these changes the status');
+  expect(await topsOf()).toEqual(before);
+  await expectAccessible(page, 'the digest');
+  await panel.getByRole('link').click();
+  await expect(page).toHaveURL(/\/members\/node-2\/storage$/);
+});
+
+test('the browser remembers the range, and Report opens it', async ({ board, page }) => {
+  await board.open();
+  await panelOf(page, 'The last 7 days').getByRole('button', { name: '3 d' }).click();
+  await expect(panelOf(page, 'The last 3 days')).toBeVisible();
+  await board.open();
+  await panelOf(page, 'The last 3 days').getByRole('link', { name: 'Report' }).click();
+  await expect(board.title).toHaveText('Timeline');
+  const { searchParams } = new URL(page.url());
+  const timeOf = (name: string): number => Date.parse(searchParams.get(name) ?? '');
+  expect(timeOf('to') - timeOf('from')).toBe(3 * 86_400_000);
+});
+
+test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
+  test.use({ failedRequestsExpected: true });
+
+  test('the panels say since when they are old', async ({ board, page, rollcall }) => {
+    await board.open();
+    const panel = panelOf(page, 'Worth a look');
+    await expect(panel).not.toContainText('Loading…');
+    await expect(panel).not.toContainText('None of these');
+    await rollcall.kill();
+    await expect(panel).toContainText('Not updated since');
+    await rollcall.start();
+    await expect(panel).not.toContainText('Not updated since');
+  });
+});

@@ -1,0 +1,56 @@
+import type { ReactNode } from 'react';
+import type { DigestPart } from '~wire/digest.ts';
+import { keepUnits } from '#web/lib/text/keep-units.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { isolateOverrides } from '#web/ui/UntrustedText.tsx';
+
+type Line = { cluster: string; parts: DigestPart[] };
+
+type DigestLinesProps<T extends Line> = {
+  section: { lines: T[]; notes: DigestPart[][] };
+  labelOf: (line: T) => ReactNode;
+  /** If set, each line names its cluster. */
+  nameOf: ((cluster: string) => string) | undefined;
+};
+
+function Parts({ parts }: { parts: readonly DigestPart[] }): ReactNode {
+  return parts.map(({ text, path, isStrong }, index) => {
+    const words = isolateOverrides(keepUnits(text));
+    const content = isStrong ? <strong className="font-semibold">{words}</strong> : words;
+    return (
+      <bdi key={index} dir="ltr">
+        {path === undefined ? (
+          content
+        ) : (
+          <TextLink to={path} look="inline" className="decoration-current/40">
+            {content}
+          </TextLink>
+        )}
+      </bdi>
+    );
+  });
+}
+
+/** The lines of one section of a digest, each after its label, and then its notes. */
+export function DigestLines<T extends Line>({ section, labelOf, nameOf }: DigestLinesProps<T>): ReactNode {
+  return (
+    <>
+      <ul className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-5 gap-y-2.5 empty:hidden">
+        {section.lines.map((line, index) => (
+          <li key={index} className="col-span-2 grid grid-cols-subgrid">
+            <span className="text-faint">{labelOf(line)}</span>
+            <p>
+              {nameOf && <Parts parts={[{ text: `${nameOf(line.cluster)}: `, isStrong: true }]} />}
+              <Parts parts={line.parts} />
+            </p>
+          </li>
+        ))}
+      </ul>
+      {section.notes.map((parts, index) => (
+        <p key={index} className="text-soft">
+          <Parts parts={parts} />
+        </p>
+      ))}
+    </>
+  );
+}

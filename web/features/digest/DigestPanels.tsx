@@ -1,0 +1,95 @@
+import { type ReactNode, useRef } from 'react';
+import { DAY_MS } from '~domain/time.ts';
+import type { DigestEvent } from '~wire/digest.ts';
+import type { DigestProps } from '#web/core/components/slots.tsx';
+import { UptimeSummary } from '#web/core/components/UptimeSummary.tsx';
+import { usePanelInUse } from '#web/core/pages/overview/held-order.ts';
+import { useZone } from '#web/core/url/display.tsx';
+import { enumParam } from '#web/core/url/param.ts';
+import { usePaths } from '#web/core/url/paths.ts';
+import { useRemembered } from '#web/core/url/remembered.ts';
+import { formatFull, formatInstant } from '#web/lib/time/instant.ts';
+import { Choice } from '#web/ui/Choice.tsx';
+import { Panel } from '#web/ui/Panel.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
+import { dayLabel } from './day-label.ts';
+import { DigestLines } from './DigestLines.tsx';
+import { daysOf, useDigest } from './useDigest.ts';
+
+const RANGES = ['1', '3', '7', '30'] as const;
+const RANGE_LABELS = { 1: '24 h', 3: '3 d', 7: '7 d', 30: '30 d' };
+const DAYS = enumParam('days', ['7', ...RANGES]);
+
+const BODY = 'flex flex-1 flex-col gap-2.5 px-5 py-3 wrap-anywhere';
+
+/** What is worth a look, and what happened in the chosen range. */
+export function DigestPanels(props: DigestProps): ReactNode {
+  const { cluster, availabilityOf, nameOf, nowMs } = props;
+  const [paths, zone, ref] = [usePaths(), useZone(), useRef<HTMLElement>(null)];
+  const [days, setDays] = useRemembered('days', DAYS, 'digestDays');
+  const { digest, failure } = useDigest(props, days, usePanelInUse(ref));
+  // The title describes the lines, which stay until those of another range arrive.
+  const shownDays = digest === undefined ? Number(days) : daysOf(digest);
+  const problem = digest
+    ? `Not updated since ${formatInstant(digest.toMs, zone, nowMs)}.`
+    : 'Failed to load.';
+  const status = failure ? (
+    <p className="text-soft">{`${problem} ${failure}`}</p>
+  ) : (
+    !digest && (
+      <p data-awaited className="text-soft">
+        Loading…
+      </p>
+    )
+  );
+  const dayOf = ({ atMs }: DigestEvent): ReactNode => (
+    <time dateTime={new Date(atMs).toISOString()} title={formatFull(atMs, zone)}>
+      {dayLabel(atMs, zone, nowMs)}
+    </time>
+  );
+  const period = { fromMs: nowMs - Number(days) * DAY_MS, toMs: nowMs };
+  const tools = (
+    <>
+      <Choice
+        label="Range of the digest"
+        options={RANGES}
+        labels={RANGE_LABELS}
+        selected={days}
+        onSelect={setDays}
+        className="ml-auto"
+      />
+      <TextLink to={paths.incidents(cluster === undefined ? {} : { cluster })}>All incidents</TextLink>
+      <TextLink to={paths.timeline(cluster, { period })}>
+        {cluster === undefined ? 'Timeline' : 'Report'}
+      </TextLink>
+    </>
+  );
+  return (
+    <section
+      ref={ref}
+      data-stale={failure === undefined ? undefined : ''}
+      className="grid gap-3 lg:grid-cols-2"
+    >
+      <Panel title="Worth a look">
+        <div className={BODY}>
+          {status}
+          {digest && (
+            <DigestLines section={digest.worthALook} labelOf={({ topic }) => topic} nameOf={nameOf} />
+          )}
+          {digest !== undefined && digest.worthALook.lines.length > 0 && (
+            <p className="mt-auto text-faint">None of these changes the status or sends an alert.</p>
+          )}
+        </div>
+      </Panel>
+      <Panel title={shownDays === 1 ? 'The last 24 hours' : `The last ${shownDays} days`} tools={tools}>
+        <div className={BODY}>
+          {status}
+          {digest && <DigestLines section={digest.happened} labelOf={dayOf} nameOf={nameOf} />}
+          <p className="mt-auto text-faint empty:hidden">
+            {availabilityOf && <UptimeSummary snapshot={availabilityOf} />}
+          </p>
+        </div>
+      </Panel>
+    </section>
+  );
+}
