@@ -34,11 +34,11 @@ function Parts({ parts }: { parts: readonly DigestPart[] }): ReactNode {
 /** The lines of one section of a digest, each after its label, and then its notes. */
 export function DigestLines<T extends Line>({ section, labelOf, nameOf }: DigestLinesProps<T>): ReactNode {
   return (
-    <>
-      <ul className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-5 gap-y-2.5 empty:hidden">
+    <div className="grid grid-cols-[auto_minmax(0,1fr)] gap-y-2.5">
+      <ul className="col-span-2 grid grid-cols-subgrid gap-y-2.5 empty:hidden">
         {section.lines.map((line, index) => (
           <li key={index} className="col-span-2 grid grid-cols-subgrid">
-            <span className="text-faint">{labelOf(line)}</span>
+            <span className="pr-5 whitespace-nowrap text-faint">{labelOf(line)}</span>
             <p>
               {nameOf && <Parts parts={[{ text: `${nameOf(line.cluster)}: `, isStrong: true }]} />}
               <Parts parts={line.parts} />
@@ -47,10 +47,10 @@ export function DigestLines<T extends Line>({ section, labelOf, nameOf }: Digest
         ))}
       </ul>
       {section.notes.map((parts, index) => (
-        <p key={index} className="text-soft">
+        <p key={index} className="col-start-2 text-soft">
           <Parts parts={parts} />
         </p>
       ))}
-    </>
+    </div>
   );
 }

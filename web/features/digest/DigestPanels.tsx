@@ -68,7 +68,7 @@ export function DigestPanels(props: DigestProps): ReactNode {
     <section
       ref={ref}
       data-stale={failure === undefined ? undefined : ''}
-      className="grid gap-3 lg:grid-cols-2"
+      className="grid gap-3 md:grid-cols-2"
     >
       <Panel title="Worth a look">
         <div className={BODY}>

@@ -26,7 +26,9 @@ export function useDigest({ cluster, incidents }: DigestProps, days: string, isH
     placeholderData: keepPreviousData,
     // Enabling the query again fetches it as soon as the proxy is back.
     enabled: !isProxyLost,
-    gcTime: 0,
+    // A user who comes back from the evidence finds the lines in their place.
+    gcTime: MINUTE_MS,
+    refetchOnMount: true,
     refetchInterval: at === 'live' && MINUTE_MS,
   });
   const [digest, setDigest] = useState(data);
