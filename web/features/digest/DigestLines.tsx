@@ -13,6 +13,12 @@ type DigestLinesProps<T extends Line> = {
   nameOf: ((cluster: string) => string) | undefined;
 };
 
+/** A sentence about a standalone server can already begin with its name. */
+function withName(parts: DigestPart[], name: string): DigestPart[] {
+  const sentence = parts.map(({ text }) => text).join('');
+  return sentence.startsWith(`${name} `) ? parts : [{ text: `${name}: `, isStrong: true }, ...parts];
+}
+
 function Parts({ parts }: { parts: readonly DigestPart[] }): ReactNode {
   return parts.map(({ text, path, isStrong }, index) => {
     const words = isolateOverrides(keepUnits(text));
@@ -40,8 +46,7 @@ export function DigestLines<T extends Line>({ section, labelOf, nameOf }: Digest
           <li key={index} className="col-span-2 grid grid-cols-subgrid">
             <span className="pr-5 whitespace-nowrap text-faint">{labelOf(line)}</span>
             <p>
-              {nameOf && <Parts parts={[{ text: `${nameOf(line.cluster)}: `, isStrong: true }]} />}
-              <Parts parts={line.parts} />
+              <Parts parts={nameOf ? withName(line.parts, nameOf(line.cluster)) : line.parts} />
             </p>
           </li>
         ))}
