@@ -7,10 +7,7 @@ const panelOf = (page: Page, name: string) => page.getByRole('region', { name, e
 
 test.use({ certificate: 'admin', plans: { prod: { members: 3 } } });
 
-test('the lines arrive below the members table, stay text and link to their evidence', async ({
-  board,
-  page,
-}) => {
+test('a short digest moves nothing, stays text and links to its evidence', async ({ board, page }) => {
   const released = Promise.withResolvers<void>();
   const parts = [
     { text: '<b>node-2</b>', path: '/clusters/prod/members/node-2/storage' },
@@ -20,8 +17,9 @@ test('the lines arrive below the members table, stay text and link to their evid
   await page.route('**/api/digest?*', async (route) => {
     const response = await route.fetch();
     const worthALook = { lines: [{ cluster: 'prod', topic: 'Space', parts }], notes: [] };
+    const happened = { lines: [], notes: [[{ text: 'No incidents.' }]] };
     await released.promise;
-    await route.fulfill({ response, json: { ...(await response.json()), worthALook } });
+    await route.fulfill({ response, json: { ...(await response.json()), worthALook, happened } });
   });
   await board.open();
   const panel = panelOf(page, 'Worth a look');
@@ -56,8 +54,7 @@ test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
   test('the panels say since when they are old', async ({ board, page, rollcall }) => {
     await board.open();
     const panel = panelOf(page, 'Worth a look');
-    await expect(panel).not.toContainText('Loading…');
-    await expect(panel).not.toContainText('None of these');
+    await expect(panel).toContainText('less than a day');
     await rollcall.kill();
     await expect(panel).toContainText('Not updated since');
     await rollcall.start();

@@ -40,9 +40,7 @@ test(
     await expect(board.table).toHaveAttribute('aria-rowcount', '6');
     for (const { name } of await sim.control.members())
       await expect(board.statusCell(name)).toHaveText(/^Online(at least )?\d/);
-    await expect(page.getByRole('region', { name: 'The last 7 days' })).toContainText(
-      'No resolved incidents.',
-    );
+    await expect(page.getByRole('region', { name: 'The last 7 days' })).toContainText('No incidents.');
     await expectAccessible(page, 'all is well');
 
     const notice = page.getByRole('note', { name: 'Limited access' });

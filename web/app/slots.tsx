@@ -29,7 +29,7 @@ const DigestPanels = onDemand(async () => (await import('../features/digest/Dige
 function Digest(props: DigestProps): ReactNode {
   const [isHydrating, at] = [useHydrating(), useAt()];
   return (
-    <div className="grid min-h-64 md:min-h-32">
+    <div className="grid min-h-64 rounded-md empty:bg-surface md:min-h-32">
       {!isHydrating && <DigestPanels key={`${props.cluster} ${at}`} {...props} />}
     </div>
   );
