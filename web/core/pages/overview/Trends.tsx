@@ -30,7 +30,11 @@ export function Trends({ board }: { board: ClusterDashboard }) {
       label={
         <span>
           {trend === 'load' || trend === 'memory' ? (
-            <TextLink to={usagePath} aria-label={`${label}: usage by instance`}>
+            <TextLink
+              to={usagePath}
+              look={figure && figure.of !== members.length ? 'inline' : 'standalone'}
+              aria-label={`${label}: usage by instance`}
+            >
               {label}
             </TextLink>
           ) : (
