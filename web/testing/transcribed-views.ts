@@ -128,6 +128,7 @@ export const VIEWS: Readonly<Record<string, readonly View[]>> = {
   ],
   instances: [
     ...always(`${CLUSTER}/instances`),
+    ...always(`${CLUSTER}/usage`),
     at(
       'failed host',
       `${CLUSTER}/instances`,
