@@ -108,6 +108,15 @@ describe('findings', () => {
     ]);
   });
 
+  it.each([
+    ['default', []],
+    ['a', ['voters-in-one-domain']],
+  ])('with all voters in the default domain and a spare in %s, reports %j', (failureDomain, codes) => {
+    const unset = { failureDomain: 'default' };
+    const members = [...hosts(unset, unset, unset), host('node-4', { vote: null, failureDomain })];
+    expect(findingsOf(inputOf([], { members }, 'Incus 7')).map(({ code }) => code)).toEqual(codes);
+  });
+
   it('groups instances without another eligible member by reason', () => {
     const config = { 'volatile.cluster.group': 'gpu' };
     const instances = [

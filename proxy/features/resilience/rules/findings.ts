@@ -47,6 +47,8 @@ function voterFindings({ members, server }: IndexedCluster): ResilienceFinding[]
   const voters = members.filter(({ vote }) => vote !== null);
   const [first, second] = voters;
   if (first === undefined || second === undefined) return [];
+  // Without failure domains, nothing says which members would fail together.
+  if (members.every(({ failureDomain }) => failureDomain === 'default')) return [];
   const domain = first.failureDomain;
   if (voters.some(({ failureDomain }) => failureDomain !== domain)) return [];
   const hasOtherDomains = members.some(({ failureDomain }) => failureDomain !== domain);
