@@ -7,7 +7,6 @@ import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useClusters } from '#web/core/pages/fleet/useClusters.ts';
 import { useAt } from '#web/core/url/at.tsx';
-import { useZone } from '#web/core/url/display.tsx';
 import { useFleetFilter } from '#web/core/url/fleet.ts';
 import { keepUnits } from '#web/lib/text/keep-units.ts';
 import { Button } from '#web/ui/Button.tsx';
@@ -15,8 +14,7 @@ import { EmptyState } from '#web/ui/EmptyState.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 import { incidentTotalsQuery } from '../api/incident-totals.ts';
 import { boundsOf } from '../timeline/bounds.ts';
-import { lastMonth } from '../timeline/review/days.ts';
-import { type PeriodChoice, PeriodTools } from '../timeline/toolbar/PeriodTools.tsx';
+import { PeriodTools } from '../timeline/toolbar/PeriodTools.tsx';
 import { type Period, type Range, useTimelineView } from '../url/period.ts';
 import { ChangeLog, hasFilter } from './ChangeLog.tsx';
 import { ClusterTotalsTable } from './ClusterTotalsTable.tsx';
@@ -48,7 +46,6 @@ function useHeldTime(nowMs: number, isHeld: boolean): number {
 export function FleetTimelinePage() {
   const at = useAt();
   const nowMs = useNow();
-  const zone = useZone();
   // Always use the current cluster names and labels, even in a historical view.
   const { clusters, proxyLost } = useClusters('live');
   useLevelTitle(worstLook(clusters) ?? 'unknown', 'Timeline', 'All clusters');
@@ -73,11 +70,6 @@ export function FleetTimelinePage() {
   const names = new Map(clusters.map(({ key, name }) => [key, name]));
   const isFresh = !proxyLost && error === null;
   const isCurrent = rolling !== null && isFresh;
-  const previousMonth: PeriodChoice = {
-    value: { kind: 'between', ...lastMonth(nowMs, zone) },
-    text: 'last month',
-    title: 'The previous calendar month',
-  };
   const log = (
     <ChangeLog clusters={clusters} view={view} bounds={bounds} isRolling={rolling !== null} nowMs={nowMs} />
   );
@@ -108,7 +100,6 @@ export function FleetTimelinePage() {
           view={view}
           bounds={{ ...bounds, fromMs: firstMs ?? bounds.fromMs }}
           extent={{ ...extent, firstMs: firstMs ?? extent.firstMs }}
-          extraChoices={[previousMonth]}
         />
       </header>
       {isLogFirst && log}

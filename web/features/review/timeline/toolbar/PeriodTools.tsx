@@ -1,11 +1,13 @@
 import type { ReactNode } from 'react';
 import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
 import { useAt } from '#web/core/url/at.tsx';
+import { useZone } from '#web/core/url/display.tsx';
 import { type Period, type Range, type TimelineView, periodParam } from '#web/features/review/url/period.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { Icon } from '#web/ui/Icon.tsx';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut, boundsOf, presetAt } from '../bounds.ts';
+import { lastMonth } from '../review/days.ts';
 import { CustomRange } from './CustomRange.tsx';
 
 const PRESETS: readonly (readonly [range: Range, text: string, title: string])[] = [
@@ -40,32 +42,29 @@ const STEPS: readonly (readonly [label: string, symbol: ReactNode, step: Step])[
   ['Later', <Icon key="right" name="right" className="size-3.5" />, pan(1)],
 ];
 
-export type PeriodChoice = { value: Period; text: string; title: string };
-
-const NO_CHOICES: readonly PeriodChoice[] = [];
-
 type PeriodToolsProps = {
   view: TimelineView;
   bounds: Bounds;
   extent: HistoryExtent;
-  extraChoices?: readonly PeriodChoice[];
   children?: ReactNode;
 };
 
 /** Time range presets, with buttons to pan and zoom. `children` are further tools for the same row. */
-export function PeriodTools({ view, bounds, extent, extraChoices = NO_CHOICES, children }: PeriodToolsProps) {
+export function PeriodTools({ view, bounds, extent, children }: PeriodToolsProps) {
   const { period, setPeriod, stepPeriod } = view;
   const at = useAt();
+  const zone = useZone();
   const presets = PRESETS.map(([range, text, title]) => {
     const value = presetAt(range, at, extent);
     return { value, text, title: value.kind === 'last' ? title : `${text} around the selected time` };
   });
+  const month: Period = { kind: 'between', ...lastMonth(extent.nowMs, zone) };
   return (
     <div className="flex flex-wrap items-center gap-2 max-sm:w-full max-sm:[&>nav]:w-full max-sm:[&>nav>a]:grow max-sm:[&>nav>a]:justify-center">
       <ParamLinks
         label="Time range"
         param={{ ...periodParam(), read: () => period }}
-        choices={[...presets, ...extraChoices]}
+        choices={[...presets, { value: month, text: 'last month', title: 'The previous calendar month' }]}
       />
       <CustomRange bounds={bounds} extent={extent} onApply={setPeriod} />
       <div
