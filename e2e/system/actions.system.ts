@@ -98,7 +98,7 @@ async function actFromProgram(fixture: ActionsFixture): Promise<void> {
 
 const expectInSummary = ({ read }: ActionsFixture, ...phrases: string[]): Promise<void> =>
   eventually(async () => {
-    const [, paragraph] = (await read('/export?format=md')).split('\n\n');
+    const [, paragraph] = /## Details\n\n(.*)/.exec(await read('/export?format=md')) ?? [];
     for (const phrase of phrases) expect(paragraph).toContain(phrase);
   });
 

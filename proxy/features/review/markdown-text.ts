@@ -40,6 +40,13 @@ const escapeInline = (text: string): string =>
     .replaceAll(ESCAPE_WITH_BACKSLASH, String.raw`\$&`)
     .replaceAll(INVISIBLE, (character) => toCodePointLabel(character).replaceAll(/[[\]]/g, String.raw`\$&`));
 
+/** Percent-encodes invisible characters and those that would end a Markdown link. */
+const href = (url: string): string =>
+  url.toWellFormed().replaceAll(/[^!-~]|[<>|\\`]/gu, (character) => encodeURIComponent(character));
+
+export const markdownLink = (label: string, url: string): string =>
+  `[${markdownText(label)}](<${href(url)}>)`;
+
 /** Wraps user-written Markdown in a block quote that its content cannot end. HTML is escaped. */
 export const markdownQuote = (markdown: string): string =>
   markdown

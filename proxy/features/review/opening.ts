@@ -27,7 +27,7 @@ import { formatPreciseDuration } from '#core/domain/text/duration.ts';
 import { createParagraphClock } from '#core/domain/text/local-time.ts';
 import { isUnrecordedGap } from '#core/domain/verdict/recording-gap.ts';
 import type { IncidentSummary } from '#core/wire/incident.ts';
-import type { Passage } from '#core/wire/review.ts';
+import type { AffectedInstance, Passage } from '#core/wire/review.ts';
 import type { Since } from '#core/wire/since.ts';
 import { describeActions } from './actions.ts';
 import { MAX_DESCRIBED } from './findings.ts';
@@ -82,18 +82,23 @@ export function openingParagraph(report: Report): Passage[] {
   ];
 }
 
+/** Returns null if no instance was down. */
+export function describeDowntimes(instances: readonly AffectedInstance[]): string | null {
+  const downtimes = instances.flatMap(({ downtime }) => downtime ?? []);
+  if (downtimes.length === 0) return null;
+  const longest = formatBounds(longestOf(downtimes));
+  return downtimes.length === 1
+    ? `1 instance was down for ${longest}`
+    : `${downtimes.length} instances were down, the longest for ${longest}`;
+}
+
 /** The account that follows has the whole incident, so this comes first. */
 function describePart({ findings, fromMs, toMs, madeAtMs }: Report): Passage[] {
   const [worst] = findings.episodes;
   if (worst === undefined || (worst.since.atMs >= fromMs && Math.min(endOf(worst), madeAtMs) <= toMs))
     return [];
-  const downtimes = findings.instances.flatMap(({ downtime }) => downtime ?? []);
-  const longest = formatBounds(longestOf(downtimes));
-  const down =
-    downtimes.length === 1
-      ? `1 instance was down for ${longest}`
-      : `${downtimes.length} instances were down, the longest for ${longest}`;
-  const within = downtimes.length === 0 ? '' : ` Within this range, ${down}.`;
+  const down = describeDowntimes(findings.instances);
+  const within = down === null ? '' : ` Within this range, ${down}.`;
   return [{ text: `This report covers only part of the incident.${within} The whole incident:` }];
 }
 

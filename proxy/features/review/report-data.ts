@@ -1,10 +1,12 @@
 import type { RangeHistory } from '#core/domain/summary/summary.ts';
 import type { Interruption } from '#core/history/read/transitions.ts';
+import type { Digest } from '#core/wire/digest.ts';
 import type { IncidentResponse } from '#core/wire/incident.ts';
 import type { LeadUpResponse } from '#core/wire/lead-up.ts';
 import type { IncidentMoments } from '#core/wire/review.ts';
 import type { ClusterIdentity } from '#core/wire/snapshot.ts';
 import type { Verdict } from '#core/wire/verdict.ts';
+import type { CapacityGrowth } from './capacity-growth.ts';
 import type { Findings } from './findings.ts';
 import type { IncidentChanges } from './lead-up/change-line.ts';
 import type { Visibility } from './visibility.ts';
@@ -33,6 +35,8 @@ export type Report = Partial<IncidentChanges> & {
   visibility?: Visibility;
   /** Read only for the Markdown report of an incident. */
   leadUp?: LeadUpResponse;
+  /** Read only for the Markdown report of a range that has begun. The digest's paths are relative to `rootUrl`. */
+  overview?: { digest: Digest; capacity: CapacityGrowth; rootUrl: string };
   rollCallIntervalMs: number;
   probeIntervalMs: number;
   /** Absolute links to the matching dashboard pages. */

@@ -13,8 +13,7 @@ import {
   availability,
   describeCriticalTime,
   describeUnreachableTime,
-  describeMeasuredTime,
-  formatAvailableShare,
+  describeAvailableShare,
   formatOnlineShare,
   formatDurationShare,
   formatUpShare,
@@ -30,11 +29,12 @@ import { inTurn } from '#core/util/take-turns.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { Passage, SummaryEntry } from '#core/wire/review.ts';
 import type { Verdict } from '#core/wire/verdict.ts';
+import { firstScreen } from './first-screen.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { lanesOfReport } from './lanes.ts';
 import { type Clock, clockOf, section, table, zonedFormatter } from './layout.ts';
 import { countOf, describeUnseenTime, fullTextOf, leadUpSection } from './lead-up/report-section.ts';
-import { markdownQuote, markdownText } from './markdown-text.ts';
+import { markdownLink, markdownQuote, markdownText } from './markdown-text.ts';
 import { headlineOf, openingParagraph } from './opening.ts';
 import type { Report } from './report-data.ts';
 
@@ -44,10 +44,16 @@ export async function incidentReport(report: Report): Promise<string> {
   const terms = termsFor(report);
   const zoned = zonedFormatter(zone);
   const range = `${zoned(fromMs).slice(0, 16)} to ${zoned(toMs).slice(0, 16)} ${markdownText(zone)}`;
+  const times = await inTurn(() =>
+    availability(rangeHistory.statusHistory, fromMs, incident?.endedAtMs ?? toMs),
+  );
+  const first = times.cluster.unrecordedMs < times.allMs ? firstScreen(report, times.cluster, terms) : [];
   const sections = [
     `# ${markdownText(report.cluster.name)}: ${incident ? markdownText(headlineOf(report, 0)) : range}`,
+    ...(first.length === 0 ? [] : [demoNote(report), ...first, '## Details']),
     openingParagraph(report).map(formatPassage).join(' '),
     head(report, clock),
+    first.length === 0 ? demoNote(report) : '',
     ...(await inTurn(() => problemSections(report, clock))),
     leadUpSection(report, clock),
     ...(incident === null ? [] : incidentSections(incident, clock)),
@@ -64,14 +70,7 @@ export async function incidentReport(report: Report): Promise<string> {
     section('Notes', notes(rangeHistory, clock)),
     // An incident runs from the first evidence to the recovery, and the status follows both a few seconds later.
     section('Status at start and end', incident === null ? verdicts(report, clock) : ''),
-    section(
-      'Availability',
-      availabilitySection(
-        await inTurn(() => availability(rangeHistory.statusHistory, fromMs, incident?.endedAtMs ?? toMs)),
-        incident === null,
-        terms,
-      ),
-    ),
+    section('Availability', availabilitySection(times, incident === null, terms)),
     section('Data collection', dataCollection(report, clock)),
   ];
   return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
@@ -86,18 +85,17 @@ function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): 
   const terms = termsFor({ cluster });
   const length = incident === null ? formatPreciseDuration(toMs - fromMs) : formatSpan(incident, toMs);
   const version = cluster.serverVersion === null ? '' : ` ${markdownText(cluster.serverVersion)}`;
-  const lines = [
-    [
-      `- ${terms.Cluster}: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
-      ...(incident === null ? [] : [`- Incident: ${markdownText(`${incident.id} (${incident.severity})`)}`]),
-      `- From: ${clock.both(fromMs)}${incident?.problems[0]?.witnessed === false ? ' or earlier' : ''}`,
-      `- To: ${clock.both(incident?.endedAtMs ?? toMs)}, ${length} later`,
-      `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,
-    ].join('\n'),
-  ];
-  if (cluster.demo) lines.push(`**This ${terms.cluster} is simulated. None of its data is real.**`);
-  return lines.join('\n\n');
+  return [
+    `- ${terms.Cluster}: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
+    ...(incident === null ? [] : [`- Incident: ${markdownText(`${incident.id} (${incident.severity})`)}`]),
+    `- From: ${clock.both(fromMs)}${incident?.problems[0]?.witnessed === false ? ' or earlier' : ''}`,
+    `- To: ${clock.both(incident?.endedAtMs ?? toMs)}, ${length} later`,
+    `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,
+  ].join('\n');
 }
+
+const demoNote = ({ cluster }: Report): string =>
+  cluster.demo ? `**This ${termsFor({ cluster }).cluster} is simulated. None of its data is real.**` : '';
 
 /** An incident lists its problems in a section of their own, with the recurrences joined. */
 export function summaryOf({ rangeHistory, fromMs, toMs, incident }: Report): SummaryEntry[] {
@@ -242,7 +240,7 @@ function availabilitySection(
   const { levels, unrecordedMs, unreachableMs } = cluster;
   const unknownMs = levels.unknown - unreachableMs;
   const whole = [
-    `The ${terms.service} was available for ${formatAvailableShare(cluster)} of ${describeMeasuredTime(cluster)}.`,
+    describeAvailableShare(cluster, terms),
     describeCriticalTime(cluster, terms),
     describeUnreachableTime(cluster, terms),
     isRange &&
@@ -279,14 +277,10 @@ function dataCollection(
           `- Short-lived instances and their events may be missing before ${clock.both(shortLivedFromMs)}, because the history reached its size limit.`,
         ]
       : []),
-    ...links.map(({ label, url }) => `- [${markdownText(label)}](<${href(url)}>)`),
+    ...links.map(({ label, url }) => `- ${markdownLink(label, url)}`),
     `- Generated at ${clock.both(madeAtMs)}.`,
   ];
   return lines.join('\n');
 }
 
 const seconds = (ms: number): string => `${ms / 1000} s`;
-
-/** Percent-encodes invisible characters and those that would end a Markdown link. */
-const href = (url: string): string =>
-  url.toWellFormed().replaceAll(/[^!-~]|[<>|\\`]/gu, (character) => encodeURIComponent(character));

@@ -6,8 +6,9 @@ import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import { situationOf } from '#core/domain/problems/situation.ts';
 import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
-import { catchStoreErrors } from '#core/history/read/store-reads.ts';
+import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
 import type { HistoryStore } from '#core/history/store.ts';
+import type { Digests } from '#core/http/digests.ts';
 import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { apiError } from '#core/http/plugins/errors.ts';
 import { historyUnavailable } from '#core/http/request/at.ts';
@@ -19,6 +20,7 @@ import { resolveTimeZone } from '#core/util/time-zone.ts';
 import { ApiError } from '#core/wire/api.ts';
 import type { IncidentResponse } from '#core/wire/incident.ts';
 import { ReviewResponse } from '#core/wire/review.ts';
+import { readCapacityGrowth } from './capacity-growth.ts';
 import { collectExportData } from './collect.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
 import type { IncidentChanges } from './lead-up/change-line.ts';
@@ -44,6 +46,7 @@ const CONTENT_TYPES: Readonly<Record<Format, string>> = {
 export type ExportRoutesDeps = {
   clusters: Clusters;
   store: HistoryStore;
+  digests: Digests;
   /** The base path of the public URL. */
   root: string;
   timeZone: string;
@@ -159,7 +162,21 @@ async function loadReport(
       )
     : null;
   if (changes?.ok === false) return err({ status: 503, body: historyUnavailable(changes.error) });
+  const rootUrl = originFor(request) + deps.root;
+  const endMs = Math.min(toMs, nowMs);
+  const overview =
+    hasFigures && incident === null && fromMs < endMs
+      ? await catchStoreErrors(async () => ({
+          digest: await unwrap(
+            deps.digests({ clusters: [cluster.value], lengthMs: endMs - fromMs, toMs: endMs }),
+          ),
+          capacity: await readCapacityGrowth(history, { fromMs, toMs: endMs }),
+          rootUrl,
+        }))
+      : null;
+  if (overview?.ok === false) return err({ status: 503, body: historyUnavailable(overview.error) });
   return ok({
+    ...(overview && { overview: overview.value }),
     ...scope.value,
     ...collected.value,
     ...changes?.value,
@@ -169,7 +186,7 @@ async function loadReport(
     cluster: snapshot.cluster,
     rollCallIntervalMs: snapshot.rollCallIntervalMs,
     probeIntervalMs: snapshot.probeIntervalMs,
-    links: linksTo(request, deps.root, key, scope.value, nowMs),
+    links: linksTo(rootUrl, key, scope.value, nowMs),
     madeAtMs: nowMs,
   });
 }
@@ -265,13 +282,11 @@ function originFor({
 
 /** Links to the dashboard pages for the range. */
 function linksTo(
-  request: FastifyRequest,
-  root: string,
+  origin: string,
   cluster: string,
   { fromMs, toMs, incident, moments }: Scope,
   nowMs: number,
 ): Report['links'] {
-  const origin = originFor(request) + root;
   const base = `${origin}/clusters/${encodeURIComponent(cluster)}`;
   const dashboard = (when: string, atMs: number | null): Report['links'] =>
     atMs === null

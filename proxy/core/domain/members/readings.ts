@@ -105,6 +105,25 @@ export function readingsOf(member: Member, snapshot: ClusterSnapshot, nowMs: num
   };
 }
 
+type Usage = { used: number; total: number };
+
+/** `of` is the number of members that the sum includes. Returns null if there are none. */
+export const totalUsageOf = (reported: readonly Usage[]): (Usage & { of: number }) | null =>
+  reported.length === 0
+    ? null
+    : {
+        used: reported.reduce((sum, { used }) => sum + used, 0),
+        total: reported.reduce((sum, { total }) => sum + total, 0),
+        of: reported.length,
+      };
+
+export const totalMemoryOf = (members: readonly MemberReadings[]): (Usage & { of: number }) | null =>
+  totalUsageOf(
+    members.flatMap(({ memory }) =>
+      memory?.isCurrent ? { used: memory.value.usedBytes, total: memory.value.totalBytes } : [],
+    ),
+  );
+
 /** The label of a value that is not current, such as "4 min ago". */
 export const describeAge = ({ atMs }: Freshness, nowMs: number): string =>
   atMs === null ? 'last known' : `${formatDuration(nowMs - atMs)} ago`;

@@ -458,6 +458,9 @@ export const formatAvailableShare = ({
 export const describeMeasuredTime = ({ unreachableMs }: ClusterAvailability): string =>
   unreachableMs === 0 ? 'the time with a known status' : 'the observed time';
 
+export const describeAvailableShare = (cluster: ClusterAvailability, terms: Terms): string =>
+  `The ${terms.service} was available for ${formatAvailableShare(cluster)} of ${describeMeasuredTime(cluster)}.`;
+
 export const formatUpShare = ({ probe, upShare, unprovenMs }: MemberAvailability): string =>
   formatKnownShare(probe.answering, upShare, unprovenMs);
 

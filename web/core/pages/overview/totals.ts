@@ -5,7 +5,13 @@
 
 import { missingInstances } from '~domain/briefing/missing-instances.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
-import { type MemberReadings, readingsOf, isInstanceListCurrent } from '~domain/members/readings.ts';
+import {
+  type MemberReadings,
+  readingsOf,
+  isInstanceListCurrent,
+  totalMemoryOf,
+  totalUsageOf,
+} from '~domain/members/readings.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
@@ -31,7 +37,7 @@ export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotal
   const members = snapshot.members.map((member) => ({ member, ...readingsOf(member, snapshot, nowMs) }));
   return {
     load: loadOf(members),
-    memory: memoryOf(members),
+    memory: totalMemoryOf(members),
     pool: poolOf(members, snapshot),
     instances: instancesOf(snapshot, nowMs),
   };
@@ -40,28 +46,12 @@ export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotal
 const sum = <T>(rows: readonly T[], of: (row: T) => number): number =>
   rows.reduce((total, row) => total + of(row), 0);
 
-const usageOf = (reported: readonly { used: number; total: number }[]): Usage | null =>
-  reported.length === 0
-    ? null
-    : {
-        used: sum(reported, ({ used }) => used),
-        total: sum(reported, ({ total }) => total),
-        of: reported.length,
-      };
-
 type ReadMember = MemberReadings & { member: Member };
 
 const loadOf = (members: readonly ReadMember[]): Usage | null =>
-  usageOf(
+  totalUsageOf(
     members.flatMap(({ load, member: { vitals } }) =>
       load?.isCurrent && vitals.cpuThreads !== null ? { used: load.value[0], total: vitals.cpuThreads } : [],
-    ),
-  );
-
-const memoryOf = (members: readonly ReadMember[]): Usage | null =>
-  usageOf(
-    members.flatMap(({ memory }) =>
-      memory?.isCurrent ? { used: memory.value.usedBytes, total: memory.value.totalBytes } : [],
     ),
   );
 

@@ -1,0 +1,68 @@
+/** Compares the memory and the pools of a cluster at both ends of a range. */
+
+import { readingsOf, totalMemoryOf } from '#core/domain/members/readings.ts';
+import { countsReplicas, poolSpacesOf } from '#core/domain/resources/pools.ts';
+import { share } from '#core/domain/resources/usage.ts';
+import type { HistoryReader } from '#core/history/history.ts';
+import { MAX_SAMPLE_AGE_MS } from '#core/history/read/readings.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import type { Range } from '#core/http/request/range.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+
+type Space = { used: number; total: number };
+
+/** `pool` is null for memory. `space` leaves out the `unread` members. */
+type Usage = { pool: string | null; space: Space | null; unread: string[]; hasReplicas: boolean };
+
+export type GrowthRow = Usage & { change: Space | null };
+
+/** The times are those of the readings. Memory comes first, then the pools from the fullest down. */
+export type CapacityGrowth = Range & { rows: GrowthRow[] };
+
+function usagesOf(snapshot: ClusterSnapshot): Usage[] {
+  const members = snapshot.members.map((member) => ({
+    ...readingsOf(member, snapshot, snapshot.observedAtMs),
+    name: member.server_name,
+    pools: poolSpacesOf(member.vitals).map(({ name }) => name),
+  }));
+  const unread = members.flatMap(({ name, memory }) => (memory?.isCurrent ? [] : name));
+  const pools = snapshot.pools
+    .toSorted((a, b) => share(b.usedBytes, b.totalBytes) - share(a.usedBytes, a.totalBytes))
+    .map(({ name, remote, usedBytes: used, totalBytes: total, lastReadAtMs }) => ({
+      pool: name,
+      space: total > 0 && lastReadAtMs === undefined ? { used, total } : null,
+      unread: remote ? [] : members.flatMap((each) => (each.pools.includes(name) ? [] : each.name)),
+      hasReplicas: countsReplicas(snapshot, name),
+    }));
+  return [{ pool: null, space: totalMemoryOf(members), unread, hasReplicas: false }, ...pools];
+}
+
+/** A member that only one reading lacks, or another way of counting, would look like growth. */
+function changeOf(before: Usage | undefined, after: Usage): Space | null {
+  if (!before?.space || !after.space) return null;
+  if (before.unread.join() !== after.unread.join() || before.hasReplicas !== after.hasReplicas) return null;
+  return { used: after.space.used - before.space.used, total: after.space.total - before.space.total };
+}
+
+/** In a data gap, returns the last state before it. */
+async function lastSeen(history: Pick<HistoryReader, 'view'>, atMs: number): Promise<ClusterSnapshot> {
+  const { view, moment } = await unwrap(history.view(atMs));
+  return (moment.blind ? (await unwrap(history.view(moment.blind.fromMs - 1))).view : view).snapshot;
+}
+
+/** The range must not end in the future. Call within `catchStoreErrors`. */
+export async function readCapacityGrowth(
+  history: Pick<HistoryReader, 'view'>,
+  { fromMs, toMs }: Range,
+): Promise<CapacityGrowth> {
+  const end = await lastSeen(history, toMs);
+  // The history begins before its first samples.
+  const startMs = Math.max(fromMs, (end.recording.firstMs ?? toMs) + MAX_SAMPLE_AGE_MS);
+  const start = startMs < end.observedAtMs ? await lastSeen(history, startMs) : null;
+  const before = new Map(start && usagesOf(start).map((each) => [each.pool, each]));
+  return {
+    fromMs: start?.observedAtMs ?? fromMs,
+    toMs: end.observedAtMs,
+    rows: usagesOf(end).map((each) => ({ ...each, change: changeOf(before.get(each.pool), each) })),
+  };
+}
