@@ -1,11 +1,12 @@
 /** Reads the exports of each incident, and of ranges that cut through outages. All times are those of Rollcall's clock. */
 
 import { hash } from 'node:crypto';
+import type { Digest } from '#core/wire/digest.ts';
 import type { Incident } from '#core/wire/incident.ts';
 import type { InstanceSpans } from '#core/wire/instance-history.ts';
 import type { ReviewResponse } from '#core/wire/review.ts';
 import type { ExportResponse } from '#features/review/wire/export.ts';
-import type { Api } from '../checker.ts';
+import { type Api, CLUSTER } from '../checker.ts';
 import type { Span } from './spans.ts';
 import { CLUSTER_PATH, readAsStated } from './views.ts';
 
@@ -18,6 +19,8 @@ export type AllExports = {
   /** The ranges before and after each cut. */
   halves: [Exports, Exports][];
   incidents: Exports[];
+  /** The digests at the end of the run and at each cut, with the exports of the run until then. */
+  digests: { digest: Digest; range: Exports }[];
 };
 
 const MAX_CUT_OUTAGES = 2;
@@ -59,6 +62,7 @@ export async function readAllExports(
     whole: await readExports(api, queryOf(run)),
     halves: [],
     incidents: [],
+    digests: [],
   };
   for (const atMs of new Set([run, ...long].map(randomTimeIn)))
     all.halves.push([
@@ -66,5 +70,9 @@ export async function readAllExports(
       await readExports(api, queryOf({ ...run, fromMs: atMs })),
     ]);
   for (const { id } of incidents) all.incidents.push(await readExports(api, `incident=${id}`));
+  for (const range of [all.whole, ...all.halves.map(([before]) => before)]) {
+    const path = `/api/digest?cluster=${CLUSTER}&days=1&at=${new Date(range.json.toMs).toISOString()}`;
+    all.digests.push({ digest: JSON.parse(await readAsStated(api, path)), range });
+  }
   return all;
 }

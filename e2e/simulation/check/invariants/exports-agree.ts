@@ -4,13 +4,13 @@ import type { Assert, Evidence } from '../evidence.ts';
 import type { Exports } from '../exports.ts';
 import { type Span, overlaps, seconds } from '../spans.ts';
 import { INSTANCE_EVENT_MS, TICK_MS } from '../tolerances.ts';
+import { digestAgrees } from './digest-agrees.ts';
 import { LENGTH, parseLength, qualifiedName } from './instance-views-agree.ts';
 
-/** The timeline, an incident's page and the three exports agree on which instances were down, how long and how it ended. */
-export function exportsAgree(
-  { exports: { timeline, whole, halves, incidents } }: Evidence,
-  assert: Assert,
-): void {
+/** The timeline, an incident's page, the digest and the exports agree on which instances were down, how long and how it ended. */
+export function exportsAgree(evidence: Evidence, assert: Assert): void {
+  digestAgrees(evidence, assert);
+  const { timeline, whole, halves, incidents } = evidence.exports;
   const lanes = new Map(timeline.instances.map((each) => [qualifiedName(each), each.spans]));
   for (const each of [whole, ...halves.flat()]) matchesTimeline(each, lanes, assert);
   for (const each of [whole, ...halves.flat(), ...incidents]) {

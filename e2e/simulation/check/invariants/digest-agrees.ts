@@ -1,0 +1,166 @@
+/** Compares the digest with the incidents, the exports and the truth. */
+
+import type { Digest, DigestEvent } from '#core/wire/digest.ts';
+import type { Assert, Evidence } from '../evidence.ts';
+import type { Exports } from '../exports.ts';
+import { idOf, instanceIn, isHostDown, isVisible, isWatched, receivesEvents } from '../observability.ts';
+import { seconds } from '../spans.ts';
+import { AFTERMATH_MS, INSTANCE_EVENT_MS } from '../tolerances.ts';
+import { LENGTH, parseLength, qualifiedName } from './instance-views-agree.ts';
+
+type Kind = DigestEvent['kind'];
+
+const textOf = (parts: DigestEvent['parts']): string => parts.map(({ text }) => text).join('');
+
+const linesOf = ({ happened }: Digest, kind: Kind): DigestEvent[] =>
+  happened.lines.filter((each) => each.kind === kind);
+
+const numberBefore = (noun: string, text: string): number =>
+  Number(new RegExp(`(\\d+) ${noun}`).exec(text)?.[1] ?? 0);
+
+/** The number of things that have no line. */
+const countOf = ({ happened }: Digest, noun: string): number =>
+  numberBefore(noun, textOf(happened.notes.flat()));
+
+export function digestAgrees(evidence: Evidence, assert: Assert): void {
+  const { digests } = evidence.exports;
+  for (const { digest, range } of digests) {
+    incidentsMatch(evidence, digest, range, assert);
+    rebootsMatch(evidence, digest, range, assert);
+  }
+  // The truth has no times of Rollcall's clock, so it is compared with the digest of the whole run.
+  const [whole] = digests;
+  if (whole === undefined) return;
+  for (const kind of ['deleted', 'stopped'] as const)
+    retirementsMatch(evidence, whole.digest, whole.range, kind, assert);
+}
+
+function incidentsMatch(evidence: Evidence, digest: Digest, range: Exports, assert: Assert): void {
+  const { toMs } = digest;
+  const resolved = evidence.statedIncidents.filter(
+    ({ endedAtMs }) => endedAtMs !== null && endedAtMs <= toMs,
+  );
+  const lines = linesOf(digest, 'incident');
+  const stated = new Set(lines.map(({ parts }) => parts[0]?.path)).size + countOf(digest, 'other incident');
+  const detail = `the digest has ${stated} of ${resolved.length} resolved incidents`;
+  assert(stated === resolved.length, 'digest-incidents', toMs, detail);
+  for (const { parts, atMs } of lines) {
+    const [title, path] = [textOf(parts), parts[0]?.path];
+    const incident = resolved.find(({ id }) => path === `/incidents/${id}`);
+    const own = evidence.exports.incidents.find(({ json }) => json.incident?.id === incident?.id);
+    const [heading = ''] = own?.markdown.replaceAll('\\', '').split('\n') ?? [];
+    const isSame = incident?.startedAtMs === atMs && heading.endsWith(`: ${title}`);
+    assert(isSame, 'digest-title', atMs, `the digest has "${title}", and the report "${heading}"`);
+    if (own !== undefined) impactMatches(title, own, assert);
+  }
+  const [screen = '', details] = range.markdown.split('\n## Details\n');
+  if (details === undefined) return;
+  const listed = range.page.summary.filter(({ kind }) => kind === 'incident').length;
+  const total = Number(/Incidents:\*\* (\d+)/.exec(screen)?.[1] ?? 0);
+  assert(total === listed, 'first-screen', toMs, `the report counts ${total} of ${listed} incidents`);
+}
+
+const IMPACT = new RegExp(
+  `(?:^|, and |the \\w+ of )([\\w/-]+(?: and [\\w/-]+)?|(?:[\\w/-]+ and )?\\d+ (?:instances|others?)) ` +
+    `(?:stopped unexpectedly, and |failed, and it )?(?:was|were) down for (up to |at least )?(${LENGTH})(?: to (${LENGTH}))?`,
+);
+
+/** A title names or counts the instances that were down, and gives the longest of their outages. */
+function impactMatches(title: string, { json }: Exports, assert: Assert): void {
+  const [, subject = '', bound, from = '', to = from] = IMPACT.exec(title) ?? [];
+  const words = subject.split(' and ');
+  const isOfMembers = words.some((word) => word in json.trails.members);
+  if (subject === '' || isOfMembers) return;
+  const down = json.instances.flatMap(({ downtime, ...ref }) => (downtime ? { ...ref, downtime } : []));
+  const names = words.filter((word) => !word.includes(' '));
+  const named = down.filter((each) => names.includes(qualifiedName(each)) || names.includes(each.name));
+  const total = names.length + numberBefore('(?:instances|other)', subject);
+  const detail = `the digest has "${title}", and the export ${down.map(({ name, downtime }) => `${name} (${seconds(downtime.minMs)})`).join(', ')}`;
+  assert(named.length === names.length && total === down.length, 'digest-instances', json.fromMs, detail);
+  const fits = down.some(
+    ({ downtime: { minMs, maxMs } }) =>
+      (bound === 'at least ' || parseLength(to) + INSTANCE_EVENT_MS >= minMs) &&
+      (bound === 'up to ' && maxMs === null
+        ? true
+        : parseLength(from) - INSTANCE_EVENT_MS <= (maxMs ?? Infinity)),
+  );
+  assert(fits, 'digest-downtime', json.fromMs, detail);
+}
+
+/** A reboot has a line, is counted, or belongs to an incident. */
+function rebootsMatch(
+  { frames, statedIncidents }: Evidence,
+  digest: Digest,
+  { json }: Exports,
+  assert: Assert,
+): void {
+  const reboots = json.changes.filter(({ kind }) => kind === 'reboot');
+  const texts = linesOf(digest, 'reboot').map(({ parts }) => textOf(parts));
+  const members = Object.keys(json.trails.members);
+  const named = members.filter((member) =>
+    texts.some((text) => text.startsWith('All ') || text.includes(member)),
+  );
+  for (const member of named) {
+    const isTrue =
+      frames.some((each) => isHostDown(each, member)) && reboots.some((each) => each.member === member);
+    assert(isTrue, 'digest-false-reboot', json.toMs, `${member} did not reboot: ${texts.join(' ')}`);
+  }
+  const unnamed = reboots.filter(
+    ({ member, atMs }) =>
+      !named.includes(member ?? '') &&
+      !statedIncidents.some(
+        (each) => each.startedAtMs <= atMs && atMs <= (each.endedAtMs ?? atMs) + AFTERMATH_MS,
+      ),
+  );
+  const counted = countOf(digest, 'reboot') + numberBefore('others', texts.join(' '));
+  const detail = `the digest names ${named.length} and counts ${counted} of ${reboots.length} reboots`;
+  assert(unnamed.length <= counted && counted <= reboots.length, 'digest-reboots', json.toMs, detail);
+}
+
+function retirementsMatch(
+  { setup, frames, log }: Evidence,
+  digest: Digest,
+  { markdown }: Exports,
+  kind: 'deleted' | 'stopped',
+  assert: Assert,
+): void {
+  const isRetired = (frame: Evidence['frames'][number], id: string): boolean =>
+    kind === 'deleted' ? instanceIn(frame, id) === undefined : instanceIn(frame, id)?.stopped === 'requested';
+  const retired = setup.instances.filter(({ id }) => frames.slice(-1).every((last) => isRetired(last, id)));
+  const lines = linesOf(digest, kind);
+  const names = lines.flatMap(({ parts }) =>
+    parts.flatMap(({ text, path }) => (path?.includes('/instances/') ? text : [])),
+  );
+  const changes = (markdown.split('\n## Changes\n')[1] ?? '').split('\n');
+  const ids = names.map((name) => idOf(frames, name.split('/').at(-1) ?? name));
+  for (const [index, name] of names.entries()) {
+    const isTrue = retired.some((each) => each.id === ids[index] && isWatched(each));
+    assert(isTrue, `digest-false/${kind}`, digest.toMs, `${name} is not a watched instance that is ${kind}`);
+    const isListed = changes.some((row) => row.includes(name) && /deleted|stopped|disappeared/.test(row));
+    assert(
+      isListed,
+      `digest-report/${kind}`,
+      digest.toMs,
+      `the report's changes omit that ${name} is ${kind}`,
+    );
+  }
+  const due = retired.filter((each) => {
+    const atMs = frames.findLast((frame) => !isRetired(frame, each.id))?.atMs ?? 0;
+    const wasAsked = log.steps.some(
+      ({ step }) => step.kind === (kind === 'deleted' ? 'delete' : 'stop') && step.instance === each.id,
+    );
+    const isUnwatched = log.steps.some(
+      ({ step }) => step.kind === 'unwatch' && idOf(frames, step.name) === each.id,
+    );
+    return (
+      wasAsked && isWatched(each) && !isUnwatched && isVisible(setup, each) && receivesEvents(frames, atMs)
+    );
+  });
+  const unnamed = due.filter(({ id }) => !ids.includes(id));
+  const counted =
+    countOf(digest, `${kind} instance`) +
+    numberBefore('other instance', textOf(lines.flatMap(({ parts }) => parts)));
+  const isComplete = unnamed.length <= counted && names.length + counted <= retired.length;
+  const detail = `the digest names ${names.length} and counts ${counted} of the ${kind} ${due.map(({ id }) => id).join(', ')}`;
+  assert(isComplete, `digest-omits/${kind}`, digest.toMs, detail);
+}
