@@ -22,6 +22,10 @@ const numberBefore = (noun: string, text: string): number =>
 const countOf = ({ happened }: Digest, noun: string): number =>
   numberBefore(noun, textOf(happened.notes.flat()));
 
+const staysWatched = ({ setup, log, frames }: Evidence, id: string): boolean =>
+  setup.instances.some((each) => each.id === id && isWatched(each) && isVisible(setup, each)) &&
+  !log.steps.some(({ step }) => step.kind === 'unwatch' && idOf(frames, step.name) === id);
+
 export function digestAgrees(evidence: Evidence, assert: Assert): void {
   const { digests } = evidence.exports;
   for (const { digest, range } of digests) {
@@ -51,7 +55,7 @@ function incidentsMatch(evidence: Evidence, digest: Digest, range: Exports, asse
     const [heading = ''] = own?.markdown.replaceAll('\\', '').split('\n') ?? [];
     const isSame = incident?.startedAtMs === atMs && heading.endsWith(`: ${title}`);
     assert(isSame, 'digest-title', atMs, `the digest has "${title}", and the report "${heading}"`);
-    if (own !== undefined) impactMatches(title, own, assert);
+    if (own !== undefined) impactMatches(evidence, title, own, assert);
   }
   const [screen = '', details] = range.markdown.split('\n## Details\n');
   if (details === undefined) return;
@@ -65,24 +69,28 @@ const IMPACT = new RegExp(
     `(?:stopped unexpectedly, and |failed, and it )?(?:was|were) down for (up to |at least )?(${LENGTH})(?: to (${LENGTH}))?`,
 );
 
-/** A title names or counts the instances that were down, and gives the longest of their outages. */
-function impactMatches(title: string, { json }: Exports, assert: Assert): void {
+/**
+ * A title names or counts the instances that were down, and gives the longest of their outages. It may leave out those
+ * that are not watched.
+ */
+function impactMatches(evidence: Evidence, title: string, { json }: Exports, assert: Assert): void {
   const [, subject = '', bound, from = '', to = from] = IMPACT.exec(title) ?? [];
   const words = subject.split(' and ');
-  const isOfMembers = words.some((word) => word in json.trails.members);
-  if (subject === '' || isOfMembers) return;
-  const down = json.instances.flatMap(({ downtime, ...ref }) => (downtime ? { ...ref, downtime } : []));
+  if (subject === '' || words.some((word) => word in json.trails.members)) return;
+  const down = json.instances.flatMap(({ downtime, ...ref }) => (downtime ? { ...ref, ...downtime } : []));
   const names = words.filter((word) => !word.includes(' '));
   const named = down.filter((each) => names.includes(qualifiedName(each)) || names.includes(each.name));
-  const total = names.length + numberBefore('(?:instances|other)', subject);
-  const detail = `the digest has "${title}", and the export ${down.map(({ name, downtime }) => `${name} (${seconds(downtime.minMs)})`).join(', ')}`;
-  assert(named.length === names.length && total === down.length, 'digest-instances', json.fromMs, detail);
-  const fits = down.some(
-    ({ downtime: { minMs, maxMs } }) =>
+  const counted = numberBefore('(?:instances|other)', subject);
+  const unnamed = down.filter((each) => !named.includes(each));
+  const watched = unnamed.filter(({ name }) => staysWatched(evidence, idOf(evidence.frames, name)));
+  const listed = down.map(({ name, minMs }) => `${name} (${seconds(minMs)})`).join(', ');
+  const detail = `the digest has "${title}", and the export ${listed}`;
+  const isComplete = named.length === names.length && watched.length <= counted && counted <= unnamed.length;
+  assert(isComplete, 'digest-instances', json.fromMs, detail);
+  const fits = (counted === 0 ? named : down).some(
+    ({ minMs, maxMs }) =>
       (bound === 'at least ' || parseLength(to) + INSTANCE_EVENT_MS >= minMs) &&
-      (bound === 'up to ' && maxMs === null
-        ? true
-        : parseLength(from) - INSTANCE_EVENT_MS <= (maxMs ?? Infinity)),
+      parseLength(from) - INSTANCE_EVENT_MS <= (maxMs ?? Infinity),
   );
   assert(fits, 'digest-downtime', json.fromMs, detail);
 }
@@ -118,12 +126,13 @@ function rebootsMatch(
 }
 
 function retirementsMatch(
-  { setup, frames, log }: Evidence,
+  evidence: Evidence,
   digest: Digest,
   { markdown }: Exports,
   kind: 'deleted' | 'stopped',
   assert: Assert,
 ): void {
+  const { setup, frames, log } = evidence;
   const isRetired = (frame: Evidence['frames'][number], id: string): boolean =>
     kind === 'deleted' ? instanceIn(frame, id) === undefined : instanceIn(frame, id)?.stopped === 'requested';
   const retired = setup.instances.filter(({ id }) => frames.slice(-1).every((last) => isRetired(last, id)));
@@ -149,12 +158,7 @@ function retirementsMatch(
     const wasAsked = log.steps.some(
       ({ step }) => step.kind === (kind === 'deleted' ? 'delete' : 'stop') && step.instance === each.id,
     );
-    const isUnwatched = log.steps.some(
-      ({ step }) => step.kind === 'unwatch' && idOf(frames, step.name) === each.id,
-    );
-    return (
-      wasAsked && isWatched(each) && !isUnwatched && isVisible(setup, each) && receivesEvents(frames, atMs)
-    );
+    return wasAsked && staysWatched(evidence, each.id) && receivesEvents(frames, atMs);
   });
   const unnamed = due.filter(({ id }) => !ids.includes(id));
   const counted =
