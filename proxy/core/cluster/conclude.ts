@@ -56,6 +56,17 @@ export type Previous = {
   verdict: TimedVerdict | null;
 };
 
+/** A clock jump moves every boot time, which must not look like a reboot. */
+function withTrackedHosts({ snapshot, tracked }: Previous): ClusterSnapshot {
+  if (snapshot === tracked) return snapshot;
+  const hosts = new Map(tracked.members.map(({ url, host }) => [url, host]));
+  const members = snapshot.members.map((member) => {
+    const host = hosts.get(member.url);
+    return host === undefined ? member : { ...member, host };
+  });
+  return { ...snapshot, members };
+}
+
 /** Steps 2 and 3: turns the conclusions into problems, and lists what has changed. */
 export function judge(
   previous: Previous,
@@ -63,5 +74,9 @@ export function judge(
 ): { snapshot: ClusterSnapshot; verdict: TimedVerdict | null; changes: ReturnType<typeof diff> } {
   const snapshot = trackProblems(previous.tracked, concluded);
   const verdict = timedVerdictOf(snapshot);
-  return { snapshot, verdict, changes: diff(previous.snapshot, snapshot, previous.verdict, verdict) };
+  return {
+    snapshot,
+    verdict,
+    changes: diff(withTrackedHosts(previous), snapshot, previous.verdict, verdict),
+  };
 }

@@ -290,3 +290,13 @@ describe('a cluster polled by another proxy', () => {
     expect(ids).toEqual([3, 1]);
   });
 });
+
+it('records no reboot when a clock jump moves the boot time', () => {
+  const host = { pid: 1, kernel: '6.8', bootAtMs: NOW_MS - 60_000 };
+  const before = snapshotOf({ members: [online('node-1', undefined, { host })] });
+  const moved = shiftTimestamps(before, 3_600_000, NOW_MS + 3_600_000);
+  const jumped = viewsFrom(before);
+  jumped.redate(moved);
+  expect(moved.members[0]?.host?.bootAtMs).not.toBe(host.bootAtMs);
+  expect(jumped.publish(moved).view.changes.map(({ kind }) => kind)).not.toContain('reboot');
+});
