@@ -77,12 +77,23 @@ function impactMatches(evidence: Evidence, title: string, { json }: Exports, ass
   const [, subject = '', bound, from = '', to = from] = IMPACT.exec(title) ?? [];
   const words = subject.split(' and ');
   if (subject === '' || words.some((word) => word in json.trails.members)) return;
-  const down = json.instances.flatMap(({ downtime, ...ref }) => (downtime ? { ...ref, ...downtime } : []));
+  // The export can say that it cannot tell an instance's downtime.
+  const down = json.instances
+    .filter(({ outcome, effect }) => outcome !== 'keptRunning' && effect !== 'degraded')
+    .map(({ downtime, ...ref }) => ({
+      ...ref,
+      minMs: 0,
+      maxMs: null,
+      ...downtime,
+      isKnown: downtime !== undefined,
+    }));
   const names = words.filter((word) => !word.includes(' '));
   const named = down.filter((each) => names.includes(qualifiedName(each)) || names.includes(each.name));
   const counted = numberBefore('(?:instances|other)', subject);
   const unnamed = down.filter((each) => !named.includes(each));
-  const watched = unnamed.filter(({ name }) => staysWatched(evidence, idOf(evidence.frames, name)));
+  const watched = unnamed.filter(
+    ({ name, isKnown }) => isKnown && staysWatched(evidence, idOf(evidence.frames, name)),
+  );
   const listed = down.map(({ name, minMs }) => `${name} (${seconds(minMs)})`).join(', ');
   const detail = `the digest has "${title}", and the export ${listed}`;
   const isComplete = named.length === names.length && watched.length <= counted && counted <= unnamed.length;
