@@ -49,7 +49,7 @@ function incidentsMatch(evidence: Evidence, digest: Digest, range: Exports, asse
   const detail = `the digest has ${stated} of ${resolved.length} resolved incidents`;
   assert(stated === resolved.length, 'digest-incidents', toMs, detail);
   for (const { parts, atMs } of lines) {
-    const [title, path] = [textOf(parts), parts[0]?.path];
+    const [title, path] = [textOf(parts).replace(/\.$/, ''), parts[0]?.path];
     const incident = resolved.find(({ id }) => path === `/incidents/${id}`);
     const own = evidence.exports.incidents.find(({ json }) => json.incident?.id === incident?.id);
     const [heading = ''] = own?.markdown.replaceAll('\\', '').split('\n') ?? [];
