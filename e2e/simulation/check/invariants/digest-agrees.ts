@@ -65,7 +65,7 @@ function incidentsMatch(evidence: Evidence, digest: Digest, range: Exports, asse
 }
 
 const IMPACT = new RegExp(
-  `(?:^|, and |the \\w+ of )([\\w/-]+(?: and [\\w/-]+)?|(?:[\\w/-]+ and )?\\d+ (?:instances|others?)) ` +
+  `(?:^|, and |[Tt]he \\w+ of )([\\w/-]+(?: and [\\w/-]+)?|(?:[\\w/-]+ and )?\\d+ (?:instances|others?)) ` +
     `(?:stopped unexpectedly, and |failed, and it )?(?:was|were) down for (up to |at least )?(${LENGTH})(?: to (${LENGTH}))?`,
 );
 
