@@ -216,7 +216,7 @@ it('stays quiet for a week with nightly peaks, backups and a short restart', asy
 describe('an instance at a limit', () => {
   const withUsage = (usage: object[], more = {}) => ({
     facts: [placed('db', more), placed('idle')],
-    usage: [...usage, ...used('idle', ago(20 * MINUTE), NOW_MS, {})],
+    usage: [...usage, ...used('idle', ago(DAY), NOW_MS, {})],
   });
   const busy = used('db', ago(8 * HOUR), ago(5 * HOUR), { cpuCores: 2 });
 
@@ -266,7 +266,10 @@ describe('an instance at a limit', () => {
     const names = Array.from({ length: 9 }, (_, index) => `web-${index}`);
     const lines = await look({
       facts: names.map((name) => placed(name)),
-      usage: names.flatMap((name) => used(name, ago(2 * HOUR), NOW_MS, { cpuCores: 2 })),
+      usage: [
+        ...used('web-0', ago(DAY), ago(2 * HOUR), {}),
+        ...names.flatMap((name) => used(name, ago(2 * HOUR), NOW_MS, { cpuCores: 2 })),
+      ],
       samples: measured('load1', ago(2 * HOUR), NOW_MS, () => 18),
     });
     expect(lines.slice(5)).toEqual([
@@ -280,7 +283,7 @@ it('names the instance behind an overload only if it used most of the threads', 
   const withCores = (cpuCores: number) =>
     look({
       facts: [placed('backup', { limits: {} })],
-      usage: used('backup', ago(3 * HOUR), NOW_MS, { cpuCores }),
+      usage: used('backup', ago(DAY), NOW_MS, { cpuCores }),
       samples: measured('load1', ago(3 * HOUR), ago(HOUR), () => 9),
     });
   expect(await withCores(7)).toEqual([expect.stringMatching(/overloaded for 2 .* backup used most/)]);
@@ -318,6 +321,9 @@ it('says what it cannot tell, instead of being quiet', async () => {
   expect(await look({ facts: [placed('db')] })).toEqual([
     expect.stringContaining('usage of instances cannot be read'),
   ]);
+  expect(await look({ facts: [placed('db')], usage: used('db', ago(HOUR), NOW_MS, {}) })).toEqual([
+    expect.stringContaining('missing for part of the day'),
+  ]);
   expect(await past({ firstMs: ago(3 * HOUR) })).toEqual([
     'No incidents.',
     'The history covers only 3 h of this range.',
@@ -353,22 +359,40 @@ describe('deletions and stops', () => {
     );
   });
 
-  it('do not include a rename or a replacement', async () => {
+  it('include a stop on a member that is down, and no stop of a job', async () => {
+    const reason = { kind: 'requested', by: 'ben', atMs: ago(DAY) };
+    const lastKnown = { status: 'Stopped', atMs: ago(HOUR) };
+    const lines = await past({
+      facts: [
+        placed('wiki', { status: 'Unknown', reason, lastKnown }),
+        placed('job', { status: 'Stopped', reason, createdAtMs: ago(DAY + MINUTE) }, ago(DAY)),
+      ],
+    });
+    expect(lines[0]).toBe('ben stopped wiki, which was still stopped when last seen.');
+  });
+
+  it('include a replacement, but no rename or move', async () => {
     const lines = await past({
       facts: [
         placed('a'),
         removed('a', ago(DAY)),
         placed('b', { formerly: { project: 'default', name: 'a', atMs: ago(DAY) } }, ago(DAY)),
+        placed('moved'),
         placed('web'),
         removed('web', ago(DAY)),
         placed('web', { createdAtMs: ago(DAY - MINUTE) }, ago(DAY - MINUTE)),
       ],
       occurrences: [
+        event('deleted', 'moved', ago(DAY), 'ben'),
         event('deleted', 'web', ago(DAY), 'ben'),
         event('created', 'web', ago(DAY - MINUTE), 'ben'),
       ],
     });
-    expect(lines).toEqual(['1 new instance.', 'No incidents.']);
+    expect(lines).toEqual([
+      'ben deleted web, which was created again later.',
+      'Also 1 new instance.',
+      'No incidents.',
+    ]);
   });
 });
 
@@ -449,6 +473,13 @@ it('names the last incident before a range that has none', async () => {
   ]);
 });
 
+it('names the last incident also while a new one is open', async () => {
+  const { read } = await site({ incidents: [incident('old', ago(9 * DAY)), incident('new', ago(HOUR))] });
+  expect(textsOf((await read({ toMs: ago(HOUR - MINUTE) })).happened)).toEqual([
+    expect.stringMatching(/^No resolved incidents\. The last one was .*: old\.$/),
+  ]);
+});
+
 it('keeps only what concerns the given projects', async () => {
   const subject = { kind: 'instance' as const, name: 'cart', project: 'shop', member: 'node-1' };
   const own = incident('own', ago(HOUR));
@@ -460,15 +491,31 @@ it('keeps only what concerns the given projects', async () => {
     facts: [placed('db'), placed('cart', { project: 'shop' })],
     usage: ['default/db', 'shop/cart'].flatMap((key) => {
       const [project, name = ''] = key.split('/');
-      return used(name, ago(2 * HOUR), NOW_MS, { project, cpuCores: 2 });
+      return used(name, ago(DAY), NOW_MS, { project, cpuCores: 2 });
     }),
     occurrences: [edit('db', ago(DAY), 'ana')],
   });
   const { worthALook, happened } = await read({ projects: ['shop'] });
   expect([textsOf(worthALook), textsOf(happened)]).toEqual([
     [expect.stringMatching(/^shop\/cart was/)],
-    ['own.'],
+    ['shop/cart had a problem.'],
   ]);
+});
+
+it("titles an incident by a team's own instances", async () => {
+  const { read, history } = await site({ incidents: [incident('hr/payroll and shop/cart', ago(HOUR))] });
+  const span = { state: 'observed', status: 'Stopped', condition: 'down', member: 'node-2' } as const;
+  const spans = [{ ...span, fromMs: ago(HOUR), toMs: ago(HOUR - 4 * MINUTE) }];
+  const instances = [
+    { project: 'hr', name: 'payroll', spans },
+    { project: 'shop', name: 'cart', spans },
+  ];
+  vi.spyOn(history, 'spans').mockResolvedValue({
+    ok: true,
+    value: { instances, fromMs: 0, toMs: NOW_MS, omitted: 0 },
+  });
+  expect(textsOf((await read({ projects: ['shop'] })).happened)).toEqual(['shop/cart was down for 4 min.']);
+  expect(textsOf((await read({ projects: ['web'] })).happened)).toEqual(['No incidents.']);
 });
 
 it('shares its costly reads for two minutes', async () => {

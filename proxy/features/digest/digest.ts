@@ -4,6 +4,7 @@ import { nameList } from '#core/domain/problems/phrases.ts';
 import { highest } from '#core/domain/resources/top-user.ts';
 import { counted } from '#core/domain/summary/phrases.ts';
 import { formatDuration } from '#core/domain/text/duration.ts';
+import { formatCount } from '#core/domain/text/quantities.ts';
 import type { Digest, DigestEvent, DigestPart } from '#core/wire/digest.ts';
 import { eventsOf, incidentLink } from './events.ts';
 import { doubtsOf, findingsOf } from './findings.ts';
@@ -94,7 +95,9 @@ function happened(all: readonly ClusterFacts[], { fromMs, toMs, projects }: Dige
     ],
     [projects === null ? sumOf(({ shortLived }) => shortLived) : 0, 'short-lived instance'],
   ];
-  const texts = counts.flatMap(([count, noun]) => (count === 0 ? [] : counted(count, noun)));
+  const texts = counts.flatMap(([count, noun]) =>
+    count === 0 ? [] : `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`,
+  );
   const [only] = all.length === 1 ? all : [];
   const path = pathOf(only ? ['clusters', only.key, 'timeline'] : ['timeline'], { from: fromMs, to: toMs });
   const counting = { text: nameList(texts, { max: counts.length }), path };

@@ -92,16 +92,20 @@ const unseen = ({ atMs, sinceMs }: { atMs: number; sinceMs?: number | null }): s
     : '';
 
 function retirementLine(facts: ClusterFacts, group: Group<Retirement>): EventCandidate {
-  const [{ verb, by, atMs }] = group;
+  const [{ verb, by, atMs, isRecreated }] = group;
   // The oldest instance is the least likely to be a job.
   const refs = group
     .map(({ instance }) => instance)
     .toSorted((a, b) => (a.createdAtMs ?? 0) - (b.createdAtMs ?? 0));
   const names = instanceList(facts, refs, group);
   const subject = by === null ? ', and' : ', which';
+  const [is, was] = group.length === 1 ? ['is', 'was'] : ['are', 'were'];
+  const state = refs.every(({ status }) => status === 'Stopped')
+    ? `${is} still stopped`
+    : `${was} still stopped when last seen`;
   const parts = {
-    deleted: sentence`${deed(by, verb, names)}.`,
-    stopped: sentence`${deed(by, verb, names)}${subject} ${group.length === 1 ? 'is' : 'are'} still stopped.`,
+    deleted: sentence`${deed(by, verb, names)}${isRecreated ? `${subject} ${was} created again later` : ''}.`,
+    stopped: sentence`${deed(by, verb, names)}${subject} ${state}.`,
     disappeared: sentence`${names} ${strong(verb)} from the instance list.`,
   }[verb];
   const kind = verb === 'stopped' ? verb : 'deleted';
@@ -187,7 +191,7 @@ export function eventsOf(facts: ClusterFacts, projects: readonly string[] | null
     ...runsOf(
       retirements.filter(({ instance }) => isShown(instance.project)),
       PAUSE_MS.instances,
-      ({ verb, by }) => [verb, by],
+      ({ verb, by, isRecreated }) => [verb, by, isRecreated],
     ).map((group) => retirementLine(facts, group)),
     ...runsOf(
       edits.filter(({ project }) => isShown(project)),

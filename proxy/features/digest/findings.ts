@@ -126,5 +126,6 @@ export function findingsOf(facts: ClusterFacts, projects: readonly string[] | nu
 /** Returns the reasons why lines can be missing, as clauses. */
 export function doubtsOf({ strain }: ClusterFacts): string[] {
   if (strain.recordedMs < MIN_RECORDED_MS) return ['there is less than a day of recent history'];
-  return strain.lacksUsage ? ['the usage of instances cannot be read'] : [];
+  if (strain.lacksUsage) return ['the usage of instances cannot be read'];
+  return strain.unmeasuredMs > HOUR_MS ? ['the usage of instances is missing for part of the day'] : [];
 }

@@ -8,12 +8,11 @@ import { isDecisive } from '#core/domain/edits/differences.ts';
 import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
-import { downInstancesIn } from '#core/domain/summary/downtime.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Strain } from '#core/history/read/breakdown/strain.ts';
-import { incidentsDuring, listResolvedIncidents, readIncident } from '#core/history/read/incidents.ts';
+import { listResolvedIncidents, readIncident } from '#core/history/read/incidents.ts';
 import type { RecordParser } from '#core/history/read/record-parser.ts';
-import { type Retirement, readRetirements, readTurnover } from '#core/history/read/retirements.ts';
+import { type Retirement, isStopped, readRetirements, readTurnover } from '#core/history/read/retirements.ts';
 import { dataGapsOf } from '#core/history/read/status-history.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { HistoryStore } from '#core/history/store.ts';
@@ -29,6 +28,7 @@ import { fillingPoolsOf } from '../resilience/rules/findings.ts';
 import type { PoolGrowth } from '../resilience/rules/types.ts';
 import type { ResilienceFinding } from '../resilience/wire/resilience.ts';
 import { eventsOf } from '../review/lead-up/incident-changes.ts';
+import { readIncidents } from './incidents.ts';
 
 /** `tabOf` is a member whose Storage tab has the pool. */
 export type FillingPool = PoolGrowth & {
@@ -136,33 +136,6 @@ async function readGrower(
   };
 }
 
-/** A team is concerned by an incident in which one of its instances was down or had a problem. */
-async function readIncidents(
-  { store, parse }: DigestSources,
-  { key, history }: Cluster,
-  { fromMs, toMs, projects }: FactsQuery,
-): Promise<IncidentSummary[]> {
-  const range = { fromMs, toMs };
-  const all = (await unwrap(incidentsDuring(store, key, range))).filter(
-    ({ startedAtMs }) => startedAtMs < toMs,
-  );
-  if (projects === null || all.length === 0) return all;
-  const down = downInstancesIn(await unwrap(history.spans({ ...range, instances: null })), range);
-  const outages = down.flatMap((each) => (projects.includes(each.project) ? each.outages : []));
-  const own: IncidentSummary[] = [];
-  for (const summary of all) {
-    const problems = (await unwrap(readIncident(store, summary.id, parse)))?.problems ?? [];
-    const concerns = problems.some(({ subject, startedAtMs, endedAtMs }) =>
-      subject.kind === 'instance'
-        ? projects.includes(subject.project ?? 'default')
-        : outages.some((each) => each.fromMs <= (endedAtMs ?? toMs) && startedAtMs < (each.toMs ?? toMs)),
-    );
-    // Whom an open incident affects may not be known yet.
-    if (concerns || summary.endedAtMs === null) own.push(summary);
-  }
-  return own;
-}
-
 /** Omits the reboot or removal of a member if an incident about that member tells it. */
 async function readMemberChanges(
   { store, parse }: DigestSources,
@@ -219,14 +192,22 @@ export async function readClusterFacts(
     ),
   );
   const activity = await shared([key, atMs, toMs - fromMs], () => readActivity(cluster, range));
-  const current = atMs === null ? (cluster.members.shownInstances().value ?? []) : [];
-  const started = new Set(current.filter(({ status }) => status === 'Running').map(instanceKey));
+  // The shared read can be older than the list of instances.
+  const current = atMs === null ? cluster.members.shownInstances().value : null;
+  const stopped = current && new Map(current.filter(isStopped).map((each) => [instanceKey(each), each]));
+  const retirements = activity.retirements.flatMap((each) => {
+    if (stopped === null || each.verb !== 'stopped') return each;
+    const instance = stopped.get(instanceKey(each.instance));
+    return instance === undefined ? [] : { ...each, instance };
+  });
   const incidents = await readIncidents(sources, cluster, query);
   const earlier = { clusters: [key], severities: [], fromMs: undefined, toMs: fromMs };
-  const [lastIncident] =
-    projects === null && incidents.length === 0
-      ? await unwrap(listResolvedIncidents(store, earlier, { afterId: undefined, limit: 1 }, parse))
+  // At a past time, the first of these can still be open.
+  const resolved =
+    projects === null
+      ? await unwrap(listResolvedIncidents(store, earlier, { afterId: undefined, limit: 2 }, parse))
       : [];
+  const lastIncident = resolved.find(({ endedAtMs }) => endedAtMs !== null && endedAtMs <= toMs);
   return {
     ...range,
     ...activity,
@@ -236,7 +217,7 @@ export async function readClusterFacts(
     pools,
     findings: analysis.assessment().findings,
     strain: await shared([key, atMs, 'strain'], () => unwrap(history.strain({ atMs: toMs, threads }))),
-    retirements: activity.retirements.filter(({ instance }) => !started.has(instanceKey(instance))),
+    retirements,
     incidents,
     lastIncident,
     changes: projects === null ? await readMemberChanges(sources, cluster, range, incidents) : [],

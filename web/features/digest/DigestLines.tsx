@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { beginsWithName } from '~domain/text/begins-with-name.ts';
 import type { DigestPart } from '~wire/digest.ts';
 import { keepUnits } from '#web/lib/text/keep-units.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
@@ -13,11 +14,8 @@ type DigestLinesProps<T extends Line> = {
   nameOf: ((cluster: string) => string) | undefined;
 };
 
-/** A sentence about a standalone server can already begin with its name. */
-function withName(parts: DigestPart[], name: string): DigestPart[] {
-  const sentence = parts.map(({ text }) => text).join('');
-  return sentence.startsWith(`${name} `) ? parts : [{ text: `${name}: `, isStrong: true }, ...parts];
-}
+const withName = (parts: DigestPart[], name: string): DigestPart[] =>
+  beginsWithName(parts, name) ? parts : [{ text: `${name}: `, isStrong: true }, ...parts];
 
 function Parts({ parts }: { parts: readonly DigestPart[] }): ReactNode {
   return parts.map(({ text, path, isStrong }, index) => {

@@ -24,6 +24,8 @@ export type Retirement = {
   instance: Instance;
   atMs: number;
   by: string | null;
+  /** Whether a new instance has the name of the deleted one. */
+  isRecreated?: boolean;
 };
 
 type Past = Pick<HistoryReader, 'instances' | 'allInstances' | 'spans'>;
@@ -50,8 +52,10 @@ async function readDeletions(
   for (const event of events.toReversed()) {
     const ref = event.action === 'instance-deleted' ? instanceOf(event) : null;
     const key = ref && instanceKey(ref);
-    // A move or a replacement deletes an instance too.
-    if (key === null || remaining.has(key) || found.has(key)) continue;
+    if (key === null || found.has(key)) continue;
+    const successor = remaining.get(key);
+    // A move deletes an instance too, but only after its copy exists.
+    if (successor !== undefined && (successor.createdAtMs ?? 0) < event.atMs) continue;
     let instance = earlier.get(key);
     if (instance === undefined && lookups < MAX_LOOKUPS) {
       lookups += 1;
@@ -60,7 +64,9 @@ async function readDeletions(
         event.location === null ? history.allInstances(atMs) : history.instances(event.location, atMs);
       instance = (await unwrap(list))?.value?.find((each) => instanceKey(each) === key);
     }
-    if (instance) found.set(key, { verb: 'deleted', instance, atMs: event.atMs, by: actorOf(event) });
+    const isRecreated = successor !== undefined;
+    if (instance)
+      found.set(key, { verb: 'deleted', instance, atMs: event.atMs, by: actorOf(event), isRecreated });
   }
   return [...found.values()];
 }
@@ -97,6 +103,10 @@ async function readDisappearances(history: Past, turnover: InstanceTurnover): Pr
   });
 }
 
+/** An instance stays stopped while its member is down. */
+export const isStopped = ({ status, lastKnown }: Instance): boolean =>
+  (lastKnown?.status ?? status) === 'Stopped';
+
 /** Oldest first. Call within `catchStoreErrors`. */
 export async function readRetirements(
   history: Past,
@@ -104,8 +114,8 @@ export async function readRetirements(
   watch: WatchRules | undefined,
 ): Promise<Retirement[]> {
   const stops = (turnover.atEnd ?? []).flatMap((instance): Retirement[] => {
-    const { status, reason } = instance;
-    return status === 'Stopped' && reason?.kind === 'requested' && reason.atMs >= turnover.fromMs
+    const { reason } = instance;
+    return isStopped(instance) && reason?.kind === 'requested' && reason.atMs >= turnover.fromMs
       ? [{ verb: 'stopped', instance, atMs: reason.atMs, by: reason.by }]
       : [];
   });
@@ -115,8 +125,8 @@ export async function readRetirements(
   ];
   const hasLasted = ({ instance, atMs }: Retirement): boolean =>
     !instance.ephemeral && atMs - (instance.createdAtMs ?? 0) > SHORT_LIFE_MS;
-  return [...stops, ...gone.filter(hasLasted)]
-    .filter(({ instance }) => isWatched(instance, watch))
+  return [...stops, ...gone]
+    .filter((each) => hasLasted(each) && isWatched(each.instance, watch))
     .toSorted((a, b) => a.atMs - b.atMs);
 }
 

@@ -4,6 +4,7 @@ import type { Cluster } from '#core/cluster/cluster.ts';
 import type { AlertChannel } from '#core/config/config.ts';
 import { nameList } from '#core/domain/problems/phrases.ts';
 import { situationOf } from '#core/domain/problems/situation.ts';
+import { beginsWithName } from '#core/domain/text/begins-with-name.ts';
 import { capitalize } from '#core/domain/text/clause.ts';
 import { formatMessageTime, timePartsOf } from '#core/domain/text/local-time.ts';
 import { reformatTimestamps } from '#core/domain/text/utc.ts';
@@ -49,9 +50,13 @@ export async function buildDigestMessage(
   const formatTime = (atMs: number): string => formatMessageTime(atMs, timeZone, toMs);
   const linkTo = (path: string | undefined): string | null =>
     publicUrl === null || path === undefined ? null : publicUrl + path;
+  const prefixOf = (cluster: string, parts: readonly DigestPart[]): string | null => {
+    const name = names.get(cluster) ?? cluster;
+    return names.size === 1 || beginsWithName(parts, name) ? null : name;
+  };
   const lineOf = (label: string | null, cluster: string | null, parts: readonly DigestPart[]): Line => ({
     label,
-    cluster: cluster === null || names.size === 1 ? null : (names.get(cluster) ?? cluster),
+    cluster: cluster === null ? null : prefixOf(cluster, parts),
     parts: parts.map(({ text, path, isStrong = false }) => ({
       text: reformatTimestamps(text, toMs, formatTime),
       link: linkTo(path),

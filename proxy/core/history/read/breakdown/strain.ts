@@ -33,6 +33,8 @@ export type Strain = {
   recordedMs: number;
   /** Whether instances ran without any being measured. */
   lacksUsage: boolean;
+  /** For how long that was so during the day. */
+  unmeasuredMs: number;
   atLimit: TimeAtLimit[];
   overloads: Overload[];
 };
@@ -88,6 +90,17 @@ function overloadOf(
   return [{ member, ms, peakAtMs: steps.fromMs + peak * steps.stepMs, ...(topUser && { topUser }) }];
 }
 
+function unmeasuredMsOf({ steps, stays, instances, watchedMs }: BreakdownSources): number {
+  const measured = new Set<number>();
+  for (const { readings } of instances.values()) for (const { step } of readings) measured.add(step);
+  const running = [...stays.byInstance.values()].flat().filter(isRunning);
+  const ranThrough = (fromMs: number): boolean =>
+    running.some((each) => each.fromMs <= fromMs && fromMs + steps.stepMs <= each.toMs);
+  return watchedMs
+    .filter((_, step) => !measured.has(step) && ranThrough(steps.fromMs + step * steps.stepMs))
+    .reduce((sum, ms) => sum + ms, 0);
+}
+
 export async function readStrain(deps: BreakdownDeps, { atMs, threads }: StrainQuery): Promise<Strain> {
   const read = (range: ChartRange, stepMs: number): Promise<BreakdownSources> =>
     readSources(
@@ -108,6 +121,7 @@ export async function readStrain(deps: BreakdownDeps, { atMs, threads }: StrainQ
   return {
     recordedMs: day.watchedMs.reduce((sum, ms) => sum + ms, 0),
     lacksUsage: recent.instances.size === 0 && [...recent.stays.byInstance.values()].flat().some(isRunning),
+    unmeasuredMs: unmeasuredMsOf(day),
     atLimit: [...atLimit.values()],
     overloads: await inTurn(() =>
       [...day.metricByMember('load1')].flatMap(([member, loads]) =>
