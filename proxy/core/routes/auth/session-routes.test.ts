@@ -511,7 +511,7 @@ describe('the audit log', () => {
       entries.map(({ kind, name, address, detail }) => [kind, name, address, detail]).toReversed(),
     ).toEqual([
       ['log-in-refused', 'ana', '192.0.2.1', 'wrong password'],
-      ['log-in-refused', 'm\u202eallory'.padEnd(60, 'x'), '192.0.2.1', 'no such account'],
+      ['log-in-refused', null, '192.0.2.1', 'no such account'],
       ['log-in', 'ana', '192.0.2.2', null],
       ['note-written', 'ana', '192.0.2.2', `note ${id} of prod`],
       ['note-edited', 'ana', '192.0.2.2', `note ${id} of prod`],

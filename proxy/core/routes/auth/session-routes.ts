@@ -53,8 +53,10 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
       const identity = await passwords.logIn(credentials, access.clientOf(request.raw).address);
       if (!identity.ok) {
         if (identity.error.kind === 'wrong') {
-          const actor = { name: credentials.name, by: 'account' } as const;
-          audit.add('log-in-refused', actor, request.raw, identity.error.why);
+          const { why } = identity.error;
+          // An unknown name can be a password that was typed into the wrong field.
+          const name = why === 'no such account' ? null : credentials.name;
+          audit.add('log-in-refused', { name, by: 'account' }, request.raw, why);
         }
         return sendLoginError(reply, identity.error);
       }
