@@ -21,6 +21,8 @@ const CAUSES = [
 
 /** The retry settings survive a brief network failure, but fail quickly when offline. */
 const NPM_FLAGS = [
+  // During `npm install --global` from a Git URL, the environment says that every installation is global.
+  '--global=false',
   '--no-audit',
   '--no-fund',
   '--no-update-notifier',

@@ -20,19 +20,22 @@ export async function freshClone(): Promise<{ path: string; remove(): Promise<vo
   return { path, remove: () => rm(path, { recursive: true, force: true }) };
 }
 
-/** Runs `npm pack` with the Git URL of a repository that has this checkout's files. Returns the path of the tarball. */
-export async function packFromGit(directory: string): Promise<string> {
+/** Calls `use` with the Git URL of a temporary repository that has this checkout's files. */
+export async function withGitUrl<T>(use: (url: string) => Promise<T>): Promise<T> {
   const clone = await freshClone();
   try {
     const git = (...args: string[]) => execute('git', args, { cwd: clone.path });
     await git('init', '--quiet');
     await git('add', '--all');
     await git('-c', 'user.name=test', '-c', 'user.email=test@example.org', 'commit', '--quiet', '-m', 'All');
-    const { stdout } = await execute('npm', ['pack', '--silent', `git+file://${clone.path}`], {
-      cwd: directory,
-    });
-    return join(directory, stdout.trim().split('\n').at(-1) ?? '');
+    return await use(`git+file://${clone.path}`);
   } finally {
     await clone.remove();
   }
+}
+
+/** Runs `npm pack` with such a URL. Returns the path of the tarball. */
+export async function packFromGit(directory: string): Promise<string> {
+  const { stdout } = await withGitUrl((url) => execute('npm', ['pack', '--silent', url], { cwd: directory }));
+  return join(directory, stdout.trim().split('\n').at(-1) ?? '');
 }

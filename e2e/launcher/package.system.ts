@@ -13,7 +13,7 @@ import { realLxd } from '../contract/targets.ts';
 import { whyMissing } from '../packages/needs.ts';
 import { freePort } from '../proxy-process.ts';
 import { BOOTSTRAP_TIMEOUT_MS, CA_BUNDLE, DEBIAN_SKIP_REASON, cachedDebian, packDebian } from './debian.ts';
-import { packFromGit } from './fresh-clone.ts';
+import { packFromGit, withGitUrl } from './fresh-clone.ts';
 import { importImage, launchInstance } from './instance.ts';
 import { nodeEighteen, cleanEnvironment } from './old-node.ts';
 import { podmanIn, unmountPodmanStorage } from './podman.ts';
@@ -63,6 +63,17 @@ test('the package is small, includes the manual and excludes tests and images', 
   );
   expect(names.filter((name) => /test|\.png$|\.ts$/.test(name))).toEqual([]);
   expect((await stat(file)).size).toBeLessThan(3_450_000);
+});
+
+test('a global installation from a Git URL serves the demo', { timeout: INSTALL_TIMEOUT_MS }, async () => {
+  const prefix = await mkdtemp(join(home, 'from-git-'));
+  const flags = ['--global', '--install-links', '--no-audit', '--no-fund', '--prefix', prefix];
+  await withGitUrl((url) => run('npm', ['install', ...flags, url], { cwd: home }));
+  const env = { ...cleanEnvironment(), HOME: prefix, ROLLCALL_LISTEN: '127.0.0.1:0' };
+  const rollcall = start(join(prefix, 'bin/rollcall'), ['start'], { cwd: prefix, env });
+  onTestFinished(() => rollcall.kill('SIGTERM'));
+  const address = await waitUntilServing(rollcall, INSTALL_TIMEOUT_MS);
+  expect(await (await fetch(address)).text()).toContain('DEMO');
 });
 
 describe.skipIf('missing' in lxd)('installation with npm', { timeout: 180_000 }, () => {
