@@ -28,7 +28,14 @@ export const captureDemo = (): Promise<void> =>
     defer(() => proxy.stop());
     await applyVariant(page, WIDE_LIGHT);
 
-    await page.goto(proxy.url);
+    await visit(page, proxy.url);
+    // The demo's members listen on arbitrary ports of this machine, which says nothing about a real cluster.
+    await page.getByRole('button', { name: 'Columns' }).click();
+    await page.getByRole('checkbox', { name: 'URL' }).click();
+    await page.keyboard.press('Escape');
+    await visit(page, proxy.url);
+    await page.getByText('will be full').waitFor();
+    await captureVariants(page, 'healthy', [WIDE_LIGHT]);
     // The demo's first outage begins after two healthy minutes.
     await page.getByRole('heading', { level: 1, name: /is unreachable/ }).waitFor({ timeout: 300_000 });
     const members = page.getByRole('region', { name: /^Members/ });
@@ -39,7 +46,6 @@ export const captureDemo = (): Promise<void> =>
 
     await page.getByRole('heading', { level: 1, name: /^All 5 members are online/ }).waitFor();
     await page.getByRole('link', { name: 'View incident' }).waitFor({ state: 'detached' });
-    await captureVariants(page, 'healthy', [WIDE_LIGHT]);
     await members.getByRole('link', { name: 'elm', exact: true }).click();
     await page
       .getByRole('table', { name: /^Outages/ })
