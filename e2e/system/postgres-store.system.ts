@@ -32,7 +32,7 @@ import type { HistoryStore } from '#core/history/store.ts';
 import { withoutAddedFacts } from '#core/history/testing/added-facts.ts';
 import { DAY_0, DISPLAY, batch, change, fact, lifecycle, sample } from '#core/history/testing/batches.ts';
 import { expectNothingLost } from '#core/history/testing/killed-writers.ts';
-import { periodicQueries } from '#core/history/testing/periodic-queries.ts';
+import { pastQueries, periodicQueries } from '#core/history/testing/periodic-queries.ts';
 import { type Scratch, makeScratch } from '#core/history/testing/scratch.ts';
 import { sizeLimitTests } from '#core/history/testing/size-limit-suite.ts';
 import { historyStoreTests, valueOf } from '#core/history/testing/store-suite.ts';
@@ -424,7 +424,10 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       },
     );
 
-    test('no periodic query reads more than a few pages of a large history', async () => {
+    test.each([
+      { name: 'periodic query', collect: periodicQueries, atLeast: 21 },
+      { name: 'query of a past time', collect: pastQueries, atLeast: 2 },
+    ])('no $name reads more than a few pages of a large history', async ({ collect, atLeast }) => {
       const db = connectPostgres(place, {
         writes: true,
         maxConnections: 1,
@@ -433,7 +436,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         prepare: (client) => prepare(client, 'keep'),
       });
       onTestFinished(() => db.destroy());
-      const queries = await periodicQueries(db, new PostgresQueryCompiler(), 100_000);
+      const queries = await collect(db, new PostgresQueryCompiler(), 100_000);
       await server.query(place, 'analyze');
       const Plans = z.tuple([
         z.object({ Plan: z.object({ 'Shared Hit Blocks': z.int(), 'Shared Read Blocks': z.int() }) }),
@@ -448,7 +451,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         // The smallest of the tables has 700 pages.
         if (plan['Shared Hit Blocks'] + plan['Shared Read Blocks'] > 100) costly.push(sql);
       }
-      expect(queries.length).toBeGreaterThan(20);
+      expect(queries.length).toBeGreaterThanOrEqual(atLeast);
       expect(costly).toEqual([]);
     });
 

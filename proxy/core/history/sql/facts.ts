@@ -4,6 +4,7 @@
  */
 
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
+import { DAY_MS } from '#core/domain/time.ts';
 import type { Fact, Json } from '../store.ts';
 import type { UnparsedFact } from '../unparsed-facts.ts';
 import { slices } from './slices.ts';
@@ -93,19 +94,37 @@ export async function factsAt(
     .selectFrom('entities')
     .innerJoin('facts', 'facts.entity', 'entities.id')
     .select(['kind', 'name', 'from_ms as fromMs', 'value'])
-    .where('cluster', '=', cluster)
-    .where('kind', 'in', kinds)
-    .where(isNamed(names))
-    .where('first_ms', '<=', atMs)
-    .where((eb) => eb.or([eb('gone_ms', 'is', null), eb('gone_ms', '>', atMs)]))
+    .where(existedDuring({ cluster, kinds, names }, atMs, atMs))
     .where(isLastBy(atMs))
     .where('value', 'is not', null)
     .execute();
   return rows.toSorted(byKindNameTime);
 }
 
-const isNamed = (names: readonly string[] | undefined): RawBuilder<SqlBool> =>
-  names === undefined ? sql`1 = 1` : sql`name in (${sql.join(names)})`;
+type EntityFilter = { cluster: string; kinds: readonly string[]; names: readonly string[] | undefined };
+
+const LONG_LIVED_MS = DAY_MS;
+/** 1 for an entity that was deleted after a long life. This must equal the expression in `entities_by_deletion`. */
+const WAS_LONG_LIVED = sql`case when gone_ms - first_ms > ${sql.lit(LONG_LIVED_MS)} then 1 else 0 end`;
+
+/**
+ * Selects the entities that were created by `toMs`, and not deleted by `fromMs`. Each part of the union is one range of
+ * an index, so short-lived entities cost nothing unless they were deleted during the period or soon after it.
+ */
+function existedDuring(
+  { cluster, kinds, names }: EntityFilter,
+  fromMs: number,
+  toMs: number,
+): RawBuilder<SqlBool> {
+  const created = sql`cluster = ${cluster} and kind in (${sql.join(kinds)}) and first_ms <= ${toMs}`;
+  if (names !== undefined)
+    return sql`${created} and name in (${sql.join(names)}) and (gone_ms is null or gone_ms > ${fromMs})`;
+  const ids = sql`select id from entities where ${created}`;
+  return sql`entities.id in (
+    ${ids} and ${WAS_LONG_LIVED} = 0 and gone_ms is null
+    union all ${ids} and ${WAS_LONG_LIVED} = 0 and gone_ms > ${fromMs} and gone_ms <= ${toMs + LONG_LIVED_MS}
+    union all ${ids} and ${WAS_LONG_LIVED} = 1 and gone_ms > ${fromMs})`;
+}
 
 const isLastBy = (atMs: number): RawBuilder<SqlBool> =>
   sql`facts.from_ms = (select max(earlier.from_ms) from facts as earlier
@@ -141,11 +160,8 @@ function factsAfter(
     .selectFrom('entities')
     .innerJoin('facts', 'facts.entity', 'entities.id')
     .select(['kind', 'name', 'from_ms as fromMs', 'value'])
-    .where('cluster', '=', cluster)
-    .where('kind', 'in', kinds)
-    .where(isNamed(names))
+    .where(existedDuring({ cluster, kinds, names }, fromMs, toMs))
     .where('last_ms', '>', fromMs)
-    .where('first_ms', '<', toMs)
     .where('from_ms', '>', fromMs)
     .where('from_ms', '<', toMs)
     .execute();

@@ -111,6 +111,9 @@ export const MIGRATIONS: readonly string[] = [
   `
   CREATE TABLE IF NOT EXISTS unconverted (format INTEGER NOT NULL) STRICT;
   CREATE TABLE IF NOT EXISTS note_incidents (note INTEGER PRIMARY KEY, incident TEXT NOT NULL) STRICT;
+  CREATE INDEX IF NOT EXISTS entities_by_deletion ON entities (
+    cluster, kind, (CASE WHEN gone_ms - first_ms > 86400000 THEN 1 ELSE 0 END), gone_ms, first_ms
+  );
   `,
 ];
 

@@ -1,11 +1,12 @@
-/** Collects the queries that Rollcall repeats while nobody uses it, for tests of their plans. */
+/** Collects the queries whose cost must not grow with the history, for tests of their plans. */
 
 import { type CompiledQuery, type QueryCompiler, sql } from 'kysely';
+import { factsOver } from '../sql/facts.ts';
 import { createSqlStore } from '../sql/store.ts';
 import type { Sql } from '../sql/tables.ts';
 import { HISTORY_RECORD_PREFIX } from '../stored/incident-records.ts';
 import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
-import { DAY, DAY_0, batch, change, fact, lifecycle, sample } from './batches.ts';
+import { DAY, DAY_0, HOUR, MINUTE, batch, change, fact, lifecycle, sample } from './batches.ts';
 import { valueOf } from './store-suite.ts';
 
 /** The columns and values of row `i` of each table that grows with time. No row has expired. */
@@ -19,12 +20,7 @@ const ROWS = {
 
 export const GROWING_TABLES = [...Object.keys(ROWS), 'samples'];
 
-/** Adds `count` rows to each growing table, and then runs a write, the upkeep and the periodic reads. */
-export async function periodicQueries(
-  db: Sql,
-  compiler: QueryCompiler,
-  count: number,
-): Promise<CompiledQuery[]> {
+function recordQueries(db: Sql, compiler: QueryCompiler): { recorded: Sql; queries: CompiledQuery[] } {
   const queries: CompiledQuery[] = [];
   const recorded = db.withPlugin({
     transformQuery({ node, queryId }) {
@@ -33,6 +29,31 @@ export async function periodicQueries(
     },
     transformResult: async ({ result }) => result,
   });
+  return { recorded, queries };
+}
+
+/** Adds `count` entities that lived for a minute, one per hour, and then reads an hour in their middle. */
+export async function pastQueries(db: Sql, compiler: QueryCompiler, count: number): Promise<CompiledQuery[]> {
+  const numbers = `WITH RECURSIVE n(i, ms) AS (SELECT 1, CAST(${DAY_0} AS BIGINT)
+    UNION ALL SELECT i + 1, ms + ${HOUR} FROM n WHERE i < ${count})`;
+  for (const rows of [
+    `entities SELECT i, 'prod', 'job', 'job-' || i, ms, ms + ${MINUTE}, ms + ${MINUTE}`,
+    `facts SELECT i, i, ms, '{}'`,
+  ])
+    await sql.raw(`${numbers} INSERT INTO ${rows} FROM n`).execute(db);
+  const { recorded, queries } = recordQueries(db, compiler);
+  const atMs = DAY_0 + (count / 2) * HOUR;
+  await factsOver(recorded, 'prod', ['job', 'member'], atMs, atMs + HOUR);
+  return queries;
+}
+
+/** Adds `count` rows to each growing table, and then runs a write, the upkeep and the periodic reads. */
+export async function periodicQueries(
+  db: Sql,
+  compiler: QueryCompiler,
+  count: number,
+): Promise<CompiledQuery[]> {
+  const { recorded, queries } = recordQueries(db, compiler);
   const store = createSqlStore(recorded, {
     exceeds: () => false,
     shrink: () => false,

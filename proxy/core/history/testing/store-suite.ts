@@ -262,6 +262,27 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0, atMs: DAY_0 + 60 });
     });
 
+    test.each([MINUTE, DAY, DAY + 1, 30 * DAY])(
+      'finds an entity throughout a life of %d ms',
+      async (lifeMs) => {
+        const [created, deleted] = [fact('a', DAY_0, 1), fact('a', DAY_0 + lifeMs, null)];
+        await write(1, deleted.fromMs, { facts: [created, deleted] });
+        const at = async (ms: number) => valueOf(await store.at('prod', ['member'], DAY_0 + ms));
+        const over = async (fromMs: number, toMs: number) =>
+          valueOf(await store.over('prod', ['member'], DAY_0 + fromMs, DAY_0 + toMs));
+        expect(await Promise.all([-1, 0, lifeMs - 1, lifeMs].map(at))).toEqual([
+          [],
+          [created],
+          [created],
+          [],
+        ]);
+        expect(await over(-2 * DAY, 0)).toEqual([]);
+        expect(await over(-2 * DAY, 1)).toEqual([created]);
+        expect(await over(-2 * DAY, lifeMs + 1)).toEqual([created, deleted]);
+        expect(await over(lifeMs, lifeMs + 1)).toEqual([]);
+      },
+    );
+
     test('filters and paginates changes, newest first', async () => {
       const changes = [
         change(1, DAY_0, { member: 'node-1', note: '100% sure_!' }),
