@@ -9,8 +9,9 @@ import type { Fact, HistoryStore, Json, StoreResult } from './store.ts';
 export type UnparsedFact = Omit<Fact, 'value'> & { value: string | null };
 
 export type UnparsedOver = (...args: Parameters<HistoryStore['over']>) => StoreResult<UnparsedFact[]>;
+export type UnparsedAt = (...args: Parameters<HistoryStore['at']>) => StoreResult<UnparsedFact[]>;
 
-export const parseFact = ({ kind, name, fromMs, value }: UnparsedFact): Fact => ({
+const parseFact = ({ kind, name, fromMs, value }: UnparsedFact): Fact => ({
   kind,
   name,
   fromMs,
@@ -27,8 +28,8 @@ function fromText(text: string): Json {
 }
 
 export const parsing =
-  (unparsedOver: UnparsedOver): HistoryStore['over'] =>
-  async (...args) => {
-    const facts = await unparsedOver(...args);
+  <Args extends unknown[]>(read: (...args: Args) => StoreResult<UnparsedFact[]>) =>
+  async (...args: Args): StoreResult<Fact[]> => {
+    const facts = await read(...args);
     return facts.ok ? ok(facts.value.map(parseFact)) : facts;
   };

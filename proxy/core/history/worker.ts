@@ -103,7 +103,7 @@ export function openInThread(
     write: (batch) => call('write', batch),
     last: (cluster) => call('last', cluster),
     lastChangeId: () => call('lastChangeId'),
-    at: (cluster, kinds, atMs) => call('at', cluster, kinds, atMs),
+    at: parsing((...args) => call('unparsedAt', ...args)),
     over: parsing((...args) => call('unparsedOver', ...args)),
     changes: (query) => call('changes', query),
     occurrences: (query) => call('occurrences', query),

@@ -6,7 +6,7 @@
 import type { Result } from '#core/util/result.ts';
 import { err } from '#core/util/result.ts';
 import type { Batch, HistoryStore, StoreFailure } from '../store.ts';
-import { type UnparsedOver, parseFact, parsing } from '../unparsed-facts.ts';
+import { type UnparsedAt, type UnparsedOver, parsing } from '../unparsed-facts.ts';
 import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';
 import { digestOccurrences } from './digest.ts';
 import { factsAt, factsOver } from './facts.ts';
@@ -42,7 +42,7 @@ export type StoreBackend = StoreSpace & {
   close(): void | Promise<void>;
 };
 
-export type SqlStore = HistoryStore & { unparsedOver: UnparsedOver };
+export type SqlStore = HistoryStore & { unparsedAt: UnparsedAt; unparsedOver: UnparsedOver };
 
 export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
   let closed = false;
@@ -50,6 +50,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
   const run = async <T>(work: () => Promise<T>): Promise<Result<T, StoreFailure>> =>
     closed ? err({ kind: 'closed', message: 'the history is closed' }) : attempt(work);
   const reading = <T>(work: (snapshot: Sql) => Promise<T>) => run(() => backend.reading(work));
+  const unparsedAt: UnparsedAt = (cluster, kinds, atMs) => run(() => factsAt(db, cluster, kinds, atMs));
   const unparsedOver: UnparsedOver = (cluster, kinds, fromMs, toMs, name) =>
     reading((snapshot) => factsOver(snapshot, cluster, kinds, fromMs, toMs, name));
 
@@ -75,7 +76,8 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
           .executeTakeFirst();
         return row?.id ?? 0;
       }),
-    at: (cluster, kinds, atMs) => run(async () => (await factsAt(db, cluster, kinds, atMs)).map(parseFact)),
+    at: parsing(unparsedAt),
+    unparsedAt,
     over: parsing(unparsedOver),
     unparsedOver,
     changes: (query) => run(() => listChanges(db, query)),

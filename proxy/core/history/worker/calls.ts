@@ -6,7 +6,7 @@ import type { SqlStore } from '../sql/store.ts';
 
 export type ThreadData = { location: StoreLocation; clusters: ConversionOptions['clusters'] };
 
-export type Method = Exclude<keyof SqlStore, 'close' | 'over'>;
+export type Method = Exclude<keyof SqlStore, 'close' | 'at' | 'over'>;
 export type Args = { [M in Method]: Parameters<SqlStore[M]> };
 
 /** A call to a store method. The worker's reply carries the same `id`, and no call may follow `close`. */

@@ -7,7 +7,7 @@ import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import type { Use } from '#core/domain/resources/top-user.ts';
 import { leadUpBounds, subjectKey, subjectsOf } from '#core/domain/summary/lead-up.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
-import { readStays } from '#core/history/read/breakdown/stays.ts';
+import { type Stays, readStays } from '#core/history/read/breakdown/stays.ts';
 import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
 import type { HistoryStore, UsagePoint } from '#core/history/store.ts';
 import type { Range } from '#core/http/request/range.ts';
@@ -84,7 +84,9 @@ type LeadUpContext = {
   onsetMs: number;
   problems: Incident['problems'];
   /** Reads the usage of a member's instances once for all charts. */
-  usageOn: (member: string, lead: Range) => Promise<UsagePoint[]>;
+  usageOn: LeadRead<UsagePoint[]>;
+  /** Like `usageOn`, for where those instances were. */
+  staysOn: LeadRead<Stays>;
   nowMs: number;
 };
 
@@ -106,15 +108,20 @@ export async function readLeadUp(
       : [subject],
   );
   const onsetMs = incident.startedAfterMs ?? incident.startedAtMs;
-  const usage = new Map<string, Promise<UsagePoint[]>>();
-  const usageOn: LeadUpContext['usageOn'] = (member, lead) => {
-    const [key, fromMs] = [`${lead.toMs} ${member}`, Math.min(lead.fromMs, lead.toMs - HOUR_MS)];
-    const points =
-      usage.get(key) ?? unwrap(cluster.history.usageOnMember(member, fromMs, lead.toMs + READING_LAG_MS + 1));
-    usage.set(key, points);
-    return points;
-  };
-  const context = { cluster, store, snapshot, bounds, onsetMs, problems: incident.problems, usageOn, nowMs };
+  const usageOn = oncePerLead((member, { fromMs, toMs }) =>
+    unwrap(
+      cluster.history.usageOnMember(member, Math.min(fromMs, toMs - HOUR_MS), toMs + READING_LAG_MS + 1),
+    ),
+  );
+  const staysOn = oncePerLead((member, { fromMs, toMs }) =>
+    readStays(
+      store,
+      { cluster: cluster.key, member, fromMs: Math.floor(fromMs), toMs: Math.floor(toMs) + 1 },
+      [],
+    ),
+  );
+  const { problems } = incident;
+  const context = { cluster, store, snapshot, bounds, onsetMs, problems, usageOn, staysOn, nowMs };
   const charts = CHARTS.flatMap((kind) => {
     const own = subjects.filter(
       (subject) =>
@@ -133,6 +140,19 @@ export async function readLeadUp(
     ),
   );
   return { ...bounds, charts: (await Promise.all([...charts, ...io])).filter((chart) => chart !== null) };
+}
+
+type LeadRead<T> = (member: string, lead: Range) => Promise<T>;
+
+/** Shares each result between the charts. The reads run one at a time, so that other requests are served in between. */
+function oncePerLead<T>(read: LeadRead<T>): LeadRead<T> {
+  const results = new Map<string, Promise<T>>();
+  return (member, lead) => {
+    const key = `${lead.toMs} ${member}`;
+    const result = results.get(key) ?? Promise.allSettled(results.values()).then(() => read(member, lead));
+    results.set(key, result);
+    return result;
+  };
 }
 
 /** Returns null unless the I/O of a subject rose sharply. The other charts say if the history cannot be read. */
@@ -275,7 +295,7 @@ async function readTop(
   { metric }: ChartKind,
   { subject, member }: { subject: ProblemSubject; member: string },
   usage: Omit<HostedUsage, 'points'>,
-  { cluster: { key: cluster, history }, store, usageOn, nowMs }: LeadUpContext,
+  { cluster: { history }, usageOn, staysOn, nowMs }: LeadUpContext,
 ): Promise<TopOfLine> {
   const { lead } = usage;
   if (metric === 'latency') return {};
@@ -292,8 +312,7 @@ async function readTop(
     (each) => (isLoad ? each.cpuCores : each.memoryBytes) !== null,
   );
   if (points.length === 0) return {};
-  const range = { cluster, member, fromMs: Math.floor(lead.fromMs), toMs: Math.floor(lead.toMs) + 1 };
-  const followed = followInstances(points, await readStays(store, range, []), lead);
+  const followed = followInstances(points, await staysOn(member, lead), lead);
   const topInstance = (isLoad ? topByCpu : topByMemory)({ ...usage, ...followed });
   return topInstance ? { topInstance } : {};
 }

@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createMemberDetails } from '#core/cluster/state/member-details.ts';
 import { createSamples } from '#core/cluster/state/samples.ts';
 import { NOW_MS, instance, lifecycle, member, snapshotOf } from '#core/domain/testing/snapshots.ts';
@@ -122,6 +122,22 @@ function event(
 const UNREQUESTED = { requestor: { username: '', protocol: '', address: '' } };
 
 describe('the charts of a lead-up', () => {
+  it("read each member's instances once, one member after another", async () => {
+    const calls: string[] = [];
+    const usageOnMember: HistoryReader['usageOnMember'] = async (name) => {
+      calls.push(`start ${name}`);
+      await new Promise((resolve) => setImmediate(resolve));
+      calls.push(`end ${name}`);
+      return ok([{ ...usageSample(at(-60), { member: name }), stepMs: MINUTE }]);
+    };
+    const { history, charts } = await start({}, { usageOnMember });
+    const over = vi.spyOn(history.store, 'over');
+    await charts(incidentOf(host('node-1'), host('node-2')));
+    expect(calls).toEqual(['start node-1', 'end node-1', 'start node-2', 'end node-2']);
+    const kinds = over.mock.calls.flatMap(([, each]) => each).filter((kind) => kind.startsWith('instance@'));
+    expect(kinds).toEqual(['instance@node-1', 'instance@node-2']);
+  });
+
   it('are shares of the capacity at each time', async () => {
     const [, chart] = await (await start(RISING)).charts();
     expect(chart?.unit).toBe('share');
