@@ -82,7 +82,7 @@ const ofService =
 
 const ofHistory = (command: HistoryCommand): Handler =>
   withConfig((config, { given, pid, cwd, streams }) =>
-    history(command, { config, given, pid, cwd, out: streams.stdout }),
+    history(command, { config, given, pid, cwd, out: streams.stdout, progress: streams.stderr }),
   );
 
 export const HANDLERS: Readonly<Record<Exclude<CommandName, 'start' | 'health'>, Handler>> = {

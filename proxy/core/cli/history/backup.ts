@@ -17,9 +17,11 @@ import { RESTORE_ADVICE } from '#core/history/remedy.ts';
 import { backUp, isIntactBackup, whyKeepBackup } from '#core/history/transfer/backup.ts';
 import { escapeControlCharacters } from '#core/util/escape-control-characters.ts';
 import { INVOCATION } from '#core/util/invocation.ts';
+import type { LogOutput } from '#core/util/log.ts';
 import { inheritOwner } from '#core/util/ownership.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';
 import { writeFileAtomically } from './atomic-file.ts';
+import { withProgress } from './progress.ts';
 
 /**
  * The other files of the data directory that a restored Rollcall needs. The marks in `maintenance/` are left out,
@@ -110,9 +112,15 @@ async function keepIfOtherHistory(backup: string, replacement: string): Promise<
   return `rollcall: ${escapeControlCharacters(`the earlier backup ${reason}, so it is kept as ${kept}`)}; if the history was lost, ${RESTORE_ADVICE}; otherwise delete it\n`;
 }
 
-export function backupTo(to: string, place: StoreLocation, dataDir: string, force: boolean): Promise<Output> {
+export function backupTo(
+  to: string,
+  place: StoreLocation,
+  dataDir: string,
+  force: boolean,
+  progress: LogOutput,
+): Promise<Output> {
   return writeFileAtomically(to, force, async (scratch) => {
-    const backedUp = await backUp(place, scratch);
+    const backedUp = await withProgress(progress, (onProgress) => backUp(place, scratch, onProgress));
     if (!backedUp.ok) return failureOutput(`${formatLocation(place)} could not be backed up`, backedUp.error);
     const { damagedRow } = backedUp.value;
     // The earlier backup may be moved, and with it the model for the owner.

@@ -54,7 +54,11 @@ const configOf = (data: string): Config => ({
 });
 
 /** Parses and runs a command. An export to stdout is included in the returned output. */
-async function run(args: string[], data = 'data'): Promise<Output> {
+async function run(
+  args: string[],
+  data = 'data',
+  progress = { isTTY: false, write: (_text: string) => {} },
+): Promise<Output> {
   const line = parseCommandLine(['history', ...args], '1.2.3');
   if (line.kind === 'print') return line.output;
   if (!isCommandOf('history', line.command)) throw new Error('no command of the history');
@@ -66,6 +70,7 @@ async function run(args: string[], data = 'data'): Promise<Output> {
     pid: PID,
     cwd: dir,
     out,
+    progress,
   });
   out.end();
   return { ...output, stdout: (await written) + output.stdout };
@@ -147,6 +152,23 @@ describe('with a history', () => {
     expect(stdout).toMatch(/^lab +1 /m);
   });
 
+  test.each(['check', 'backup'])(
+    '%s shows its progress only in a terminal, and clears it',
+    async (command) => {
+      const progressOf = async (isTTY: boolean): Promise<string[]> => {
+        const written: string[] = [];
+        const args = command === 'backup' ? [command, inside('b.db'), '--force'] : [command];
+        const output = await run(args, 'data', { isTTY, write: (line) => void written.push(line) });
+        expect(output).toMatchObject({ exitCode: EXIT.ok, stderr: '' });
+        return written;
+      };
+      expect(await progressOf(false)).toEqual([]);
+      const written = await progressOf(true);
+      expect(written).toContain('\r\u001B[Kchecking recorded: row 2 ...');
+      expect(written.at(-1)).toBe('\r\u001B[K');
+    },
+  );
+
   test('an export and import round trip is byte-identical', async () => {
     expect(await run(['export', inside('all.ndjson')])).toMatchObject({ exitCode: EXIT.ok });
     const exported = await readFile(inside('all.ndjson'), 'utf8');
@@ -187,6 +209,7 @@ describe('with a history', () => {
       pid: PID,
       cwd: dir,
       out,
+      progress: new PassThrough(),
     });
     expect(output).toMatchObject({ exitCode: EXIT.failed, stdout: '' });
     expect(output.stderr).toMatch(/^rollcall: .*rollcall\.db could not be exported: .*\n$/);

@@ -3,6 +3,7 @@ import type { Writable } from 'node:stream';
 import type { Config } from '#core/config/config.ts';
 import { type StoreLocation, historyFile } from '#core/history/location/location.ts';
 import { clustersForConversion } from '#core/history/migration/convert.ts';
+import type { LogOutput } from '#core/util/log.ts';
 import { VERSION } from '#core/util/version.ts';
 import { type CommandArgs, parseCommandLine } from '../command-line.ts';
 import type { CommandName } from '../commands.ts';
@@ -24,6 +25,8 @@ type HistoryCommandContext = {
   cwd: string;
   /** The stream that an export is written to if no file is given. */
   out: Writable;
+  /** Shows the progress of a backup or check, if it is a terminal. */
+  progress: LogOutput;
 };
 
 export async function history(command: HistoryCommand, context: HistoryCommandContext): Promise<Output> {
@@ -40,7 +43,7 @@ export async function history(command: HistoryCommand, context: HistoryCommandCo
 async function runOn(
   place: StoreLocation,
   command: Exclude<HistoryCommand, 'history move'>,
-  { config, given: commandArgs, pid, out }: HistoryCommandContext,
+  { config, given: commandArgs, pid, out, progress }: HistoryCommandContext,
 ): Promise<Output> {
   const { values, switches, operand: named } = commandArgs;
   if (command === 'history import')
@@ -61,9 +64,9 @@ async function runOn(
         out,
       });
     case 'history backup':
-      return backupTo(named ?? '', place, config.dataDir, switches.has('force'));
+      return backupTo(named ?? '', place, config.dataDir, switches.has('force'), progress);
     case 'history check':
-      return checkHistoryCommand(place);
+      return checkHistoryCommand(place, progress);
   }
 }
 

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { shellArg } from '#core/domain/text/shell.ts';
 import { formatLocation, type StoreLocation } from '../location/location.ts';
 import { verifyCopy } from '../sql/check/check-file.ts';
-import { checkRows } from '../sql/check/check-rows.ts';
+import { type OnProgress, checkRows } from '../sql/check/check-rows.ts';
 import { connectToCopy, connectToRead } from '../sql/connect.ts';
 import { versionOf } from '../sql/migrations.ts';
 import { StoreError, attempt } from '../sql/store-error.ts';
@@ -12,7 +12,11 @@ import type { StoreResult } from '../store.ts';
  * Copies a consistent snapshot of the history to a new file, and verifies it. After a failure, the caller must discard
  * that file. Safe to run while a proxy is recording.
  */
-export const backUp = (location: StoreLocation, to: string): StoreResult<{ damagedRow: string | null }> =>
+export const backUp = (
+  location: StoreLocation,
+  to: string,
+  onProgress?: OnProgress,
+): StoreResult<{ damagedRow: string | null }> =>
   attempt(async () => {
     if (typeof location !== 'string')
       throw new StoreError(
@@ -23,21 +27,23 @@ export const backUp = (location: StoreLocation, to: string): StoreResult<{ damag
     try {
       database.exec('BEGIN; SELECT 1 FROM recorded');
       writeFileSync(to, '', { flag: 'wx', mode: 0o600 });
+      onProgress?.('copying the history');
       await database.backup(to);
       // An open snapshot would make the proxy's write-ahead log grow during the check.
       database.exec('ROLLBACK');
+      onProgress?.('checking the copy');
       verifyCopy(database, to);
     } finally {
       database.close();
     }
-    return { damagedRow: await firstDamagedRow(to) };
+    return { damagedRow: await firstDamagedRow(to, onProgress) };
   });
 
 /** Rollcall works with damaged rows, so they are reported but do not fail a backup. */
-async function firstDamagedRow(copy: string): Promise<string | null> {
+async function firstDamagedRow(copy: string, onProgress?: OnProgress): Promise<string | null> {
   const { database, sql } = connectToCopy(copy);
   try {
-    const [problem = null] = await checkRows({ db: sql, format: versionOf(database) }, 1);
+    const [problem = null] = await checkRows({ db: sql, format: versionOf(database) }, 1, onProgress);
     return problem;
   } finally {
     database.close();

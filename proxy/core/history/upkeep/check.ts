@@ -4,7 +4,7 @@ import type { StoreLocation } from '../location/location.ts';
 import { readHistory } from '../open.ts';
 import { requireIntact } from '../sql/check/check-file.ts';
 import { checkLists } from '../sql/check/check-lists.ts';
-import { checkRows } from '../sql/check/check-rows.ts';
+import { type OnProgress, checkRows } from '../sql/check/check-rows.ts';
 import { checkSamples } from '../sql/check/check-samples.ts';
 import { connectToRead } from '../sql/connect.ts';
 import { attempt } from '../sql/store-error.ts';
@@ -13,11 +13,15 @@ import type { StoreResult } from '../store.ts';
 const MAX_PROBLEMS = 100;
 
 /** Returns one message per problem, or an empty array if the history is consistent. A damaged file is a failure. */
-export const checkHistory = (location: StoreLocation): StoreResult<string[]> =>
+export const checkHistory = (location: StoreLocation, onProgress?: OnProgress): StoreResult<string[]> =>
   attempt(() => {
-    if (typeof location === 'string') requireIntactFile(location);
+    if (typeof location === 'string') {
+      onProgress?.('checking the file');
+      requireIntactFile(location);
+    }
     return readHistory(location, async (db, format) => {
-      const rows = await checkRows({ db, format }, MAX_PROBLEMS);
+      const rows = await checkRows({ db, format }, MAX_PROBLEMS, onProgress);
+      onProgress?.('comparing the tables');
       return [...rows, ...(await checkLists(db)), ...(await checkSamples(db))].slice(0, MAX_PROBLEMS);
     });
   });

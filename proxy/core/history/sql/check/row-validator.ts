@@ -1,6 +1,6 @@
 /** Validates the content of rows against the stored schemas, for `history check` and `history import`. */
 
-import type * as z from 'zod/mini';
+import * as z from 'zod/mini';
 import { convertedUsageText } from '#core/history/migration/usage-streams.ts';
 import { StoredOccurrence } from '#core/history/stored/occurrence.ts';
 import { type UnreadableRow, parseJson, readRow } from '#core/history/stored/read.ts';
@@ -8,7 +8,7 @@ import { StoredGrant } from '#core/history/stored/token.ts';
 import { factSchema, recordSchema } from '#core/history/upkeep/row-schemas.ts';
 import { decodeChunk } from '../samples/sample-chunks.ts';
 import { TIERS } from '../samples/tiers.ts';
-import { USAGE_CHUNKS_MS, unpackUsage } from '../samples/usage-format.ts';
+import { USAGE_CHUNKS_MS, isReadableUsage } from '../samples/usage-format.ts';
 import type { TableRow } from '../table-pages.ts';
 import type { Tables } from '../tables.ts';
 
@@ -46,9 +46,13 @@ export function createRowValidator(): RowValidator {
   };
 }
 
+const COMPILED = new Map<z.ZodMiniType, z.ZodMiniType>();
+
 function schemaProblem(schema: z.ZodMiniType, value: unknown): string | undefined {
+  const compiled = COMPILED.get(schema) ?? z.compile(schema);
+  COMPILED.set(schema, compiled);
   const unreadable: UnreadableRow[] = [];
-  readRow(schema, { kind: '', name: '', value }, unreadable);
+  readRow(compiled, { kind: '', name: '', value }, unreadable);
   return unreadable[0]?.problem.replace(/^: /, '');
 }
 
@@ -72,7 +76,7 @@ function occurrenceProblem({ id, at_ms: atMs, kind, member, body }: TableRow): s
 function chunkProblem({ step_ms, from_ms, data }: TableRow): string | undefined {
   if (!(data instanceof Uint8Array)) return 'invalid data';
   if (USAGE_CHUNKS_MS.includes(Number(step_ms)))
-    return (unpackUsage(data) ?? convertedUsageText(data)) === null ? 'invalid instance usage' : undefined;
+    return isReadableUsage(data) || convertedUsageText(data) !== null ? undefined : 'invalid instance usage';
   const tier = TIERS.find(({ stepMs }) => stepMs === step_ms);
   if (tier === undefined) return 'unknown resolution';
   const points = decodeChunk(data, Number(from_ms), tier);

@@ -1,6 +1,6 @@
-import { inflateRawSync } from 'node:zlib';
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { type UsageTrack, packUsage, unpackUsage } from './usage-format.ts';
+import { type UsageTrack, isReadableUsage, packUsage, unpackUsage } from './usage-format.ts';
 
 const track = (name: string, member: string, peaks: UsageTrack['peaks']): UsageTrack => ({
   project: 'default',
@@ -43,4 +43,25 @@ const withNamed = (each: UsageTrack): UsageTrack => ({
 test.each([0, 1])('a row keeps its named columns, also unknown ones, with or without peaks (%#)', (index) => {
   const tracks = TRACKS.slice(index, index + 1).map(withNamed);
   expect(unpackUsage(packUsage(tracks))).toEqual(tracks);
+});
+
+test.each([
+  ['"cpu"\t[0,-12,null]\t[]', true],
+  ['"later-name"\t[1, 2]\t[1e3]', true],
+  ['"cpu"\t[9007199254740991]\t[]', true],
+  ['"cpu"\t[9007199254740992]\t[]', false],
+  ['"cpu"\t[1]', false],
+  ['"cpu"\t[1]\t[1]x', false],
+  ['"cpu"\t[1,]\t[]', false],
+  ['"cpu"\t[01]\t[]', false],
+  ['"cpu"\t[1.5]\t[]', false],
+  ['"cpu"\t[nul]\t[]', false],
+  ['cpu\t[1]\t[]', false],
+])('the check agrees with the reader about the line %j', (line, isReadable) => {
+  const data = deflateRawSync(`["p","a","m"]\t["p","b","m"]\n"memory"\t[1]\t[2]\n${line}`);
+  expect([isReadableUsage(data), unpackUsage(data) !== null]).toEqual([isReadable, isReadable]);
+});
+
+test('the check rejects an incomplete owner', () => {
+  expect(isReadableUsage(deflateRawSync('["p","a"]\n"cpu"\t[1]'))).toBe(false);
 });

@@ -10,6 +10,7 @@ import { crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as z from 'zod/mini';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { Retention, UsageQuery } from '#core/history/store.ts';
+import { lazilyCompiled } from '#core/history/stored/read.ts';
 import { StoredUsageColumn, StoredUsageOwner } from '#core/history/stored/usage.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { CORE_SERIES } from '#core/wire/usage-series.ts';
@@ -113,10 +114,12 @@ export function parseOwner(cell: string): TrackOwner {
 /** How the cell of an owner on this member ends. */
 export const ownerSuffixOf = (member: string): string => `,${JSON.stringify(member)}]`;
 
+const CompiledColumn = lazilyCompiled(StoredUsageColumn);
+
 function parseTrack(owner: string, index: number, table: readonly string[][]): UsageTrack {
   const columns = new Map<string, UsageColumn>();
   for (const cells of table) {
-    const deltas = z.parse(StoredUsageColumn, JSON.parse(cells[index + 1] ?? ''));
+    const deltas = z.parse(CompiledColumn, JSON.parse(cells[index + 1] ?? ''));
     if (deltas.length > 0) columns.set(String(JSON.parse(cells[0] ?? '')), fromDeltas(deltas));
   }
   const [memory = [], excesses = [], minutes = []] = [MEMORY.name, PEAK, PEAK_MINUTE].map((name) =>
@@ -128,6 +131,29 @@ function parseTrack(owner: string, index: number, table: readonly string[][]): U
     typeof excess === 'number' ? excess + (memory[step] ?? 0) : null,
   );
   return { ...parseOwner(owner), columns, peaks: [highest, minutes] };
+}
+
+/** A column as `usageText` writes it. A number of up to 15 digits is a safe integer. */
+const DELTA = String.raw`(?:0|-?[1-9]\d{0,14}|null)`;
+const PLAIN_CELL = new RegExp(String.raw`\t\[(?:${DELTA}(?:,${DELTA})*)?\](?=\t|$)`, 'y');
+
+function isPlainLine(line: string, tracks: number): boolean {
+  const name = /^"\w+"/.exec(line);
+  if (name === null) return false;
+  PLAIN_CELL.lastIndex = name[0].length;
+  for (let track = 0; track < tracks; track += 1) if (!PLAIN_CELL.test(line)) return false;
+  return true;
+}
+
+/** Whether `unpackUsage` can read the row. Matching the text is much faster, so only an unusual row is unpacked. */
+export function isReadableUsage(data: Uint8Array): boolean {
+  try {
+    const { owners, lines } = inflateUsage(data);
+    for (const owner of owners) parseOwner(owner);
+    return lines.every((line) => isPlainLine(line, owners.length)) || unpackUsage(data) !== null;
+  } catch {
+    return false;
+  }
 }
 
 /** Returns all tracks, or only those of one instance or member. Returns null if the row cannot be read. */
