@@ -23,6 +23,6 @@ export const OWN_NODE_FLAGS = [
 export const ALLOCATOR = {
   // An arena for each thread keeps the memory that this thread has freed.
   MALLOC_ARENA_MAX: '1',
-  // This is the initial value. Setting it stops glibc from raising it, after which large blocks are never returned.
-  MALLOC_MMAP_THRESHOLD_: '131072',
+  // A block of this size or more is returned as soon as it is freed. By default, glibc starts at 128 KiB and raises it.
+  MALLOC_MMAP_THRESHOLD_: '16384',
 };
