@@ -42,7 +42,9 @@ if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
   // The service of the archive and the Debian package runs this file directly, with the bundled Node.
   const isOwnNode = execPath === fileURLToPath(new URL('runtime/node', import.meta.url));
   const flags = isOwnNode ? [...FLAGS, ...OWN_NODE_FLAGS] : FLAGS;
-  if (argv[2] === 'start' && canRestart && !flags.every((flag) => execArgv.includes(flag)))
+  // The other commands end before they use much memory.
+  const needsFlags = ['start', 'history'].includes(argv[2]);
+  if (needsFlags && canRestart && !flags.every((flag) => execArgv.includes(flag)))
     execve(execPath, [execPath, ...flags, ...execArgv, ...argv.slice(1)], env);
   // Without a listener, SIGUSR1 opens the inspector, which would expose the private key.
   process.on('SIGUSR1', () => {});
