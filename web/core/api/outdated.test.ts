@@ -245,6 +245,8 @@ describe('a large cluster', () => {
     'series node-1',
     'usage node-1',
     'outlook node-1',
+    'resilience all',
+    'resilience scenario node-1',
     'server node-1',
   ];
   type Scene = Parameters<typeof snapshotOf>[0] & {
@@ -284,7 +286,7 @@ describe('a large cluster', () => {
     [5000, ['instances']],
     [20_000, ['instances']],
     [30_000, KEYS.slice(0, 5)],
-    [60_000, KEYS.slice(0, 6)],
+    [60_000, KEYS.slice(0, 8)],
   ])('collects routine changes: after %i ms', (ms, expected) => {
     expect(reloaded(viewAt(ms - 1000), viewAt(ms))).toEqual(expected);
   });
@@ -315,6 +317,13 @@ describe('a large cluster', () => {
     ]);
   });
 
+  it('reloads the predictions at once after a recorded change, such as an evacuation', () => {
+    const changes = [{ id: 1, kind: 'status' }] as unknown as ClusterView['changes'];
+    expect(reloaded(viewAt(0), { ...viewAt(1000), changes })).toEqual(
+      expect.arrayContaining(KEYS.slice(5, 8)),
+    );
+  });
+
   it('reloads all lists at once if an instance fails', () => {
     const since = { atMs: START_MS, witnessed: true };
     const after = viewAt(1000, {
@@ -322,11 +331,11 @@ describe('a large cluster', () => {
         { project: 'default', name: 'db', member: 'node-2', kind: 'stopped', since, watched: false },
       ],
     });
-    expect(reloaded(viewAt(0), after)).toEqual([...KEYS.slice(0, 3), 'outlook node-1']);
+    expect(reloaded(viewAt(0), after)).toEqual([...KEYS.slice(0, 3), ...KEYS.slice(5, 8)]);
   });
 
   it.each([
-    ['degraded', ['instances', 'instances node-2']],
+    ['degraded', ['instances', 'instances node-2', 'resilience all', 'resilience scenario node-1']],
     ['notice', []],
   ] as const)('follows every change that an open problem concerns, by its level: %s', (level, expected) => {
     const subject = { kind: 'instance', project: 'default', name: 'db', member: 'node-2' } as const;

@@ -15,9 +15,9 @@ const SERIES_STEP_MS = 10_000;
 /** The stream does not announce usage readings, which each member delivers once a minute. */
 const USAGE_STEP_MS = 20_000;
 
-/** The steps of a paced member's charts and usage, and of the prediction on its page. */
+/** The steps of a paced member's charts and usage, and of paced predictions. Previews of actions are never paced. */
 const PACED_STEP_MS = 30_000;
-const OUTLOOK_STEP_MS = 60_000;
+const PREDICTION_STEP_MS = 60_000;
 
 const stepOf = ({ snapshot }: ClusterView, stepMs: number): number =>
   Math.floor(snapshot.observedAtMs / stepMs);
@@ -92,13 +92,14 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
   // An incident changes how the history draws a cluster that does not respond.
   const hasNewSeverity = before.snapshot.incident?.severity !== after.snapshot.incident?.severity;
   if (membersChanged || hasNewSeverity) invalidate('statusHistory');
-  if (predictionChanged)
+  const isPredictionDue = (member: string | null): boolean => hasNews(member) || passed(PREDICTION_STEP_MS);
+  if (isPaced(after.snapshot, null) ? isPredictionDue(null) : predictionChanged)
     invalidateKey(
       queryClient,
       ['cluster', key, 'resilience'],
       (queryKey) => !hasLeft(String(queryKey.at(-1))),
     );
-  invalidatePaced('outlook', predictionChanged, (member) => hasNews(member) || passed(OUTLOOK_STEP_MS));
+  invalidatePaced('outlook', predictionChanged, isPredictionDue);
   if (maintenanceStepOf(before) !== maintenanceStepOf(after)) invalidate('maintenance');
 }
 
