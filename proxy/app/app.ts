@@ -161,8 +161,10 @@ async function registerOpenApi(app: FastifyInstance, { access: { root }, version
     },
     transform: createJsonSchemaTransform({ zodToJsonConfig: { override: allowAdditionalProperties } }),
   });
-  app.get('/api/openapi.json', { config: { access: 'viewer' }, schema: { hide: true } }, async () =>
-    app.swagger(),
+  app.get(
+    '/api/openapi.json',
+    { config: { access: 'viewer', compress: true }, schema: { hide: true } },
+    async () => app.swagger(),
   );
 }
 

@@ -246,6 +246,23 @@ describe('the OpenAPI document', () => {
     );
   });
 
+  it('has only these endpoints with compression, because they return no secret', async () => {
+    const compressed = [];
+    for (const [path, method] of operations()) {
+      if (method !== 'get' || path === '/api/stream') continue;
+      const { headers } = await app.inject(path.replace('{cluster}', 'prod').replaceAll(/[{}]/g, ''));
+      if (headers.vary?.includes('accept-encoding'))
+        compressed.push(path.replace('/api/clusters/{cluster}/', '').replace(/projects.*\}/, 'INSTANCE'));
+    }
+    expect(compressed.toSorted()).toEqual(
+      `/api/changes /api/clusters /api/clusters/{cluster} /api/incident-subjects /api/incident-totals /api/incidents
+      INSTANCE INSTANCE/series changes events instance-spans instance-states instance-usage instances lead-up load-trends
+      members/{member} members/{member}/hardware members/{member}/instances members/{member}/series
+      members/{member}/storage members/{member}/usage resilience resilience/scenario samples trails trends uptime
+      usage`.split(/\s+/),
+    );
+  });
+
   it('states its version', () => {
     expect(document.info).toMatchObject({ title: 'Rollcall', version: '1.2.3' });
   });

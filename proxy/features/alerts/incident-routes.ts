@@ -103,7 +103,7 @@ export function registerIncidents(
   app.get(
     '/api/incidents',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['alerts'],
         summary: 'List incidents: open ones first, then newest first',

@@ -55,7 +55,7 @@ export function registerResilience(
   app.get(
     '/api/clusters/:cluster/resilience',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['clusters'],
         summary: 'Predict the failure of each member and failure domain, now or at an earlier time',
@@ -94,7 +94,7 @@ export function registerResilience(
   app.get(
     '/api/clusters/:cluster/resilience/scenario',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['clusters'],
         summary: 'Predict the failure of the selected members, now or at an earlier time',

@@ -7,6 +7,7 @@ import type { FastifyInstance, RouteOptions } from 'fastify';
 import * as z from 'zod/mini';
 import { ApiError } from '#core/wire/api.ts';
 import { requireJson } from '../request/body.ts';
+import { compressResponse } from '../request/compress.ts';
 import { rejectUnknownParams } from '../request/query.ts';
 import { requireSameOrigin } from './same-origin.ts';
 
@@ -14,6 +15,11 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** Ignores unknown query parameters, for routes where third parties may add their own. */
     anyQuery?: true;
+    /**
+     * Sends large responses with gzip. Never set it if a response can contain a secret, as a note or a setting can: the
+     * compressed size reveals whether text that an attacker chose occurs elsewhere in the body (BREACH).
+     */
+    compress?: true;
   }
 }
 
@@ -23,6 +29,7 @@ export function registerRouteDefaults(app: FastifyInstance): void {
 
 function applyDefaults(route: RouteOptions): void {
   const { schema, config } = route;
+  if (config?.compress) route.onSend = [route.onSend ?? [], compressResponse].flat();
   // Skip routes without a response schema. Pages and forwarded LXD requests do their own validation.
   if (typeof schema?.response !== 'object' || schema.response === null) return;
   const names = [...route.url.matchAll(/:(\w+)/g)].flatMap(([, name]) => name ?? []);

@@ -1,4 +1,4 @@
-/** Compresses the responses of the routes that ask for it. */
+/** Compresses the responses of the routes that set `config.compress`. */
 
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
@@ -12,21 +12,19 @@ const MIN_BYTES = 1024;
 export const acceptsGzip = ({ headers }: FastifyRequest): boolean =>
   /\bgzip\b(?!\s*;\s*q=0(?!\.0*[1-9]))/.test(headers['accept-encoding'] ?? '');
 
-/**
- * An `onSend` hook for a route that uses `sendWithEtag`. Never add it to a route whose response can contain a secret:
- * the compressed size reveals whether text that an attacker chose occurs elsewhere in the body (BREACH).
- */
+/** An `onSend` hook. Errors can quote the request, and are not compressed. */
 export async function compressResponse(
   request: FastifyRequest,
   reply: FastifyReply,
   payload: unknown,
 ): Promise<unknown> {
   void reply.header('vary', [reply.getHeader('vary') ?? [], 'accept-encoding'].flat().join(', '));
+  if (reply.statusCode >= 400 || !acceptsGzip(request)) return payload;
   const etag = reply.getHeader('etag');
-  if (typeof etag !== 'string' || !acceptsGzip(request)) return payload;
   // A strong tag would promise the same bytes as the uncompressed response.
-  void reply.header('etag', `W/${etag}`);
-  if (!Buffer.isBuffer(payload) || payload.length < MIN_BYTES) return payload;
+  if (typeof etag === 'string') void reply.header('etag', `W/${etag}`);
+  if (!(Buffer.isBuffer(payload) || typeof payload === 'string') || payload.length < MIN_BYTES)
+    return payload;
   const body = await gzipped(payload);
   void reply.header('content-encoding', 'gzip');
   return body;

@@ -324,13 +324,13 @@ it('sets Vary: cookie only if login is enabled', async () => {
   const cookie = await loggedIn();
   const vary = async (url: string, at = app) =>
     (await send('GET', url, undefined, { cookie, at })).headers.vary;
-  expect(await vary('/api/clusters/prod')).toBe('cookie');
-  expect(await vary('/api/clusters/prod/changes')).toBe('accept, cookie');
+  expect(await vary('/api/clusters/prod')).toBe('cookie, accept-encoding');
+  expect(await vary('/api/clusters/prod/changes')).toBe('accept, cookie, accept-encoding');
   const open = await makeApp({ history });
   apps.push(open);
   expect([await vary('/api/clusters/prod', open), await vary('/api/clusters/prod/changes', open)]).toEqual([
-    undefined,
-    'accept',
+    'accept-encoding',
+    'accept, accept-encoding',
   ]);
 });
 

@@ -11,7 +11,6 @@ import type { StorageQuery } from '#core/history/read/breakdown/storage.ts';
 import type { StoreResult } from '#core/history/store.ts';
 import { unknownMember } from '#core/http/plugins/errors.ts';
 import { ClusterParams } from '#core/http/request/cluster.ts';
-import { compressResponse } from '#core/http/request/compress.ts';
 import { sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
 import { rejectUnknownParams } from '#core/http/request/query.ts';
 import { ApiError } from '#core/wire/api.ts';
@@ -30,7 +29,7 @@ const options = (
   querystring: z.ZodMiniObject,
   response: z.ZodMiniType,
 ) => ({
-  config: { access: 'viewer' as const },
+  config: { access: 'viewer', compress: true } as const,
   schema: {
     tags: [params === ClusterParams ? 'clusters' : 'members'],
     summary: `${summary} by instance, now or at an earlier time`,
@@ -41,7 +40,6 @@ const options = (
     response: { 200: response, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
   },
   preValidation: rejectUnknownParams(querystring),
-  onSend: compressResponse,
 });
 
 /** History is up to two minutes behind the instance list, with which the breakdown must agree. */

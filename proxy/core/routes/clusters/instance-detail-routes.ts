@@ -12,7 +12,6 @@ import { cronParserOf } from '#core/domain/schedule.ts';
 import type { StoreResult } from '#core/history/store.ts';
 import { apiError, unknownMember } from '#core/http/plugins/errors.ts';
 import { ClusterParams } from '#core/http/request/cluster.ts';
-import { compressResponse } from '#core/http/request/compress.ts';
 import { sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
 import { SingleParam, quoted, rejectUnknownParams } from '#core/http/request/query.ts';
 import { ok } from '#core/util/result.ts';
@@ -34,7 +33,7 @@ const routeOptions = (
   querystring: z.ZodMiniObject,
   response: z.ZodMiniType,
 ) => ({
-  config: { access: 'viewer' as const },
+  config: { access: 'viewer', compress: true } as const,
   schema: {
     tags: ['clusters'],
     summary: `${summary}, now or at an earlier time`,
@@ -174,15 +173,12 @@ export function registerInstanceDetails(
   );
   app.get(
     '/api/clusters/:cluster/instance-usage',
-    {
-      ...routeOptions(
-        'List the usage of running instances, and the sizes of stopped ones',
-        ClusterParams,
-        UsageQuery,
-        InstanceUsageResponse,
-      ),
-      onSend: compressResponse,
-    },
+    routeOptions(
+      'List the usage of running instances, and the sizes of stopped ones',
+      ClusterParams,
+      UsageQuery,
+      InstanceUsageResponse,
+    ),
     (request, reply) => {
       const { member } = UsageQuery.parse(request.query);
       return sendLiveOrHistorical<InstanceUsageResponse>(request, reply, deps, {

@@ -10,7 +10,6 @@ import { MAX_USER_TERMS, isUserKey } from '#core/domain/instances/user-filter.ts
 import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { apiError } from '#core/http/plugins/errors.ts';
 import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
-import { compressResponse } from '#core/http/request/compress.ts';
 import { jsonBody, sendWithEtag } from '#core/http/request/conditional.ts';
 import { AtQuery, sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
 import { rejectUnknownParams } from '#core/http/request/query.ts';
@@ -47,7 +46,7 @@ export function registerInstances(
   app.get(
     '/api/clusters/:cluster/instances',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['clusters'],
         summary: 'List the instances of a cluster, now or at an earlier time',
@@ -58,7 +57,6 @@ export function registerInstances(
         response: { 200: InstancesResponse, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
       },
       preValidation: rejectUnknownParams(AtQuery),
-      onSend: compressResponse,
     },
     (request, reply) =>
       sendLiveOrHistorical(
@@ -115,7 +113,7 @@ export function registerInstances(
   app.get(
     '/api/clusters/:cluster/instance-states',
     {
-      config: { access: 'display' },
+      config: { access: 'display', compress: true },
       schema: {
         tags: ['clusters'],
         summary: 'List the name, member and current status of each instance',

@@ -7,7 +7,6 @@ import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
 import { MAX_SPAN_INSTANCES } from '#core/domain/instances/spans.ts';
 import { apiError } from '#core/http/plugins/errors.ts';
 import { ClusterParams, resolveCluster } from '#core/http/request/cluster.ts';
-import { compressResponse } from '#core/http/request/compress.ts';
 import { jsonBody, sendWithEtag } from '#core/http/request/conditional.ts';
 import { LIST_RESPONSES, sendReadError } from '#core/http/request/list.ts';
 import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '#core/http/request/query.ts';
@@ -29,7 +28,7 @@ export function registerInstanceSpans(
   app.get(
     '/api/clusters/:cluster/instance-spans',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['clusters'],
         summary: 'Get the spans of the named instances, or of those that were down in a range',
@@ -38,7 +37,6 @@ export function registerInstanceSpans(
         response: { 200: InstanceSpans, ...LIST_RESPONSES },
       },
       preValidation: rejectUnknownParams(SpansQuery),
-      onSend: compressResponse,
     },
     async (request, reply) => {
       const cluster = resolveCluster(request, deps.clusters);

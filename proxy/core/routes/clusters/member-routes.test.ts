@@ -125,10 +125,4 @@ describe('compression', () => {
       expect(InstancesResponse.parse(response.json()).value).toHaveLength(50);
     },
   );
-
-  it.each(['/api/clusters/prod', '/api/openapi.json'])('is off for other routes, such as %s', async (url) => {
-    const response = await get(url, 'gzip');
-    expect(response.body.length).toBeGreaterThan(1024);
-    expect(response.headers['content-encoding']).toBeUndefined();
-  });
 });

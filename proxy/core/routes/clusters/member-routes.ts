@@ -9,7 +9,6 @@ import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import type { HistoryReader } from '#core/history/history.ts';
 import { unknownMember } from '#core/http/plugins/errors.ts';
-import { compressResponse } from '#core/http/request/compress.ts';
 import {
   AtQuery,
   type LiveOrHistoricalReaders,
@@ -41,7 +40,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
     respond: T,
     querystring: z.ZodMiniObject = AtQuery,
   ) => ({
-    config: { access: 'viewer' as const },
+    config: { access: 'viewer', compress: true } as const,
     schema: {
       tags: ['members'],
       summary: `${summary}, now or at an earlier time`,
@@ -90,13 +89,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
   );
   app.get(
     `${base}/instances`,
-    {
-      ...options(
-        'List the instances on a member, without their configuration and devices',
-        InstancesResponse,
-      ),
-      onSend: compressResponse,
-    },
+    options('List the instances on a member, without their configuration and devices', InstancesResponse),
     (request, reply) =>
       respond(request, reply, {
         live(cluster, member) {

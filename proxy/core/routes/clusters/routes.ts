@@ -49,7 +49,7 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
   app.get(
     '/api/clusters',
     {
-      config: { access: 'display' },
+      config: { access: 'display', compress: true },
       schema: {
         tags: ['clusters'],
         summary: 'List the clusters and their status, now or at an earlier time',
@@ -91,7 +91,7 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
   app.get(
     '/api/clusters/:cluster',
     {
-      config: { access: 'display' },
+      config: { access: 'display', compress: true },
       schema: {
         tags: ['clusters'],
         summary:

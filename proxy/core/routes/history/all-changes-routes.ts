@@ -36,7 +36,7 @@ export function registerAllChanges(app: FastifyInstance, { clusters, now }: Hist
   app.get(
     '/api/changes',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['history'],
         summary: 'List the changes in all clusters within a time range, newest first',

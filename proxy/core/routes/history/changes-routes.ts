@@ -11,7 +11,7 @@ export function registerChanges(app: FastifyInstance, deps: HistoryRoutesDeps): 
   app.get(
     '/api/clusters/:cluster/changes',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['history'],
         summary: 'List the changes within a time range, newest first',

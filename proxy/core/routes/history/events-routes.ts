@@ -15,7 +15,7 @@ export function registerEvents(app: FastifyInstance, deps: HistoryRoutesDeps): v
   app.get(
     '/api/clusters/:cluster/events',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['history'],
         summary:

@@ -127,7 +127,7 @@ describe('changes', () => {
   ])('for Accept: %s are served as %s', async (accept, type) => {
     const answer = await app.inject({ url: `${BASE}/changes`, headers: { accept } });
     expect(String(answer.headers['content-type'])).toContain(type);
-    expect(answer.headers.vary).toBe('accept');
+    expect(answer.headers.vary).toBe('accept, accept-encoding');
   });
 });
 

@@ -48,7 +48,7 @@ export function registerSamples(app: FastifyInstance, { clusters, now }: History
   app.get(
     '/api/clusters/:cluster/samples',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['history'],
         summary: 'Get member metrics within a time range, aggregated by step',

@@ -27,7 +27,7 @@ export function registerStatusHistory(app: FastifyInstance, { clusters, now }: H
   app.get(
     '/api/clusters/:cluster/trails',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['history'],
         summary: 'Get the status history of all members, or of one, within a time range',

@@ -55,7 +55,7 @@ export function registerTrends(app: FastifyInstance, { clusters, now }: HistoryR
   app.get(
     '/api/clusters/:cluster/load-trends',
     {
-      config: { access: 'display' },
+      config: { access: 'display', compress: true },
       schema: {
         tags: ['history'],
         summary: `Get the load of each member over up to 24 hours, for at most ${MAX_DETAILED_MEMBERS} members`,
@@ -85,7 +85,7 @@ export function registerTrends(app: FastifyInstance, { clusters, now }: HistoryR
   app.get(
     '/api/clusters/:cluster/trends',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['history'],
         summary: 'Get the load, memory, fullest pool and running instances of the cluster over 24 hours',

@@ -42,7 +42,7 @@ export function registerUptime(app: FastifyInstance, { clusters, now }: HistoryR
   app.get(
     '/api/clusters/:cluster/uptime',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['history'],
         summary:

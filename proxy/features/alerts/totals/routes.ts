@@ -54,7 +54,7 @@ export function registerTotals(app: FastifyInstance, deps: TotalsSources & { clu
   app.get(
     '/api/incident-totals',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['alerts'],
         summary: 'Add up the incidents of a time range for each cluster',
@@ -69,7 +69,7 @@ export function registerTotals(app: FastifyInstance, deps: TotalsSources & { clu
   app.get(
     '/api/incident-subjects',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['alerts'],
         summary: 'List the subjects of more than one incident in a time range, the most frequent first',

@@ -14,7 +14,7 @@ export function registerLeadUp(app: FastifyInstance, deps: ExportRoutesDeps): vo
   app.get(
     '/api/clusters/:cluster/lead-up',
     {
-      config: { access: 'viewer' },
+      config: { access: 'viewer', compress: true },
       schema: {
         tags: ['history'],
         summary: "Get the metrics of an incident's subjects before and during it",
