@@ -204,3 +204,10 @@ describe('for any two views of one run', () => {
     );
   });
 });
+
+it('keeps the identity of the changes and events if a delta adds none', () => {
+  const before = viewOf(1, undefined, 3);
+  const after = applyDelta(before, deltaOf(before, { ...before, seq: 2 }));
+  expect(after?.changes).toBe(before.changes);
+  expect(after?.events).toBe(before.events);
+});

@@ -108,8 +108,12 @@ export function applyDelta(view: ClusterView, delta: Delta): ClusterView | null 
       ...(problems && { problems }),
       ...(instanceProblems.length > 0 && { instanceProblems }),
     },
-    changes: [...delta.changes, ...view.changes].slice(0, MAX_CHANGES),
-    events: [...delta.events, ...view.events].slice(0, MAX_EVENTS),
+    changes: prepend(delta.changes, view.changes, MAX_CHANGES),
+    events: prepend(delta.events, view.events, MAX_EVENTS),
     flapping: delta.flapping ?? view.flapping,
   };
 }
+
+/** An unchanged list keeps its identity, so that pages do not derive everything from it again. */
+const prepend = <T>(added: T[], list: T[], max: number): T[] =>
+  added.length === 0 ? list : [...added, ...list].slice(0, max);

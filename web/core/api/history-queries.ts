@@ -31,9 +31,9 @@ export type PagedList<T> = { items: readonly T[]; cutAtMs: number | null; unread
 
 /**
  * For a range that ends now, `tail` is a cache key that changes when new data arrives. It is null for a range
- * in the past.
+ * in the past. Its records before `settledMs` are unlikely to change.
  */
-export type QueryRange = TimeRange & { tail: string | null };
+export type QueryRange = TimeRange & { tail: string | null; settledMs?: number };
 
 const topicOf = (topic: string, { tail }: QueryRange): string => (tail === null ? `past-${topic}` : topic);
 
@@ -59,17 +59,41 @@ export const rangeChangesQuery = (cluster: string, range: QueryRange) =>
     ...(range.tail === null ? CACHED : UNCACHED),
   });
 
-export const rangeEventsQuery = (cluster: string, range: QueryRange) =>
-  queryOptions({
-    queryKey: ['cluster', cluster, topicOf('events', range), range.fromMs, range.toMs, range.tail],
-    queryFn: ({ signal }): Promise<PagedList<Occurrence>> =>
-      fetchAllPages(async (cursor) => {
-        const path = historyApiPaths.events(cluster, range, PAGE_SIZE, cursor);
-        const { events, next, unreadable } = await get<EventsResponse>(path, signal);
-        return { items: events, next, unreadable };
-      }),
-    ...(range.tail === null ? CACHED : UNCACHED),
+const fetchEvents = (
+  cluster: string,
+  range: TimeRange,
+  signal: AbortSignal,
+): Promise<PagedList<Occurrence>> =>
+  fetchAllPages(async (cursor) => {
+    const path = historyApiPaths.events(cluster, range, PAGE_SIZE, cursor);
+    const { events, next, unreadable } = await get<EventsResponse>(path, signal);
+    return { items: events, next, unreadable };
   });
+
+/**
+ * A busy cluster has thousands of events in an hour, so a new `tail` fetches only those since `settledMs`. The earlier
+ * ones are fetched again when `settledMs` advances, because they can still be added or edited.
+ */
+export const rangeEventsQuery = (cluster: string, range: QueryRange) => {
+  const { fromMs, toMs, tail, settledMs = fromMs } = range;
+  return queryOptions({
+    queryKey: ['cluster', cluster, topicOf('events', range), fromMs, toMs, tail, settledMs],
+    async queryFn({ client, signal }): Promise<PagedList<Occurrence>> {
+      if (settledMs <= fromMs) return fetchEvents(cluster, range, signal);
+      const [settled, recent] = await Promise.all([
+        client.fetchQuery(rangeEventsQuery(cluster, { fromMs, toMs: settledMs, tail: null })),
+        fetchEvents(cluster, { fromMs: settledMs, toMs }, signal),
+      ]);
+      if (recent.cutAtMs !== null) return recent;
+      return {
+        items: [...recent.items, ...settled.items],
+        cutAtMs: settled.cutAtMs,
+        unreadable: recent.unreadable + settled.unreadable,
+      };
+    },
+    ...(tail === null ? CACHED : UNCACHED),
+  });
+};
 
 /** The edits of instances in a range. `lastEditId` identifies the newest one, so that the next is fetched. */
 export const instanceEditsQuery = (

@@ -34,6 +34,15 @@ describe('fetchRangeOf', () => {
     expect(fetchRangeOf({ fromMs: NOW_MS - 60_000, toMs: NOW_MS }, memory).closed).toBeNull();
   });
 
+  it('settles the tail in steps of 5 minutes, at least 2 minutes ago', () => {
+    const settledAt = (time: string) => {
+      const nowMs = Date.parse(`2026-11-23T${time}Z`);
+      const { tail } = fetchRangeOf({ fromMs: nowMs - HOUR, toMs: nowMs }, { ...memory, nowMs });
+      return new Date(tail?.settledMs ?? 0).toISOString().slice(11, 16);
+    };
+    expect(['03:12:00', '03:16:59', '03:17:00'].map(settledAt)).toEqual(['03:10', '03:10', '03:15']);
+  });
+
   it('covers "all" with one stable and valid request if the history is longer than 400 days', () => {
     const extent = { firstMs: NOW_MS - 401 * 24 * HOUR, nowMs: NOW_MS };
     const bounds = boundsOf({ kind: 'last', range: 'all' }, extent);

@@ -14,8 +14,10 @@ import {
 } from '#web/core/api/history-queries.ts';
 import { rangeIncidentsQuery } from '#web/core/api/incidents.ts';
 import { instanceSpansQuery } from '#web/core/api/instance-queries.ts';
+import { isPaced } from '#web/core/api/pacing.ts';
 import { runsQuery } from '#web/features/maintenance/api/maintenance.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
+import { useStableValue } from '#web/ui/useStableValue.ts';
 import { useThrottledValue } from '#web/ui/useThrottledValue.ts';
 import { keepPreviousForCluster } from '../api/keep-previous.ts';
 import type { EventSources } from './events/event-sources.ts';
@@ -62,17 +64,17 @@ export function useTimelineHistory(
   nowMs: number,
 ): LoadedHistory {
   const tailKey = useThrottledValue(tailKeyOf(view), nowMs, REFETCH_INTERVAL_MS);
+  const { events, operations, warnings, members, listKey } = useRoutineActivity(view, tailKey, nowMs);
   const older = useHistoryPart(cluster, closed && { ...closed, tail: null });
-  const newer = useHistoryPart(cluster, tail && { ...tail, toMs: null, tail: tailKey });
+  const newer = useHistoryPart(cluster, tail && { ...tail, toMs: null, tail: listKey });
   const statusHistory = useMemo(
     () => joinStatusHistory([older.statusHistory, newer.statusHistory], 0),
     [older.statusHistory, newer.statusHistory],
   );
-  const { changes, events } = view;
-  const { operations, warnings, actions, problems } = view.snapshot;
-  // Only warnings need the member list. It changes on every poll, so omit it when possible to keep the
-  // `useMemo` below valid.
-  const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
+  const { changes } = view;
+  const { problems } = view.snapshot;
+  // Every delta repeats the actions.
+  const actions = useStableValue(view.snapshot.actions);
   const reachesNow = tail !== null;
   const { data: incidentPage, error: incidentError } = useQuery({
     ...rangeIncidentsQuery(cluster, (closed ?? tail)?.fromMs ?? 0, reachesNow ? null : (closed?.toMs ?? 1)),
@@ -132,6 +134,25 @@ export function useTimelineHistory(
     pending: older.pending || newer.pending,
     failure: older.failure ?? newer.failure ?? instances.error ?? incidentError,
   };
+}
+
+const PACED_INTERVAL_MS = 30_000;
+
+/**
+ * Each new value rebuilds the list of all events in the range, so a paced cluster collects them. `listKey` refetches the
+ * stored lists at the same time, which then have the operations that have left the live one.
+ */
+export function useRoutineActivity({ events, snapshot }: ClusterView, listKey: string, nowMs: number) {
+  const { operations, warnings } = snapshot;
+  const cluster = snapshot.cluster.key;
+  // Only warnings need the member list. It changes on every poll, so omit it when possible.
+  const members = warnings.length === 0 ? NO_MEMBERS : snapshot.members;
+  const latest = useMemo(
+    () => ({ cluster, events, operations, warnings, members, listKey }),
+    [cluster, events, operations, warnings, members, listKey],
+  );
+  const collected = useThrottledValue(latest, nowMs, PACED_INTERVAL_MS);
+  return isPaced(snapshot, null) && collected.cluster === cluster ? collected : latest;
 }
 
 type HistoryPart = {
