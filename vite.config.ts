@@ -37,8 +37,12 @@ export default defineConfig({
   build: {
     outDir: 'dist',
     assetsDir: 'assets',
-    // A lazy chunk lists its imports itself, so the entry needs no table of them.
-    modulePreload: false,
+    // Requests a lazy chunk together with all its imports, instead of one level per round trip.
+    modulePreload: {
+      polyfill: false,
+      // The table of these files is in the entry, so it omits the chunk itself, which import() requests anyway.
+      resolveDependencies: (file, imports) => imports.filter((each) => each !== file),
+    },
     // The content security policy does not allow data: URLs.
     assetsInlineLimit: 0,
     // The first versions with light-dark(). Its polyfill selects one theme for the whole page, but the wall preview has its own.
@@ -51,6 +55,9 @@ export default defineConfig({
           groups: [
             { name: 'start', tags: ['$initial'] },
             { debugName: 'common', name: (id, graph) => (commonModules(graph).has(id) ? 'common' : null) },
+            // HTTP/1.1 loads six files at a time, and the other pages would share over 100 small ones. With a lower count, each
+            // page would load much code that it does not use.
+            { debugName: 'shared', name: sharedChunkOf, minShareCount: 4 },
           ],
         },
       },
@@ -68,16 +75,22 @@ type ModuleGraph = {
   getModuleInfo(id: string): Record<'importedIds' | 'dynamicallyImportedIds', readonly string[]> | null;
 };
 
-const LARGE_PACKAGES = ['@base-ui', '@tanstack/react-virtual', 'uplot'];
+const LARGE_PACKAGES = /\/node_modules\/(?:@base-ui|@tanstack\/react-virtual|uplot|marked)\//;
+/** Many pages need neither Zod nor the kinds of problem. */
+const LARGE_RULES = /\/node_modules\/zod\/|\/domain\/problems\/kinds\//;
 
-/** Whether a module belongs to a large package or imports it statically, directly or indirectly. */
-function usesLargePackage(id: string, graph: ModuleGraph): boolean {
+/** Whether a module matches `paths` or statically imports one that does, directly or indirectly. */
+function uses(paths: RegExp, id: string, graph: ModuleGraph): boolean {
   const modules = new Set([id]);
   for (const module of modules) {
-    if (LARGE_PACKAGES.some((name) => module.includes(`/node_modules/${name}/`))) return true;
+    if (paths.test(module)) return true;
     for (const imported of graph.getModuleInfo(module)?.importedIds ?? []) modules.add(imported);
   }
   return false;
+}
+
+function sharedChunkOf(id: string, graph: ModuleGraph): string | null {
+  return uses(LARGE_PACKAGES, id, graph) || uses(LARGE_RULES, id, graph) ? null : 'shared';
 }
 
 let common: Set<string> | undefined;
@@ -94,7 +107,7 @@ function commonModules(graph: ModuleGraph): ReadonlySet<string> {
     for (const id of importedIds) common.add(id);
     if (module.endsWith('/web/app/routes.tsx')) continue;
     for (const id of dynamicallyImportedIds)
-      if (!ON_DEMAND.test(id) && !usesLargePackage(id, graph)) common.add(id);
+      if (!ON_DEMAND.test(id) && !uses(LARGE_PACKAGES, id, graph)) common.add(id);
   }
   return common;
 }

@@ -58,6 +58,29 @@ test('a first visit to the overview stays within the size limit', async ({ board
   expect(totalKb).toBeLessThanOrEqual(MAX_OVERVIEW_KB);
 });
 
+for (const [path, chunks] of [
+  ['members/node-1', ['MemberPage', 'OverviewTab', 'MemberOutlook', 'SilenceNote', 'shared', 'registry']],
+  ['instances', ['InstancesPage', 'common', 'shared', 'registry']],
+] as const)
+  test(`a first visit to ${path} requests its scripts together`, async ({ page }) => {
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
+    const held: string[] = [];
+    await page.route(/\/assets\/(?!index-).*\.js$/, async (route) => {
+      held.push(
+        route
+          .request()
+          .url()
+          .replace(/.*\/(\w+)-.*/, '$1'),
+      );
+      await released;
+      await route.continue();
+    });
+    await page.goto(`/clusters/prod/${path}`, { waitUntil: 'commit' });
+    await expect.poll(() => held).toEqual(expect.arrayContaining([...chunks]));
+    release();
+    await awaitKeyboard(page);
+  });
+
 test("preloads a page's code on focus or hover of its link", { tag: '@slow' }, async ({ board, page }) => {
   for (const intent of ['focus', 'hover'] as const) {
     const requests = await openUntilIdle(page, '/');

@@ -87,10 +87,13 @@ export function seedQueryCache(
  */
 export async function loadPage(routes: RouteObject[], path: string): Promise<HydrationState> {
   const loaderData: Record<string, null> = {};
-  for (const [index, { route }] of (matchRoutes(routes, path) ?? []).entries()) {
+  const matched = (matchRoutes(routes, path) ?? []).map(({ route }) => route);
+  const loaded = await Promise.all(
+    matched.map(async ({ lazy }) => (typeof lazy === 'function' ? lazy() : {})),
+  );
+  for (const [index, route] of matched.entries()) {
     const id = `rendered ${index}`;
-    const loaded = typeof route.lazy === 'function' ? await route.lazy() : {};
-    Object.assign(route, loaded, { id, lazy: undefined });
+    Object.assign(route, loaded[index], { id, lazy: undefined });
     loaderData[id] = null;
   }
   return { loaderData };

@@ -21,6 +21,7 @@ import { SETTINGS_SECTIONS } from '../core/url/settings-paths.ts';
 import { urlOf } from '../lib/url.ts';
 import { ClusterFrame } from './frame/ClusterFrame.tsx';
 import { RootFrame } from './frame/RootFrame.tsx';
+import { preloadMemberSlots } from './slots.tsx';
 
 type LazyPage = [Page: ComponentType, load?: (queryClient: QueryClient) => LoaderFunction];
 
@@ -138,9 +139,12 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                     { index: true, element: <OverviewPage /> },
                     {
                       path: 'members/:member',
-                      lazy: async () => ({
-                        Component: (await import('../core/pages/member/MemberPage.tsx')).MemberPage,
-                      }),
+                      async lazy() {
+                        preloadMemberSlots();
+                        return {
+                          Component: (await import('../core/pages/member/MemberPage.tsx')).MemberPage,
+                        };
+                      },
                       children: memberTabs,
                     },
                     page('timeline', async () => {

@@ -19,9 +19,18 @@ function onDemand<Props extends object>(
 
 const actions = () => import('../features/actions/slots.tsx');
 const alerts = () => import('../features/alerts/slots.tsx');
+const outlook = () => import('../features/resilience/MemberOutlook.tsx');
+const silenceNote = () => import('../features/alerts/components/SilenceNote.tsx');
+
+/** Hydration would request these parts of a member's page one after another. Each reports its own failure. */
+export const preloadMemberSlots = (): void => void Promise.allSettled([actions(), outlook(), silenceNote()]);
 
 const StepAction = onDemand(async () => (await actions()).StepAction);
-const HeaderActions = onDemand(async () => (await actions()).HeaderActions);
+const HeaderActions = onDemand(async () => {
+  // No route loads them for a standalone server, whose overview is a member's page.
+  preloadMemberSlots();
+  return (await actions()).HeaderActions;
+});
 const HeaderSilence = onDemand(async () => (await alerts()).HeaderSilence);
 const DigestPanels = onDemand(async () => (await import('../features/digest/DigestPanels.tsx')).DigestPanels);
 
@@ -41,7 +50,7 @@ export const SLOTS: Slots = {
   ),
   BandStep: (props) => (props.item.nextStep?.action ? <StepAction {...props} /> : props.children),
   BandIncident: onDemand(async () => (await alerts()).BandAcknowledge),
-  BandOutlook: onDemand(async () => (await import('../features/resilience/MemberOutlook.tsx')).MemberOutlook),
+  BandOutlook: onDemand(async () => (await outlook()).MemberOutlook),
   Digest,
   HeaderTools: (props) => (
     <>
@@ -49,9 +58,7 @@ export const SLOTS: Slots = {
       <HeaderActions {...props} />
     </>
   ),
-  HeaderNote: onDemand(
-    async () => (await import('../features/alerts/components/SilenceNote.tsx')).SilenceNote,
-  ),
+  HeaderNote: onDemand(async () => (await silenceNote()).SilenceNote),
   PoolForecast: onDemand(async () => (await import('../features/resilience/PoolForecast.tsx')).PoolForecast),
   // An error would be repeated in every row.
   RowTools: onDemand(async () => (await import('../features/actions/RowActions.tsx')).RowActions, null),

@@ -59,9 +59,13 @@ const defaultRangeQuery = (cluster: string) =>
     retry: false,
   });
 
+const importReview = () => import('./review/Review.tsx');
+
 export const loadTimeline =
   (queryClient: QueryClient): LoaderFunction =>
   async ({ params: { cluster = '' }, request }) => {
+    // Saves a round trip after the history. `Review` reports a failure.
+    importReview().catch(() => {});
     await queryClient.ensureQueryData(clusterQuery(cluster));
     if (!/[?&](?:range|from|at)=/.test(request.url))
       await queryClient.prefetchQuery(defaultRangeQuery(cluster));
@@ -69,9 +73,9 @@ export const loadTimeline =
   };
 
 /** Loaded lazily so that the timeline itself renders first. */
-const Review = lazy(async () => ({ default: (await import('./review/Review.tsx')).Review }));
+const Review = lazy(async () => ({ default: (await importReview()).Review }));
 const ReviewMenuItems = lazy(async () => ({
-  default: (await import('./review/Review.tsx')).ReviewMenuItems,
+  default: (await importReview()).ReviewMenuItems,
 }));
 
 /** How often the summary and availability are recomputed while the range follows the current time. */
