@@ -318,7 +318,8 @@ describe('a large cluster', () => {
   });
 
   it('reloads the predictions at once after a recorded change, such as an evacuation', () => {
-    const changes = [{ id: 1, kind: 'status' }] as unknown as ClusterView['changes'];
+    const change = { atMs: START_MS, member: 'node-1', before: 'Online', after: 'Evacuated' };
+    const changes = [{ ...change, id: 1, kind: 'status' as const, note: null, sinceMs: null }];
     expect(reloaded(viewAt(0), { ...viewAt(1000), changes })).toEqual(
       expect.arrayContaining(KEYS.slice(5, 8)),
     );

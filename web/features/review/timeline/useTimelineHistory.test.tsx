@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
 import { identify } from '~domain/problems/detect.ts';
-import { NOW_MS, online, snapshotOf, vitals } from '~domain/testing/snapshots.ts';
+import { NOW_MS, lifecycle, online, snapshotOf, vitals } from '~domain/testing/snapshots.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import { useRoutineActivity } from './useTimelineHistory.ts';
 
@@ -46,7 +46,7 @@ it.each([
   const root = createRoot(container);
   onTestFinished(() => root.unmount());
   const before: ClusterView = { seq: 1, snapshot: LARGE, changes: [], events: [], flapping: [] };
-  const events = [{ id: 1 }] as unknown as ClusterView['events'];
+  const events = [lifecycle(1)];
   flushSync(() => root.render(<EventCount view={before} nowMs={NOW_MS} />));
   flushSync(() =>
     root.render(<EventCount view={{ ...before, snapshot, events }} nowMs={NOW_MS + afterMs} />),
