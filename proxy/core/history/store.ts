@@ -96,10 +96,12 @@ export type UsageQuery = {
   member?: string | undefined;
 };
 
-/** The last step may be incomplete. Without `members`, it covers all. */
+/** The last step may be incomplete. Without `members` and `instances`, it covers all. */
 export type UsageMeansQuery = Steps & {
   cluster: string;
   members?: readonly string[] | undefined;
+  /** In the form of `instanceName`. */
+  instances?: readonly string[] | undefined;
   series: readonly StoredSeriesName[];
 };
 

@@ -532,6 +532,8 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       while (valueOf(await store.upkeep(DEFAULT_RETENTION, DAY_0 + DAY)));
       expect(await meansOf(['node-1'])).toMatchObject({ storedStepMs: 5 * MINUTE, items: [own] });
       expect((await meansOf()).items).toHaveLength(2);
+      const named = await store.usageMeans({ ...query, instances: ['default/db'], series: ['cpuCores'] });
+      expect(valueOf(named).items).toMatchObject([{ name: 'db' }]);
     });
 
     test('instance usage becomes 5 min means, then hourly means, and then expires', async () => {

@@ -380,6 +380,14 @@ describe('storage by instance', () => {
     expect(pool?.instances.map(({ member }) => member)).toEqual(members);
   });
 
+  it('keeps the sizes of an instance under its former name', async () => {
+    const formerly = { project: 'default', name: 'old', atMs: at(20) };
+    const facts = [placed('old'), removed('old', at(20)), placed('new', at(20), { formerly })];
+    const usage = [...held('old', 0, 20, 100), ...held('new', 20, 60, 300)];
+    const pool = await (await historyWith({ facts, usage, samples }, { remote: true })).pool();
+    expect(pool?.instances).toMatchObject([{ name: 'new', growthBytes: 200 * MIB }]);
+  });
+
   it.each([
     ['exceed the used space', held('db', 0, 60, 1001), 0],
     ['are unknown', ran('db', 0, 60), 1],

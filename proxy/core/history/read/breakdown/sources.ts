@@ -2,6 +2,7 @@
 
 import { type Metric, fromStoredValue } from '#core/domain/resources/metrics.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { instanceName } from '#core/history/facts.ts';
 import type { HistoryStore, Steps, UsageMeans } from '#core/history/store.ts';
 import type { UnreadableRow } from '#core/history/stored/read.ts';
 import type { DataGap } from '#core/wire/history-point.ts';
@@ -12,8 +13,8 @@ import { readFollowedSamples } from '../member-names.ts';
 import { dataGapsOf } from '../status-history.ts';
 import { coveringSteps } from '../steps.ts';
 import { stopIfAborted, unwrap } from '../store-reads.ts';
-import { type Column, addAt, breakdownSteps, durationsOf, filled } from './axis.ts';
-import { type Stays, readStays } from './stays.ts';
+import { type Column, type Period, addAt, breakdownSteps, durationsOf, filled } from './axis.ts';
+import { type Stay, type Stays, readStays } from './stays.ts';
 
 /** The store serves other requests between two slices. A multiple of every step. */
 const SLICE_MS = 6 * HOUR_MS;
@@ -50,23 +51,39 @@ type Selection = {
   series: readonly StoredSeriesName[];
   metrics: readonly Metric[];
   ofAllMembers: boolean;
+  /** Limits the readings to the instances that have such a stay. */
+  holds?: (stay: Stay) => boolean;
 };
+
+/** Returns a function that lists every name of the instances that have a selected stay, and exist in a period. */
+function holderNames(stays: Stays, holds: (stay: Stay) => boolean): (period: Period) => string[] {
+  const holders = [...stays.byInstance.values()]
+    .filter((own) => own.some(holds))
+    .map((own) => ({
+      names: [...new Set(own.map(({ instance }) => instanceName(instance)))],
+      fromMs: own[0]?.fromMs ?? 0,
+      toMs: own.reduce((last, { toMs }) => Math.max(last, toMs), 0),
+    }));
+  return ({ fromMs, toMs }) =>
+    holders.filter((each) => each.fromMs < toMs && each.toMs > fromMs).flatMap(({ names }) => names);
+}
 
 /** Returns coarser steps instead if the store no longer has the resolution of `steps`. */
 async function readInstances(
   { store, cluster, unreadable }: BreakdownDeps,
   { member, atMs, signal }: BreakdownQuery,
-  { series, ofAllMembers }: Selection,
+  { series, ofAllMembers, holds }: Selection,
   stays: Stays,
   steps: Steps,
 ): Promise<Pick<BreakdownSources, 'instances'> | { coarser: Steps }> {
   const { stepMs } = steps;
   const instances: BreakdownSources['instances'] = new Map();
+  const namesDuring = holds && holderNames(stays, holds);
   for (let fromMs = steps.fromMs, sliceMs = SLICE_MS; fromMs <= atMs;) {
     stopIfAborted(signal);
     const toMs = Math.min((Math.floor(fromMs / sliceMs) + 1) * sliceMs, atMs + 1);
     const query = { cluster, fromMs, toMs, stepMs, series, members: stays.memberNames };
-    const found = await unwrap(store.usageMeans(query));
+    const found = await unwrap(store.usageMeans({ ...query, instances: namesDuring?.({ fromMs, toMs }) }));
     if (found.storedStepMs > stepMs) return { coarser: coveringSteps(steps, found.storedStepMs) };
     unreadable.push(...found.unreadable);
     // Hourly usage is stored in rows of a day, which shorter slices would each unpack again.

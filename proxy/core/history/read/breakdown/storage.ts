@@ -225,7 +225,7 @@ async function poolBreakdownOf(
 
 export const readSizes = (
   deps: BreakdownDeps,
-  query: BreakdownQuery,
+  query: BreakdownQuery & { member: string },
   pools: readonly Pool[],
 ): Promise<BreakdownSources> =>
   readSources(deps, query, {
@@ -233,6 +233,8 @@ export const readSizes = (
     series: ['sizeBytes', 'sizeMeasure'],
     metrics: pools.map(({ name }) => poolMetric(name)),
     ofAllMembers: pools.some(({ remote }) => remote === true),
+    // A shared pool can have instances of every member, but the local ones of other members do not matter.
+    holds: (stay) => pools.some((pool) => isInPool(pool, query.member)(stay)),
   });
 
 export async function readStorageBreakdown(

@@ -26,7 +26,7 @@ type TrackTotals = Pick<UsageMeans, 'runningMs' | 'peaks' | 'firstSizeBytes' | '
 const zeros = (length: number): number[] => Array<number>(length).fill(0);
 
 export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<UsageMeansResult> {
-  const { fromMs, toMs, stepMs, members, series } = query;
+  const { fromMs, toMs, stepMs, series } = query;
   const length = Math.ceil((toMs - fromMs) / stepMs);
   const resolutions = series.map((name) => STORED_SERIES[name].stored.resolution);
   // A size is also known while the instance is stopped.
@@ -38,7 +38,7 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
       MINUTES_COLUMN,
       ...(memoryIndex === -1 ? [] : [PEAK, PROCESS_PEAK]),
     ],
-    members,
+    query,
   );
   const tracks = new Map<TrackOwner, TrackTotals>();
   const unreadable: UnreadableRow[] = [];

@@ -3,6 +3,8 @@
  * spend most of its time on garbage, so this reads the numbers from the text into arrays that it reuses.
  */
 
+import { instanceName } from '#core/history/facts.ts';
+import type { UsageMeansQuery } from '#core/history/store.ts';
 import { type TrackOwner, USAGE_TIERS, inflateUsage, ownerSuffixOf, parseOwner } from './usage-format.ts';
 
 /** `owner` is the same object for all its tracks. `columns` are NaN without a reading, and valid only during the call. */
@@ -36,17 +38,27 @@ function readColumn(text: string, from: number, column: Float64Array): void {
 }
 
 /**
- * Returns a function that visits a row's tracks of `members`, or all, with the columns that have these stored names. It
+ * Returns a function that visits a row's selected tracks, with the columns that have these stored names. It
  * returns false if the row cannot be read.
  */
 export function createUsageScanner(
   names: readonly string[],
-  members: readonly string[] | undefined,
+  { members, instances }: Pick<UsageMeansQuery, 'members' | 'instances'>,
 ): (data: Uint8Array, visit: TrackVisitor) => boolean {
   const suffixes = members?.map(ownerSuffixOf) ?? [''];
   const keys = names.map((name) => `${JSON.stringify(name)}\t`);
   const columns = names.map(() => new Float64Array(MAX_STEPS));
-  const known = new Map<string, TrackOwner>();
+  const selected = instances && new Set(instances);
+  const known = new Map<string, TrackOwner | null>();
+  const selectedOwner = (cell: string): TrackOwner | null => {
+    let owner = known.get(cell);
+    if (owner === undefined) {
+      const parsed = parseOwner(cell);
+      owner = selected === undefined || selected.has(instanceName(parsed)) ? parsed : null;
+      known.set(cell, owner);
+    }
+    return owner;
+  };
 
   return (data, visit) => {
     try {
@@ -58,6 +70,8 @@ export function createUsageScanner(
       }));
       owners.forEach((cell, index) => {
         if (!suffixes.some((suffix) => cell.endsWith(suffix))) return;
+        const owner = selectedOwner(cell);
+        if (owner === null) return;
         columns.forEach((column, place) => {
           column.fill(Number.NaN);
           const cursor = wanted[place];
@@ -66,8 +80,6 @@ export function createUsageScanner(
             cursor.at = cursor.line.indexOf('\t', cursor.at) + 1;
           readColumn(cursor.line, cursor.at + 1, column);
         });
-        const owner = known.get(cell) ?? parseOwner(cell);
-        known.set(cell, owner);
         visit(owner, columns);
       });
       return true;
