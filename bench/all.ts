@@ -9,10 +9,8 @@ const BENCHMARKS = [
   'proxy',
   'year',
   'incident-page',
-  'site',
+  'survey',
   'usage-store',
-  'breakdown',
-  'busy-review',
   'cluster-load',
   'wall',
 ];

@@ -1,9 +1,10 @@
-/** Simulates a site in this process: 38 servers in nine clusters, about 1,000 instances, and CI jobs. */
+/** Simulates a site in this process. The large one has 38 servers in nine clusters and about 1,000 instances. */
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
+import { stringify } from 'yaml';
 import { seededSize } from '#sim/instances/root-disk.ts';
 import { type Sim, type SimOptions, startSim } from '#sim/sim.ts';
 import type { Scope } from '../harness/scope.ts';
@@ -27,6 +28,12 @@ const OTHERS: readonly ClusterPlan[] = [
     options: { standalone: true },
   })),
 ];
+const PLANS = {
+  small: { main: { ...LARGEST, servers: 3, instancesEach: 5 }, others: [] },
+  large: { main: LARGEST, others: OTHERS },
+} as const;
+export type SiteSize = keyof typeof PLANS;
+
 const PROJECTS = ['accounting', 'customer-support', 'data-warehouse', 'online-store', 'shipping'];
 const SERVICES = ['api-server', 'cache', 'database', 'frontend', 'message-queue', 'scheduler', 'worker'];
 
@@ -40,13 +47,9 @@ const JOB_STEP_MS = 1000;
 const serverName = (cluster: string, index: number): string =>
   `dc1-${cluster}-compute-${String(index + 1).padStart(2, '0')}`;
 
-/** A member of the largest cluster. Like each of them, it gets a job every 4 minutes. */
-export const SITE_MEMBER = serverName(CLUSTER_KEY, 20);
-
-/** The members of one of its three failure domains. */
-export const SITE_RACK = Array.from({ length: LARGEST.servers / 3 }, (_, index) =>
-  serverName(CLUSTER_KEY, 3 * index + 2),
-);
+/** Every site's main cluster has these. The instance runs on the member. */
+export const SITE_MEMBER = serverName(CLUSTER_KEY, 0);
+export const SITE_INSTANCE = { project: 'accounting', name: 'api-server-0' };
 
 async function startCluster(
   scope: Scope,
@@ -77,9 +80,6 @@ const jobRef = (number: number): { project: string; name: string } => ({
   project: CI_PROJECT,
   name: `job-${number}`,
 });
-
-/** The first job that is created, started, stopped and deleted, and the time that this takes. */
-export const WHOLE_JOB = { ...jobRef(JOBS), doneAfterMs: (JOBS + 1) * JOB_INTERVAL_MS };
 
 /** Replaces the oldest job at every interval, on one member after another. Closing the scope reports a failure. */
 export async function runJobs(scope: Scope, { control }: Sim): Promise<void> {
@@ -116,13 +116,22 @@ export async function runJobs(scope: Scope, { control }: Sim): Promise<void> {
   });
 }
 
-/** Returns the text of a `rollcall.yaml` for all clusters, and the simulator of the largest one. */
-export async function startSite(scope: Scope): Promise<{ config: string; largest: Sim }> {
-  const largest = await startLargest(scope);
+export type Site = {
+  /** The text of a `rollcall.yaml` for all clusters. */
+  config: string;
+  /** The simulator of `CLUSTER_KEY`. */
+  main: Sim;
+  /** The members of one of its three failure domains. */
+  rack: string[];
+};
+
+export async function startSite(scope: Scope, size: SiteSize): Promise<Site> {
+  const plans = PLANS[size];
+  const main = await startCluster(scope, plans.main);
   const dir = await scope.directory();
   const clusters = [];
-  for (const plan of [...OTHERS, LARGEST]) {
-    const sim = plan === LARGEST ? largest : await startCluster(scope, plan);
+  for (const plan of [...plans.others, plans.main]) {
+    const sim = plan === plans.main ? main : await startCluster(scope, plan);
     const file = async (suffix: string, text: string): Promise<string> => {
       const path = join(dir, `${plan.name}${suffix}`);
       await writeFile(path, text, { mode: 0o600 });
@@ -135,8 +144,11 @@ export async function startSite(scope: Scope): Promise<{ config: string; largest
       clientCert: await file('.crt', sim.viewer.certPem),
       clientKey: await file('.key', sim.viewer.keyPem),
       serverCert: await file('-server.crt', sim.serverCertPem),
-      watch: { include: ['*/*'], ...(plan === LARGEST && { exclude: [`${CI_PROJECT}/*`] }) },
+      watch: { include: ['*/*'], ...(sim === main && { exclude: [`${CI_PROJECT}/*`] }) },
     });
   }
-  return { config: JSON.stringify({ clusters }), largest };
+  const rack = Array.from({ length: plans.main.servers / 3 }, (_, index) =>
+    serverName(CLUSTER_KEY, 3 * index + 2),
+  );
+  return { config: stringify({ clusters }), main, rack };
 }

@@ -4,12 +4,22 @@ import { describeMachine } from './machine.ts';
 import { type BenchmarkResults, type BenchmarkReport, formatReport } from './report.ts';
 import { type Scope, inScope } from './scope.ts';
 
+/** The values of the selectors that were given. */
+export type Selected = Readonly<Partial<Record<string, string>>>;
+
 export type Benchmark = {
   name: string;
   summary: string;
   /** The benchmark's one numeric option, such as `rounds`. */
   option: readonly [name: string, usual: number];
-  measure(number: number, scope: Scope, progress: (text: string) => void): Promise<BenchmarkResults>;
+  /** Options that select what is measured, each with its placeholder for the help. */
+  selectors?: Readonly<Record<string, string>>;
+  measure(
+    number: number,
+    scope: Scope,
+    progress: (text: string) => void,
+    selected: Selected,
+  ): Promise<BenchmarkResults>;
 };
 
 const OPTIONS = {
@@ -20,13 +30,22 @@ const OPTIONS = {
 /**
  * Parses the command line and runs the benchmark. Prints progress to stderr and a Markdown report to stdout.
  */
-export async function runBenchmark({ name, summary, option, measure }: Benchmark): Promise<void> {
+export async function runBenchmark({
+  name,
+  summary,
+  option,
+  selectors = {},
+  measure,
+}: Benchmark): Promise<void> {
   const [optionName, defaultValue] = option;
-  const { values } = parseArgs({ options: { [optionName]: { type: 'string' }, ...OPTIONS } });
+  const names = [optionName, ...Object.keys(selectors)];
+  const own = Object.fromEntries(names.map((each) => [each, { type: 'string' } as const]));
+  const { values } = parseArgs({ options: { ...own, ...OPTIONS } });
   if (values.help) {
-    process.stdout.write(
-      `node bench/${name}.ts [--${optionName} ${defaultValue}] [--json FILE]\n\n${summary}\n`,
+    const usage = Object.entries({ [optionName]: defaultValue, ...selectors, json: 'FILE' }).map(
+      ([key, value]) => `[--${key} ${value}]`,
     );
+    process.stdout.write(`node bench/${name}.ts ${usage.join(' ')}\n\n${summary}\n`);
     return;
   }
   const given: Readonly<Record<string, string | boolean | undefined>> = values;
@@ -37,7 +56,8 @@ export async function runBenchmark({ name, summary, option, measure }: Benchmark
   const progress = (text: string): void => void process.stderr.write(`${name}: ${text}\n`);
   const machine = await describeMachine();
   const atMs = Date.now();
-  const findings = await inScope((scope) => measure(number, scope, progress));
+  const selected = Object.fromEntries(Object.keys(selectors).map((key) => [key, given[key]?.toString()]));
+  const findings = await inScope((scope) => measure(number, scope, progress, selected));
   const report: BenchmarkReport = { benchmark: name, machine, atMs, tookMs: Date.now() - atMs, ...findings };
   if (values.json !== undefined) await writeFile(values.json, `${JSON.stringify(report, null, 2)}\n`);
   process.stdout.write(formatReport(report));
