@@ -62,6 +62,43 @@ test('a display link is listed and revoked next to the tokens', { tag: '@slow' }
   await expect(panel).toContainText('Revoked: 1');
 });
 
+test.describe('an operator of one cluster', () => {
+  const accounts = accessSettings.access.accounts.map((each) => ({ ...each, clusters: ['prod'] }));
+  test.use({ settings: { access: { accounts } } });
+
+  test('creates a token for that cluster, whose secret disappears when it is revoked', async ({ page }) => {
+    await openAs(page, 'ana', '/settings/tokens');
+    await page.getByRole('button', { name: 'New token' }).click();
+    await page.getByLabel('Token name').fill('grafana');
+    await page.getByRole('button', { name: 'Create token' }).click();
+    await expect(page.getByRole('row', { name: 'grafana' })).toContainText('viewer, prod');
+    const secret = page.getByRole('group', { name: 'New token' });
+    await expect(secret).toBeVisible();
+    await page.getByRole('button', { name: 'Revoke grafana' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click();
+    await expect(page.getByText('No tokens yet')).toBeVisible();
+    await expect(secret).toBeHidden();
+  });
+
+  test('creates a display link for that cluster, which disappears when it is revoked', async ({ page }) => {
+    await openAs(page, 'ana', '/help/wall');
+    await page.getByLabel('Display name').fill('Lobby');
+    await page.getByRole('button', { name: 'Create display link' }).click();
+    const link = page.getByRole('group', { name: 'New display link' });
+    await expect(link).toContainText('/wall/prod#display=');
+    await page.getByRole('button', { name: 'Revoke Lobby' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click();
+    await expect(page.getByText('Revoked: 1')).toBeVisible();
+    await expect(link).toBeHidden();
+  });
+
+  test('is not offered a silence of all clusters', async ({ page }) => {
+    await openAs(page, 'ana', '/incidents');
+    await page.getByRole('button', { name: 'Add silence' }).click();
+    await expect(page.getByRole('dialog').getByLabel('Cluster').getByRole('option')).toHaveText(['prod']);
+  });
+});
+
 test('a retry after a lost response shows the secret of the first request', async ({ page }) => {
   await openAs(page, 'ana', '/help/wall');
   let lostToken = '';

@@ -57,4 +57,9 @@ export const findVisibleCluster = <T extends { key: string }>(
   listVisibleClusters(clusters, visibleClusters).find((each) => key === null || each.key === key);
 
 /** Returns the fields that are sent to the browser. */
-export const toSessionViewer = ({ name, role, by }: Viewer): SessionViewer => ({ name, role, by });
+export const toSessionViewer = ({ name, role, by, clusters }: Viewer): SessionViewer => ({
+  name,
+  role,
+  by,
+  ...(role === 'operator' && clusters !== 'all' && { isLimited: true }),
+});

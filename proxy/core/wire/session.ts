@@ -9,5 +9,11 @@ export const AuthMethod = z.enum(['open', 'account', 'oidc', 'header', 'display'
 export type AuthMethod = z.infer<typeof AuthMethod>;
 
 /** The authenticated client. `name` is null for an anonymous user. */
-export const SessionViewer = z.object({ name: z.nullable(z.string()), role: Role, by: AuthMethod });
+export const SessionViewer = z.object({
+  name: z.nullable(z.string()),
+  role: Role,
+  by: AuthMethod,
+  /** Set for an operator of only some clusters, who cannot create a token, link or silence for all. */
+  isLimited: z.exactOptional(z.literal(true)),
+});
 export type SessionViewer = z.infer<typeof SessionViewer>;

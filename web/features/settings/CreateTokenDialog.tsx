@@ -4,6 +4,7 @@ import { DAY_MS } from '~domain/time.ts';
 import { MAX_DISPLAY_NAME } from '~wire/display.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import type { CreateTokenResponse } from '~wire/token.ts';
+import { useWidestScope } from '#web/core/components/access/useWidestScope.ts';
 import { Field, Input, Select } from '#web/ui/Field.tsx';
 import { FormDialog } from '#web/ui/FormDialog.tsx';
 import { createToken } from './api/tokens.ts';
@@ -19,7 +20,9 @@ export function CreateTokenDialog({ clusters, onCreated, onClose }: CreateTokenD
   const request = useMutation({ ...createToken(), onSuccess: onCreated });
   const [name, setName] = useState('');
   const [role, setRole] = useState('viewer');
-  const [cluster, setCluster] = useState('');
+  const widest = useWidestScope(clusters);
+  const onlyCluster = widest !== 'all' && widest.length === 1 ? widest[0] : undefined;
+  const [cluster, setCluster] = useState(onlyCluster ?? '');
   const [days, setDays] = useState(0);
   const [isSubmitted, setSubmitted] = useState(false);
   const isNameMissing = name.trim() === '';
@@ -30,7 +33,7 @@ export function CreateTokenDialog({ clusters, onCreated, onClose }: CreateTokenD
       {
         name,
         role: role === 'operator' ? 'operator' : 'viewer',
-        clusters: cluster === '' ? 'all' : [cluster],
+        clusters: cluster === '' ? widest : [cluster],
         forMs: days === 0 ? null : days * DAY_MS,
       },
       { onSuccess: onClose },
@@ -72,7 +75,9 @@ export function CreateTokenDialog({ clusters, onCreated, onClose }: CreateTokenD
         <Field label="Cluster">
           {(control) => (
             <Select {...control} value={cluster} onChange={({ target }) => setCluster(target.value)}>
-              <option value="">all clusters</option>
+              {onlyCluster === undefined && (
+                <option value="">{widest === 'all' ? 'all clusters' : 'all your clusters'}</option>
+              )}
               {clusters.map((each) => (
                 <option key={each.key} value={each.key}>
                   {each.name}

@@ -34,6 +34,8 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
   const [isCreating, setCreating] = useState(false);
   const [created, setCreated] = useState<CreateTokenResponse | null>(null);
   const [revoking, setRevoking] = useState<Token | null>(null);
+  const hideSecretOf = ({ id }: Token): void =>
+    setCreated((shown) => (shown?.token.id === id ? null : shown));
   const rowOf = (token: Token) => ({
     key: token.id,
     cells: [
@@ -77,7 +79,11 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
         <CreateTokenDialog clusters={clusters} onCreated={setCreated} onClose={() => setCreating(false)} />
       )}
       {revoking !== null && (
-        <RevokeDialog of={revoking} revoke={revokeToken()} onClose={() => setRevoking(null)}>
+        <RevokeDialog
+          of={revoking}
+          revoke={{ ...revokeToken(), onSuccess: hideSecretOf }}
+          onClose={() => setRevoking(null)}
+        >
           Clients that use this token lose access immediately, and their open connections are closed.
         </RevokeDialog>
       )}

@@ -3,7 +3,7 @@ import { useId, useState } from 'react';
 import { HOUR_MS } from '~domain/time.ts';
 import { addSilence } from '#web/core/api/alerts.ts';
 import { incidentQuery } from '#web/core/api/incidents.ts';
-import { useNow, useReadClock } from '#web/core/api/live-context.tsx';
+import { useNow, useReadClock, useViewer } from '#web/core/api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '#web/core/api/queries.ts';
 import { useIsStandalone } from '#web/core/components/useIsStandalone.ts';
 import { useZone } from '#web/core/url/display.tsx';
@@ -52,6 +52,7 @@ function SilenceFields({ scope, subject: current, onClose }: SilenceDialogProps 
   const nowMs = useNow('live');
   const readClock = useReadClock();
   const clusters = useQuery(clustersQuery()).data?.clusters ?? [];
+  const isLimited = useViewer()?.isLimited === true;
   const request = useMutation(addSilence());
   const inOneHour = formatDateTimeValue(nowMs + HOUR_MS, zone);
   const [form, setForm] = useState<SilenceForm>({
@@ -96,7 +97,7 @@ function SilenceFields({ scope, subject: current, onClose }: SilenceDialogProps 
                     {name}
                   </option>
                 ))}
-                <option value="">All clusters</option>
+                {!isLimited && <option value="">All clusters</option>}
               </Select>
             )}
           </Field>

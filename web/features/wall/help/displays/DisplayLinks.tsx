@@ -1,9 +1,10 @@
-import { useMutation } from '@tanstack/react-query';
+import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
 import { MAX_DISPLAY_NAME } from '~wire/display.ts';
-import { createDisplay } from '#web/core/api/displays.ts';
+import { createDisplay, displaysQuery } from '#web/core/api/displays.ts';
 import { ClusterScope, DisplayList } from '#web/core/components/access/DisplayList.tsx';
+import { useWidestScope } from '#web/core/components/access/useWidestScope.ts';
 import type { WallChoice } from '#web/features/wall/url/wall-link.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { EmptyState } from '#web/ui/EmptyState.tsx';
@@ -19,7 +20,11 @@ export function DisplayLinks({ choice, clusters }: DisplayLinksProps) {
   const [name, setName] = useState('');
   const creating = useMutation(createDisplay());
   const { cluster } = choice;
-  const scope = cluster === null ? 'all' : [cluster];
+  const widest = useWidestScope(clusters);
+  const scope = cluster === null ? widest : [cluster];
+  const isRevoked = useQuery(displaysQuery()).data?.some(
+    ({ id, revokedAtMs }) => id === creating.data?.display.id && revokedAtMs !== null,
+  );
   const submit = (): void => creating.mutate({ name, clusters: scope }, { onSuccess: () => setName('') });
   return (
     <Panel title="Display links">
@@ -56,7 +61,7 @@ export function DisplayLinks({ choice, clusters }: DisplayLinksProps) {
           </p>
           <Failure of={creating.error} className="basis-full" />
         </form>
-        {creating.data !== undefined && (
+        {creating.data !== undefined && !isRevoked && (
           <NewDisplayLink
             key={creating.data.display.id}
             created={creating.data}

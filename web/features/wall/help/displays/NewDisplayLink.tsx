@@ -15,7 +15,7 @@ type NewDisplayLinkProps = { created: CreateDisplayResponse; choice: WallChoice;
  */
 export function NewDisplayLink({ created: { display, token }, choice, onDone }: NewDisplayLinkProps) {
   const { name, clusters } = display;
-  const cluster = clusters === 'all' ? choice.cluster : (clusters[0] ?? null);
+  const cluster = clusters === 'all' || clusters.length > 1 ? choice.cluster : (clusters[0] ?? null);
   const link = withDisplayToken(location.origin + withBasePath(wallPath({ ...choice, cluster })), token);
   return (
     <div
