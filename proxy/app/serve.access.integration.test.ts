@@ -100,7 +100,9 @@ it("an account's API token ends for good once the account is missing from the co
   const later = await start();
   const audit = await fetch(`${later}/api/audit`, { headers: { cookie: await logIn(later) } });
   expect(await audit.json()).toMatchObject({
-    entries: expect.arrayContaining([expect.objectContaining({ kind: 'token-revoked', detail: 'deploy' })]),
+    entries: expect.arrayContaining([
+      expect.objectContaining({ kind: 'token-revoked', detail: 'deploy, operator, for all clusters' }),
+    ]),
   });
 });
 

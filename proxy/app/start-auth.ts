@@ -9,6 +9,7 @@ import type { Config } from '../core/config/config.ts';
 import type { HistoryStore } from '../core/history/store.ts';
 import type { Peers } from '../core/peers/peers.ts';
 import { shareSessionKeys } from '../core/peers/session-keys.ts';
+import { tokenAuditDetail } from '../core/routes/auth/token-draft.ts';
 import { createExpiryClock } from '../core/util/monotonic-clock.ts';
 import type { AppDeps } from './app.ts';
 
@@ -68,7 +69,7 @@ export async function startAuth({
       name: null,
       by: 'open',
       address: 'configuration',
-      detail: token.name,
+      detail: tokenAuditDetail(token),
     });
     log.warn({ name: token.name, account, saved }, 'revoked an API token, because its account was removed');
   }

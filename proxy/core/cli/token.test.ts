@@ -47,8 +47,8 @@ test('makes a token, lists it and revokes it, and the audit log has both', async
   const store = valueOf(await openSqlite(historyFile(dir)));
   const { items } = valueOf(await store.audit({ fromMs: 0, toMs: nowMs + 1, limit: 10 }));
   expect(items.map(({ kind, address, detail }) => [kind, address, detail])).toEqual([
-    ['token-revoked', 'command line', 'prometheus'],
-    ['token-made', 'command line', 'prometheus'],
+    ['token-revoked', 'command line', 'prometheus, viewer, for prod'],
+    ['token-made', 'command line', 'prometheus, viewer, for prod'],
   ]);
   await store.close();
 });

@@ -11,7 +11,7 @@ import { formatUtcTimestamp } from '../domain/text/utc.ts';
 import { type StoreLocation, formatLocation } from '../history/location/location.ts';
 import { openStore } from '../history/open.ts';
 import type { HistoryStore } from '../history/store.ts';
-import { TOKEN_LIFETIME, validateTokenDraft } from '../routes/auth/token-draft.ts';
+import { TOKEN_LIFETIME, tokenAuditDetail, validateTokenDraft } from '../routes/auth/token-draft.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 import { INVOCATION } from '../util/invocation.ts';
 import type { AuditKind } from '../wire/audit.ts';
@@ -160,5 +160,12 @@ async function revokeAll(
 const activeTokens = (tokens: Tokens): IssuedToken[] =>
   (tokens.list() ?? []).filter(({ role, revokedAtMs }) => role !== null && revokedAtMs === null);
 
-const writeAudit = (store: HistoryStore, kind: AuditKind, { name }: IssuedToken, atMs: number) =>
-  store.addAudit({ atMs, kind, name: null, by: 'open', address: 'command line', detail: name });
+const writeAudit = (store: HistoryStore, kind: AuditKind, issued: IssuedToken, atMs: number) =>
+  store.addAudit({
+    atMs,
+    kind,
+    name: null,
+    by: 'open',
+    address: 'command line',
+    detail: tokenAuditDetail(issued),
+  });

@@ -20,6 +20,8 @@ import { Panel } from '#web/ui/Panel.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { auditQuery } from './api/audit.ts';
+import { actionOf, withClusterNames } from './audit-detail.ts';
+import type { SectionProps } from './sections.ts';
 import { AUDIT_DAYS, AUDIT_FILTER } from './url/audit.ts';
 
 const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
@@ -58,19 +60,13 @@ const AUTH_METHOD_LABELS: Readonly<Record<AuditEntry['by'], string>> = {
 
 const DAYS_LABELS = { 1: 'last day', 7: 'last 7 days', 30: 'last 30 days', 365: 'last year' } as const;
 
-/** Parses the detail of an action's start or end entry, such as `3f2a9c01 prod: evacuate node-3: done`. */
-function actionOf({ kind, detail }: AuditEntry) {
-  if (kind !== 'action-begun' && kind !== 'action-ended') return null;
-  const [, id, cluster, what] = /^([\da-f]{8}) (\S+): (.*)$/s.exec(detail ?? '') ?? [];
-  return id === undefined || cluster === undefined || what === undefined ? null : { id, cluster, what };
-}
-
 /** Shows the audit log. Available to operators only. */
-export function AuditSection() {
+export function AuditSection({ settings: { clusters } }: SectionProps) {
   const nowMs = useNow('live');
   const [openedMs] = useState(nowMs);
   const [filter, setFilter] = useParam(AUDIT_FILTER);
   const { data, error } = useQuery(auditQuery(openedMs - filter.days * DAY_MS));
+  const nameOf = (id: string): string => clusters.find(({ key }) => key === id)?.name ?? id;
   const filtered = (data?.items ?? []).filter(
     (entry) =>
       (filter.kind === null || entry.kind === filter.kind) &&
@@ -161,6 +157,7 @@ export function AuditSection() {
       {filter.action !== '' && filtered.length > 0 && (
         <ActionFilterBar
           entries={filtered}
+          nameOf={nameOf}
           nowMs={nowMs}
           onClear={() => setFilter({ ...filter, action: '' })}
         />
@@ -180,6 +177,7 @@ export function AuditSection() {
               cell: (entry) => (
                 <Detail
                   entry={entry}
+                  nameOf={nameOf}
                   onChoose={(action) => setFilter({ ...filter, kind: null, name: '', action })}
                 />
               ),
@@ -206,15 +204,15 @@ export function AuditSection() {
 }
 
 /** `onChoose` filters the log to a single action. */
-type DetailProps = { entry: AuditEntry; onChoose(action: string): void };
+type DetailProps = { entry: AuditEntry; nameOf: (id: string) => string; onChoose(action: string): void };
 
-function Detail({ entry, onChoose }: DetailProps) {
+function Detail({ entry, nameOf, onChoose }: DetailProps) {
   const action = actionOf(entry);
-  if (action === null) return entry.detail !== null && <UntrustedText text={entry.detail} />;
+  if (action === null) return <UntrustedText text={withClusterNames(entry, nameOf)} />;
   const { id, cluster, what } = action;
   return (
     <>
-      <UntrustedText text={cluster} />: <UntrustedText text={what} />{' '}
+      <UntrustedText text={nameOf(cluster)} />: <UntrustedText text={what} />{' '}
       <Button look="link" onClick={() => onChoose(id)} className="underline underline-offset-3">
         Show only this action
       </Button>
@@ -222,13 +220,18 @@ function Detail({ entry, onChoose }: DetailProps) {
   );
 }
 
-type ActionFilterBarProps = { entries: readonly AuditEntry[]; nowMs: number; onClear(): void };
+type ActionFilterBarProps = {
+  entries: readonly AuditEntry[];
+  nameOf: (id: string) => string;
+  nowMs: number;
+  onClear(): void;
+};
 
 /**
  * Shown while the log is filtered to one action. Links to the cluster timeline for that action and clears the
  * filter.
  */
-function ActionFilterBar({ entries, nowMs, onClear }: ActionFilterBarProps) {
+function ActionFilterBar({ entries, nameOf, nowMs, onClear }: ActionFilterBarProps) {
   const paths = usePaths();
   const [last, first] = [entries[0], entries.at(-1)];
   const cluster = last && actionOf(last)?.cluster;
@@ -242,7 +245,7 @@ function ActionFilterBar({ entries, nowMs, onClear }: ActionFilterBarProps) {
           })}
           look="inline"
         >
-          View the <UntrustedText text={cluster} /> timeline for this action
+          View the <UntrustedText text={nameOf(cluster)} /> timeline for this action
         </TextLink>
       )}
       <Button look="link" onClick={onClear} className="underline underline-offset-3">

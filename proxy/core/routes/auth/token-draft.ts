@@ -1,3 +1,4 @@
+import type { IssuedToken } from '#core/auth/tokens.ts';
 import { type VisibleClusters, canSeeCluster } from '#core/auth/viewer.ts';
 import { DAY_MS, SECOND_MS } from '#core/domain/time.ts';
 import { apiError, unknownCluster } from '#core/http/plugins/errors.ts';
@@ -36,3 +37,7 @@ export function validateTokenDraft(
     );
   return ok({ name, clusters: [...new Set(clusters)] });
 }
+
+/** Describes a token or display link in the audit log. The role precedes the list, which can be truncated. */
+export const tokenAuditDetail = ({ name, role, clusters }: IssuedToken): string =>
+  `${role === null ? name : `${name}, ${role}`}, for ${clusters === 'all' ? 'all clusters' : clusters.join(', ')}`;

@@ -11,7 +11,7 @@ import { DISPLAYS_UNREADABLE, NOT_ALLOWED, TOKEN_REFUSED, viewerOf } from '#core
 import { apiError } from '#core/http/plugins/errors.ts';
 import type { ApiError } from '#core/wire/api.ts';
 import type { DisplayDraft } from '#core/wire/display.ts';
-import { TOKEN_LIFETIME, validateTokenDraft } from './token-draft.ts';
+import { TOKEN_LIFETIME, tokenAuditDetail, validateTokenDraft } from './token-draft.ts';
 
 /** `tokens` is null if login is disabled. */
 export type TokenRoutesDeps = {
@@ -66,9 +66,6 @@ function manageableTokens(
     .list()
     ?.filter((each) => (each.role === null) === (name === 'display') && canManageToken(clusters, each));
 }
-
-const tokenAuditDetail = ({ name, clusters }: DisplayDraft): string =>
-  `${name}, for ${clusters === 'all' ? 'all clusters' : clusters.join(', ')}`;
 
 function sendCreateTokenError(reply: FastifyReply, refusal: CreateTokenError): FastifyReply {
   if (refusal.kind === 'unreadable') return reply.code(503).send(DISPLAYS_UNREADABLE);
