@@ -164,6 +164,7 @@ describe('the OpenAPI document', () => {
       '/api/login/oidc': [303, 404],
       '/api/login/oidc/callback': [303, 404],
       '/api/search': [200, 400, 401, 403],
+      '/api/search/deleted': [200, 400, 401, 403, 503],
       '/api/session': [200],
       '/api/settings': [200, 401, 403],
       '/api/stream': [200, 400, 401, 403, 404, 429, 503],

@@ -305,6 +305,11 @@ export type HistoryStore = {
     toMs: number,
     name?: string | readonly string[],
   ): StoreResult<Fact[]>;
+  /**
+   * Returns the `project/name` of present and past instances whose name starts with `prefix`, which is
+   * case-sensitive. Of each project on each member, it returns only the first few by name.
+   */
+  instanceNames(cluster: string, prefix: string): StoreResult<string[]>;
   changes(
     query: ListQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): StoreResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;

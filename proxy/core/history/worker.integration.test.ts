@@ -47,6 +47,7 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   lastingEvents: (store) => store.lastingEvents({ cluster: 'prod', fromMs: 0, toMs: 1 }),
   digestOccurrences: (store) =>
     store.digestOccurrences({ cluster: 'prod', fromMs: 0, toMs: 2 * DAY_0, limit: 1 }),
+  instanceNames: (store) => store.instanceNames('prod', 'web'),
   operationsUnderWay: (store) => store.operationsUnderWay('prod', DAY_0 + 1),
   samples: (store) => store.samples({ ...DURING, stepMs: HOUR }),
   sampleSteps: (store) => store.sampleSteps({ ...DURING, stepMs: HOUR }),

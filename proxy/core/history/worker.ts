@@ -109,6 +109,7 @@ export function openInThread(
     occurrences: (query) => call('occurrences', query),
     lastingEvents: (range) => call('lastingEvents', range),
     digestOccurrences: (query) => call('digestOccurrences', query),
+    instanceNames: (cluster, prefix) => call('instanceNames', cluster, prefix),
     operationsUnderWay: (cluster, atMs) => call('operationsUnderWay', cluster, atMs),
     samples: (query) => call('samples', query),
     sampleSteps: (wanted) => call('sampleSteps', wanted),

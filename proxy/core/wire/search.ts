@@ -18,3 +18,10 @@ export const SearchResponse = z.object({
   more: z.number(),
 });
 export type SearchResponse = z.infer<typeof SearchResponse>;
+
+export const DeletedInstance = z.extend(MemberMatch, { project: z.string() });
+export type DeletedInstance = z.infer<typeof DeletedInstance>;
+
+/** Response to `GET /api/search/deleted`, best match first. */
+export const DeletedSearchResponse = z.object({ instances: z.array(DeletedInstance) });
+export type DeletedSearchResponse = z.infer<typeof DeletedSearchResponse>;

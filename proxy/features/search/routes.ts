@@ -4,16 +4,19 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { listVisibleClusters } from '#core/auth/viewer.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
+import type { HistoryStore } from '#core/history/store.ts';
 import { viewerOf } from '#core/http/plugins/authorize.ts';
-import { parseSearchText } from '#core/http/request/list.ts';
+import { parseSearchText, sendReadError } from '#core/http/request/list.ts';
 import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '#core/http/request/query.ts';
 import { ApiError } from '#core/wire/api.ts';
-import { SearchResponse } from '#core/wire/search.ts';
+import { DeletedSearchResponse, SearchResponse } from '#core/wire/search.ts';
+import { searchDeleted } from './deleted.ts';
 import { search } from './search.ts';
 
 const Query = z.object({ text: SingleParam, except: MultiParam });
+const DeletedQuery = z.object({ text: SingleParam });
 
-export function registerSearch(app: FastifyInstance, clusters: Clusters): void {
+export function registerSearch(app: FastifyInstance, clusters: Clusters, store: HistoryStore): void {
   app.get(
     '/api/search',
     {
@@ -43,6 +46,30 @@ export function registerSearch(app: FastifyInstance, clusters: Clusters): void {
           parsed.value,
         ),
       );
+    },
+  );
+
+  app.get(
+    '/api/search/deleted',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['clusters'],
+        summary: 'Search the history of all clusters for instances that were deleted or renamed',
+        description:
+          'One word in the `text` parameter must be the start of the name. The others can name the cluster and the project. Returns up to 5 matches.',
+        querystring: DeletedQuery,
+        response: { 200: DeletedSearchResponse, 400: ApiError, 503: ApiError },
+      },
+      preValidation: rejectUnknownParams(DeletedQuery),
+    },
+    async (request, reply) => {
+      const text = parseSearchText(DeletedQuery.parse(request.query).text);
+      if (!text.ok) return reply.code(400).send(text.error);
+      const visible = listVisibleClusters(clusters, viewerOf(request).clusters);
+      const found = await searchDeleted(store, visible, text.value);
+      if (!found.ok) return sendReadError(reply, found.error);
+      return reply.header('cache-control', 'no-store').send({ instances: found.value });
     },
   );
 }

@@ -4,8 +4,10 @@ import { createOpenAuthenticator } from '#core/auth/authenticator.ts';
 import { OPEN_VIEWER } from '#core/auth/viewer.ts';
 import { createMemberDetails } from '#core/cluster/state/member-details.ts';
 import { instance, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { batch, fact } from '#core/history/testing/batches.ts';
+import { openMemory } from '#core/history/testing/memory-store.ts';
 import { ApiError } from '#core/wire/api.ts';
-import { SearchResponse } from '#core/wire/search.ts';
+import { DeletedSearchResponse, SearchResponse } from '#core/wire/search.ts';
 import { makeApp } from '#testing/app.ts';
 
 const INSTANCES = {
@@ -13,9 +15,11 @@ const INSTANCES = {
   graz: [instance('web-2', 'g-1')],
 };
 
+const store = openMemory();
 let app: FastifyInstance;
 const startApp = (visibleClusters: 'all' | readonly string[] = 'all'): Promise<FastifyInstance> =>
   makeApp({
+    store,
     snapshots: [
       ['wien', 'w-1', 'w-2'],
       ['graz', 'g-1', 'web-host'],
@@ -39,6 +43,8 @@ const startApp = (visibleClusters: 'all' | readonly string[] = 'all'): Promise<F
     access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: visibleClusters }) },
   });
 beforeAll(async () => {
+  const facts = ['default/web-1', 'sales/web-old'].map((name) => fact(name, 1, null, 'instance@w-1'));
+  for (const cluster of ['wien', 'graz', 'linz']) await store.write({ ...batch(1, 1, { facts }), cluster });
   app = await startApp();
 });
 afterAll(() => app.close());
@@ -108,4 +114,26 @@ it.each([
 ])('rejects %s', async (query, code) => {
   const answer = await app.inject(`/api/search?${query}`);
   expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([400, code]);
+});
+
+async function findDeleted(text: string, of = app): Promise<string[]> {
+  const { instances } = DeletedSearchResponse.parse(
+    (await of.inject(`/api/search/deleted?text=${text}`)).json(),
+  );
+  return instances.map(({ cluster, project, name }) => `${cluster}/${project}/${name}`);
+}
+
+it.each([
+  ['web-1', ['graz/default/web-1']],
+  ['Web-o', ['wien/sales/web-old', 'graz/sales/web-old']],
+  ['wien+web', ['wien/sales/web-old']],
+  ['', []],
+])('finds the recorded instances that a cluster is known to lack: %s', async (text, names) => {
+  expect(await findDeleted(text)).toEqual(names);
+});
+
+it('finds no deleted instance of a cluster that the user cannot access', async () => {
+  const limited = await startApp(['wien']);
+  expect(await findDeleted('web', limited)).toEqual(['wien/sales/web-old']);
+  await limited.close();
 });

@@ -101,13 +101,14 @@ export function CommandPalette({ initialQuery, onClose, onCommand }: CommandPale
 
 function searchStatus(
   { groups, hidden }: PaletteResults,
-  { state, more }: ReturnType<typeof useEntries>['search'],
+  { state, more, lacksHistory }: ReturnType<typeof useEntries>['search'],
 ): string {
   const sentences: string[] = [];
   if (groups.length === 0) sentences.push(state === 'under way' ? 'Searching …' : 'No results.');
   if (hidden + more > 0)
     sentences.push(`${(hidden + more).toLocaleString('en')} more. Keep typing to narrow the results.`);
   if (state === 'failed') sentences.push('Other clusters could not be searched.');
+  if (lacksHistory) sentences.push('Deleted instances could not be searched.');
   return sentences.join(' ');
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { pagePaths } from '#web/core/url/paths.ts';
-import { MAX_RESULTS, allEntries, find, toIndex } from './entries.ts';
+import { MAX_RESULTS, allEntries, deletedEntries, find, toIndex } from './entries.ts';
 import type { PaletteAction } from './palette-actions.ts';
 
 const paths = pagePaths({ zone: 'utc', theme: 'dark' });
@@ -252,4 +252,28 @@ it('offers a standalone server its tabs, and none of the pages of a cluster', ()
   const shown = entries.map(({ group, name, context }) => `${group}: ${name} (${context})`);
   expect(shown).toEqual(expect.arrayContaining(['Pages: Usage (nas)', 'Servers: nas ()']));
   expect(shown.filter((text) => /cluster|member|resilience|maintenance/i.test(text))).toEqual([]);
+});
+
+it('names a standalone server once, and lists a deleted instance after one that exists', () => {
+  const site = [...clusters, { key: 'nas', name: 'Storage', members: [], standalone: true }];
+  const entries = [
+    ...deletedEntries([{ cluster: 'nas', project: 'shop', name: 'samba' }], site, paths),
+    ...allEntries({
+      clusters: site,
+      instances: [{ cluster: 'nas', project: 'default', name: 'samba', location: 'nas-1' }],
+      here: { ...nowhere, past: false },
+      actions: null,
+      loggedIn: null,
+      canAddCluster: false,
+      paths,
+    }),
+  ];
+  expect(find('samba', toIndex(entries)).groups.flatMap(({ items }) => items)).toMatchObject([
+    { group: 'Instances', context: 'Storage' },
+    {
+      group: 'Deleted instances',
+      context: 'Storage',
+      target: { to: paths.instance('nas', 'shop', 'samba') },
+    },
+  ]);
 });

@@ -1,6 +1,6 @@
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
 import { capitalize } from '~domain/text/clause.ts';
-import type { InstanceMatch } from '~wire/search.ts';
+import type { DeletedInstance, InstanceMatch } from '~wire/search.ts';
 import { chosenRange } from '#web/core/url/chart-range.ts';
 import type { Theme } from '#web/core/url/display.tsx';
 import { MEMBER_TABS, type PagePaths } from '#web/core/url/paths.ts';
@@ -23,7 +23,14 @@ export type PaletteCommand =
 
 export type SessionCommand = 'log-out' | 'log-out-everywhere';
 
-export type PaletteGroup = 'Pages' | 'Clusters' | 'Servers' | 'Members' | 'Instances' | 'Actions';
+export type PaletteGroup =
+  | 'Pages'
+  | 'Clusters'
+  | 'Servers'
+  | 'Members'
+  | 'Instances'
+  | 'Actions'
+  | 'Deleted instances';
 
 export type PaletteEntry = {
   id: string;
@@ -188,17 +195,32 @@ function memberEntries({ clusters, here, actions, paths }: PaletteSources): Pale
 }
 
 function instanceEntries({ clusters, instances, paths }: PaletteSources): PaletteEntry[] {
-  const names = new Map(clusters.map(({ key, name }) => [key, name]));
+  const byKey = new Map(clusters.map((each) => [each.key, each]));
   return instances.map(({ cluster, name, project, location, addresses = [] }) => {
-    const where = names.size > 1 ? `${location}, ${names.get(cluster) ?? cluster}` : location;
+    const { name: clusterName = cluster, standalone = false } = byKey.get(cluster) ?? {};
+    const onMember = byKey.size > 1 ? `${location}, ${clusterName}` : location;
+    const where = standalone ? clusterName : onMember;
     return {
       ...linkEntry('Instances', name, where, paths.instance(cluster, project, name)),
       id: `Instances ${cluster}/${project}/${name}`,
-      keywords: project,
+      keywords: `${project} ${location}`,
       addresses,
     };
   });
 }
+
+export const deletedEntries = (
+  instances: readonly DeletedInstance[],
+  clusters: PaletteSources['clusters'],
+  paths: PagePaths,
+): PaletteEntry[] =>
+  instances.map(({ cluster, project, name }) => {
+    const where = clusters.find(({ key }) => key === cluster)?.name ?? cluster;
+    return {
+      ...linkEntry('Deleted instances', name, where, paths.instance(cluster, project, name)),
+      keywords: project,
+    };
+  });
 
 const action = (name: string, context: string, command: PaletteCommand): PaletteEntry => ({
   id: `Actions ${name}`,
@@ -261,6 +283,7 @@ const GROUP_PRIORITY: readonly PaletteGroup[] = [
   'Servers',
   'Members',
   'Instances',
+  'Deleted instances',
 ];
 /** The display order of groups that match equally well, for example when the query is empty. */
 const GROUP_ORDER: readonly PaletteGroup[] = [
@@ -270,6 +293,7 @@ const GROUP_ORDER: readonly PaletteGroup[] = [
   'Members',
   'Actions',
   'Instances',
+  'Deleted instances',
 ];
 
 /** Returns the matches, best first within each group. Groups are ordered by their best match. */

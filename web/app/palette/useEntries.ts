@@ -8,7 +8,7 @@ import { useInstallation } from '#web/core/api/installation.ts';
 import { useNow, useViewer } from '#web/core/api/live-context.tsx';
 import { clusterInstancesQuery } from '#web/core/api/member-queries.ts';
 import { clusterQuery, clustersQuery } from '#web/core/api/queries.ts';
-import { searchQuery } from '#web/core/api/search.ts';
+import { deletedSearchQuery, searchQuery } from '#web/core/api/search.ts';
 import { useCluster } from '#web/core/components/useCluster.tsx';
 import { useAt } from '#web/core/url/at.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
@@ -16,13 +16,13 @@ import { canLogOut } from '#web/lib/access/can-log-out.ts';
 import { pageAssessment } from '#web/lib/status/page-assessment.ts';
 import { KeptAtContext } from '#web/lib/time/kept-at.ts';
 import { useStableValue } from '#web/ui/useStableValue.ts';
-import { type PaletteIndex, allEntries, actionEntries, toIndex } from './entries.ts';
+import { type PaletteIndex, allEntries, actionEntries, deletedEntries, toIndex } from './entries.ts';
 import { clusterPaletteActions, actionsForQuery } from './palette-actions.ts';
 
 type Entries = {
   index: PaletteIndex;
   /** The state of the search in other clusters, and the number of matches that it omitted. */
-  search: { state: 'done' | 'under way' | 'failed'; more: number };
+  search: { state: 'done' | 'under way' | 'failed'; more: number; lacksHistory: boolean };
 };
 
 /** Combines the entries of the current cluster with the proxy's search results for other clusters. */
@@ -47,6 +47,13 @@ export function useEntries(typed: string): Entries {
     placeholderData: (before) => before,
   });
   const searchResults = typed.trim() === '' ? undefined : search.data;
+  const deletedSearch = useQuery({
+    ...deletedSearchQuery(typed.trim()),
+    // At a past time, the page lists the instances of that time, which may have been deleted since.
+    enabled: typed.trim() !== '' && at === 'live',
+    placeholderData: (before) => before,
+  });
+  const deleted = deletedSearch.isEnabled ? deletedSearch.data?.instances : undefined;
   const memberNames = view?.snapshot.members.map(({ server_name }) => server_name) ?? [];
   // The cluster data changes with every update but the names rarely do, so keep this array stable.
   const clusters = useStableValue(
@@ -101,13 +108,17 @@ export function useEntries(typed: string): Entries {
     );
   }, [clusters, instances, cluster, member, past, query, paletteActions, loggedIn, canAddCluster, paths]);
   const index = useMemo(
-    () => [...baseIndex, ...toIndex(actionEntries(queryActions))],
-    [baseIndex, queryActions],
+    () => [
+      ...baseIndex,
+      ...toIndex([...actionEntries(queryActions), ...deletedEntries(deleted ?? [], clusters, paths)]),
+    ],
+    [baseIndex, queryActions, deleted, clusters, paths],
   );
   return {
     index,
     search: {
-      state: search.isError ? 'failed' : search.isFetching ? 'under way' : 'done',
+      state: search.isError ? 'failed' : search.isFetching || deletedSearch.isFetching ? 'under way' : 'done',
+      lacksHistory: deletedSearch.isError,
       more: searchResults?.more ?? 0,
     },
   };

@@ -1,7 +1,7 @@
 /** Searches for members and instances across all clusters. */
 
 import { queryOptions } from '@tanstack/react-query';
-import type { SearchResponse } from '~wire/search.ts';
+import type { DeletedSearchResponse, SearchResponse } from '~wire/search.ts';
 import { urlOf } from '#web/lib/url.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';
@@ -9,15 +9,22 @@ import { get } from './client.ts';
 const DEBOUNCE_MS = 80;
 const CACHE_TIME_MS = 10_000;
 
-/** `except` is a cluster to skip because the page searches it locally. */
-export const searchQuery = (text: string, except: string | null) =>
+const debouncedQuery = <T>(url: string) =>
   queryOptions({
-    queryKey: ['search', text, except],
+    queryKey: ['search', url],
     queryFn: async ({ signal }) => {
       await new Promise((resolve) => setTimeout(resolve, DEBOUNCE_MS));
       signal.throwIfAborted();
-      return get<SearchResponse>(urlOf(withBasePath('/api/search'), { text, except }), signal);
+      return get<T>(url, signal);
     },
     staleTime: CACHE_TIME_MS,
     gcTime: CACHE_TIME_MS,
   });
+
+/** `except` is a cluster to skip because the page searches it locally. */
+export const searchQuery = (text: string, except: string | null) =>
+  debouncedQuery<SearchResponse>(urlOf(withBasePath('/api/search'), { text, except }));
+
+/** This is a request of its own, so that a busy history does not delay the other results. */
+export const deletedSearchQuery = (text: string) =>
+  debouncedQuery<DeletedSearchResponse>(urlOf(withBasePath('/api/search/deleted'), { text }));

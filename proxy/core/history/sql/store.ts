@@ -10,6 +10,7 @@ import { type UnparsedAt, type UnparsedOver, parsing } from '../unparsed-facts.t
 import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';
 import { digestOccurrences } from './digest.ts';
 import { factsAt, factsOver } from './facts.ts';
+import { instanceNames } from './instance-names.ts';
 import { listLastingEvents } from './lasting-events.ts';
 import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';
 import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
@@ -80,6 +81,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
     unparsedAt,
     over: parsing(unparsedOver),
     unparsedOver,
+    instanceNames: (cluster, prefix) => run(() => instanceNames(db, cluster, prefix)),
     changes: (query) => run(() => listChanges(db, query)),
     occurrences: (query) => run(() => listOccurrences(db, query)),
     lastingEvents: (range) => run(() => listLastingEvents(db, range)),

@@ -5,6 +5,7 @@ import { categoryOf } from '#core/domain/summary/event-counts.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import type { RecordedChange } from '#core/wire/change.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
+import { memberOfInstanceKind } from '../facts.ts';
 import { recordKey, selectRecords } from '../read/select-records.ts';
 import type {
   Batch,
@@ -115,6 +116,12 @@ export function openMemory(): MemoryStore {
           .filter((fact) => name === undefined || [name].flat().includes(fact.name))
           .toSorted((a, b) => compare(a.kind, b.kind) || compare(a.name, b.name) || a.fromMs - b.fromMs),
       ),
+    instanceNames(cluster, prefix) {
+      const names = of(cluster).facts.flatMap(({ kind, name }) =>
+        memberOfInstanceKind(kind) === null ? [] : name,
+      );
+      return stored([...new Set(names)].filter((name) => name.includes(`/${prefix}`)));
+    },
     changes: (query) =>
       stored(
         page(

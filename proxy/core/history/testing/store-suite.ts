@@ -424,6 +424,27 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(found.items.map((one) => one.kind === 'operation' && one.operation.id)).toEqual(['long']);
     });
 
+    test('finds instances by the start of their name, in every project and on every member', async () => {
+      const names = {
+        'node-1': ['a/api', 'a/web', 'a/web-1', 'a/zoo', 'a-b/web', 'b/old-web', 'c/zoo', 'd/web2'],
+        'node-2': ['a/web', 'e/web'],
+        'node-3': [],
+      };
+      const facts = Object.entries(names).flatMap(([member, all]) => [
+        fact(`member:${member}`, DAY_0, {}, 'lane'),
+        ...all.map((name) => fact(name, DAY_0, null, `instance@${member}`)),
+      ]);
+      await write(1, DAY_0, { facts });
+      const find = async (cluster: string, prefix: string) =>
+        valueOf(await store.instanceNames(cluster, prefix)).toSorted();
+      expect(await find('prod', 'web')).toEqual(['a-b/web', 'a/web', 'a/web-1', 'd/web2', 'e/web']);
+      expect([await find('prod', '%'), await find('prod', 'a/'), await find('lab', 'web')]).toEqual([
+        [],
+        [],
+        [],
+      ]);
+    });
+
     test('merges samples that two runs wrote for the same step', async () => {
       await write(1, DAY_0, { samples: [sample(DAY_0, { count: 2, min: 3, sum: 7, max: 4 })] });
       await write(1, DAY_0, {

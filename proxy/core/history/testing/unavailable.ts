@@ -11,6 +11,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     lastChangeId: refuse,
     at: refuse,
     over: refuse,
+    instanceNames: refuse,
     changes: refuse,
     occurrences: refuse,
     lastingEvents: refuse,
