@@ -17,7 +17,6 @@ import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
 import { isRemoval, lossesOf } from './losses.ts';
 import { isClusterOutage } from './seriousness.ts';
-import { isUnexpectedStop } from './why-down.ts';
 
 /**
  * `id` stays the same while the work does, although the advice can change. A step is not due while its problem
@@ -84,12 +83,9 @@ function startStep(problem: AccountProblem, startable: readonly AccountProblem[]
   const instances = startable.map(instanceRefOf);
   // The advice to restore the member no longer applies.
   const { cause, ...params } = problem.params;
-  const jobs = startable.every(isUnexpectedStop)
-    ? ' For a job that exits by itself, choose Unwatch on its page.'
-    : '';
   const forAll = startable.some((each) => each.params.startError)
     ? `Fix the cause, then start the ${instances.length} instances.`
-    : `Start the ${instances.length} instances, and check their logs to see why they were stopped.${jobs}`;
+    : `Start the ${instances.length} instances, and check their logs to see why they were stopped.`;
   const text =
     instances.length > 1
       ? forAll

@@ -12,6 +12,7 @@ import { ButtonLink } from '#web/ui/Button.tsx';
 import { Failure } from '#web/ui/Failure.tsx';
 import { GatedButton } from '#web/ui/GatedButton.tsx';
 import { Message } from '#web/ui/Message.tsx';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import { CommandLine } from '../CommandLine.tsx';
 import { useIsOperator } from '../incidents/useIsOperator.ts';
 import { BandStep } from '../slots.tsx';
@@ -80,8 +81,27 @@ export function NextStepText({ board, item }: NextStepProps) {
         {stepCommands(action, snapshot).map((each) => (
           <CommandLine key={each.description} {...each} isBare />
         ))}
+        <IntendedStopLink board={board} item={item} />
       </div>
     </BandStep>
+  );
+}
+
+/** Leads to the controls for a stop that was intended, such as that of a job which exits by itself. */
+function IntendedStopLink({ board: { view }, item }: NextStepProps) {
+  const paths = usePaths();
+  const isOperator = useIsOperator();
+  const action = item.nextStep?.action;
+  const isStop = item.problems.every((key) => openWithKey(key, view.snapshot)?.code === 'instance-stopped');
+  if (!isOperator || !isStop || action?.kind !== 'start') return null;
+  const cluster = view.snapshot.cluster.key;
+  const [first, other] = action.instances;
+  return first !== undefined && other === undefined ? (
+    <TextLink to={paths.instance(cluster, first.project, first.name)}>Dismiss or unwatch…</TextLink>
+  ) : (
+    <TextLink to={paths.affectedInstances(cluster, { affected: 'down', problem: item.key })}>
+      Unwatch…
+    </TextLink>
   );
 }
 

@@ -10,7 +10,8 @@ export const backupFailed: ProblemKind = {
   wording: {
     present: has('a failed backup'),
     past: did('had a failed backup'),
-    resolved: has('been backed up again'),
+    // The server cannot tell whether the client saved an export.
+    resolved: has('had a later backup with no error on the server'),
   },
   sentence({ problems, first }) {
     const names = problems.map(instanceNameOf);

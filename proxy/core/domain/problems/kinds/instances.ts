@@ -247,9 +247,9 @@ function stepForCause(problem: Described): string | undefined {
   if (needs !== undefined)
     return `Make ${resourceOf(problem)} available on ${problem.subject.member}, then start ${name}.`;
   if (problem.params.startError !== undefined && problem.params.status === undefined)
-    return `Fix that error, then start ${name}.`;
+    return `Fix the cause, then start ${name}.`;
   if (problem.params.operation !== undefined)
-    return problem.params.error !== undefined ? `Fix that error, then start ${name}.` : `Start ${name}.`;
+    return problem.params.error !== undefined ? `Fix the cause, then start ${name}.` : `Start ${name}.`;
   if (cause === 'healing') return `Restore ${member}, then start ${name} if it is still stopped.`;
   if (cause !== 'evacuate' && cause !== 'restore') return undefined;
   if (failed !== true && problem.params.status === 'Evacuated')
@@ -327,7 +327,7 @@ export const instanceStopped: ProblemKind = {
     stepForCause(problem) ??
     (problem.params.outOfMemory !== undefined
       ? `Raise the memory limit of ${instanceNameOf(problem)} or reduce its memory use, then start it.`
-      : `Check the log of ${instanceNameOf(problem)}, then start it. If the stop was intended, dismiss the problem. If it is a job that exits by itself, choose Unwatch on its page.`),
+      : `Check the log of ${instanceNameOf(problem)}, then start it.`),
 };
 
 export const instanceNotRestarted: ProblemKind = {
