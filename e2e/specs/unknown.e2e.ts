@@ -58,7 +58,7 @@ test(
     await expect(board.staleBanner).toContainText('Rollcall is running but cannot read the member list');
     await expect(board.header).toContainText('not live');
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
-    await expect(board.verdict).toContainText(/No member of the cluster has responded for \d+\ss\./);
+    await expect(board.verdict).toContainText(/\(\d+\ss\) · No member of the cluster is responding\./);
     await expect(board.probeCell('node-2')).toContainText('no response');
     await expectNothingOnline(board, well);
     await expect(board.rows.filter({ hasText: 'Offline' })).toHaveCount(0);

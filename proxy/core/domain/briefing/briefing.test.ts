@@ -9,6 +9,7 @@ import {
   NOW_MS,
   type SnapshotOverrides,
   evacuated,
+  failed,
   offline,
   online,
   silent,
@@ -141,4 +142,21 @@ it('gives each member with a full pool its own advice and problem', () => {
     },
   });
   expect(briefingOf({ problems: [fullPool] })[0]).not.toHaveProperty('byMember');
+});
+
+const deadServer = (failure: 'timeout' | 'refused'): SnapshotOverrides => ({
+  cluster: { ...snapshotOf().cluster, answeringMember: 'nas', clustered: false },
+  members: [online('nas', [], { failure_domain: '', probe: silent({ forMs: MINUTE }, failure) })],
+  parts: { members: failed(failure, MINUTE), server: failed(failure, MINUTE) },
+});
+
+it.each<[string, SnapshotOverrides, RegExp]>([
+  ['a silent standalone server', deadServer('timeout'), /host or the network/],
+  ['a standalone server without its daemon', deadServer('refused'), /refuses connections/],
+  ['a silent database', listFailing('lxd-error', 3, 4 * MINUTE), /3 of 3 voters/],
+  ['an unreachable cluster', cutOff, /No member/],
+])('leaves the duration of %s to the page, which has its start', (_case, scene, cause) => {
+  const [item] = briefingOf(scene);
+  expect(item).toMatchObject({ sinceMs: expect.any(Number), detail: expect.stringMatching(cause) });
+  expect(item?.detail).not.toMatch(/\d (s|min)\b/);
 });

@@ -7,7 +7,7 @@ import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { FittingList } from '../text/FittingList.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
-import { detailOf, useAffected } from './outage.ts';
+import { useAffected } from './outage.ts';
 import { Since, LastHad, keepCounts, labelBeside, shortStepOf, Time } from './problem-parts.tsx';
 import { wallLookOf } from './wall-look.ts';
 import { WallAffected } from './WallAffected.tsx';
@@ -107,7 +107,7 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
   const isLong = title.length > MAX_LARGE_TITLE[item.level === 'critical' ? 'critical' : 'other'];
   const lastListMs = parts.members.observedAtMs;
   const step = shortStepOf(item);
-  const detail = detailOf(item, view.snapshot);
+  const { detail } = item;
   const affected = useAffected(cluster.key, item, view.snapshot.members.length === 1);
   return (
     <>

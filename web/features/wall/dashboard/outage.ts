@@ -1,22 +1,10 @@
-/** The panel's text and instance names for a server or cluster that is entirely unreachable. */
+/** The panel's instance names for a server or cluster that is entirely unreachable. */
 
 import { useQuery } from '@tanstack/react-query';
 import { isRunningStatus } from '~domain/instances/instance.ts';
-import { failureLabel, isSilence } from '~domain/members/member-status.ts';
-import { isStandalone } from '~domain/members/standalone.ts';
 import type { InstanceGroup } from '~wire/account.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
-import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { instanceStatesQuery } from '../members/instance-states.ts';
-
-/** The proxy's detail for a silent server repeats the title and the duration, so only the evidence is shown. */
-export function detailOf({ detail, standing }: BriefingItem, snapshot: ClusterSnapshot): string {
-  const failure = snapshot.members[0]?.probe.failure ?? null;
-  const isDeadServer = standing?.outage === 'unreachable' && isStandalone(snapshot);
-  return isDeadServer && failure !== null && isSilence(failure)
-    ? `The host or the network may be down (${failureLabel(failure.kind)}).`
-    : detail;
-}
 
 /** Returns the instances that a problem affects. The briefing has none for an outage, so those last seen running are added. */
 export function useAffected(

@@ -57,7 +57,9 @@ export function MemberTiles({ members, names, noun, unitPx, estimate }: MemberTi
     { width, height },
     sized([
       ...detailedForms(
-        Math.max(...members.map(({ instances = [] }) => instances.length)),
+        Math.max(
+          ...members.map(({ instances = [], lastRunning = [] }) => instances.length + lastRunning.length),
+        ),
         members.some(({ trend }) => trend !== undefined),
       ),
       ...forms,

@@ -28,6 +28,7 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
     overload,
     caption,
     instances = [],
+    lastRunning = [],
     trend,
   } = member;
   const { show } = useWallDisplay();
@@ -85,7 +86,8 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
       )}
       {instanceLines !== undefined && (
         <Instances
-          names={instances}
+          names={lastRunning.length > 0 ? lastRunning : instances}
+          shape={lastRunning.length > 0 ? 'unknown' : 'online'}
           lines={instanceLines}
           maxColumns={Math.floor((nameRoomEm + paddingEm) / INSTANCE_COLUMN_EM)}
           fontSize={secondary.fontSize}
@@ -120,9 +122,15 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
   );
 }
 
-type InstancesProps = { names: readonly string[]; lines: number; maxColumns: number; fontSize: string };
+type InstancesProps = {
+  names: readonly string[];
+  shape: MemberShape['shape'];
+  lines: number;
+  maxColumns: number;
+  fontSize: string;
+};
 
-function Instances({ names, lines, maxColumns, fontSize }: InstancesProps) {
+function Instances({ names, shape, lines, maxColumns, fontSize }: InstancesProps) {
   const cells = lines * maxColumns;
   const shown = names.slice(0, names.length > cells ? Math.max(0, cells - 1) : cells);
   return (
@@ -133,7 +141,7 @@ function Instances({ names, lines, maxColumns, fontSize }: InstancesProps) {
     >
       {shown.map((name) => (
         <p key={name} className="flex min-w-0 items-center gap-[0.35em]">
-          <StatusShape shape="online" className="size-[0.6em]" />
+          <StatusShape shape={shape} className="size-[0.6em]" />
           <FittingText texts={[name]} />
         </p>
       ))}

@@ -5,9 +5,9 @@ import { distinctMember } from '#web/testing/distinct-cluster.ts';
 import { renderText } from '#web/testing/render-component.tsx';
 import { useRunningNames } from './useRunningNames.ts';
 
-function Names(): string | undefined {
+function Names({ of }: { of: 'running' | 'lastRunning' }): string | undefined {
   const snapshot = snapshotOf({ members: [distinctMember(1)] });
-  return useRunningNames([snapshot], true)[0]?.get('node-1')?.join();
+  return useRunningNames([snapshot], true)[0]?.[of].get('node-1')?.join();
 }
 
 it('names only the instances that are running', () => {
@@ -20,5 +20,19 @@ it('names only the instances that are running', () => {
     location: 'node-1',
   }));
   client.setQueryData(['cluster', 'prod', 'instances', null, 'states'], { value });
-  expect(renderText(<Names />, { client })).toBe('web');
+  expect(renderText(<Names of="running" />, { client })).toBe('web');
+});
+
+it('names the instances that were running when their member went down', () => {
+  const client = new QueryClient();
+  const value = Object.entries({ web: 'Running', old: 'Stopped' }).map(([name, status]) => ({
+    name,
+    status: 'Unknown',
+    lastKnown: { status, atMs: 1 },
+    project: 'default',
+    location: 'node-1',
+  }));
+  client.setQueryData(['cluster', 'prod', 'instances', null, 'states'], { value });
+  expect(renderText(<Names of="lastRunning" />, { client })).toBe('web');
+  expect(renderText(<Names of="running" />, { client })).toBe('');
 });

@@ -3,6 +3,9 @@ import { useLoadTrends } from './useLoadTrends.ts';
 import { useRunningNames } from './useRunningNames.ts';
 import { type Board, type WallMember, wallMembers } from './wall-members.ts';
 
+const isDown = ({ icon, running }: WallMember): boolean =>
+  icon.shape === 'offline' && !icon.past && running.length === 0;
+
 /** Returns the tiles of each board. Beside a problem, they have no instance names and no trend. */
 export function useWallMembers(
   boards: readonly Board[],
@@ -18,7 +21,8 @@ export function useWallMembers(
     wallMembers(board).map((member) => ({
       ...member,
       // A member's instances are named only while its count is current.
-      instances: (member.running.length > 0 && names[index]?.get(member.name)) || [],
+      instances: (member.running.length > 0 && names[index]?.running.get(member.name)) || [],
+      lastRunning: (isDown(member) && names[index]?.lastRunning.get(member.name)) || [],
       overload: showsNumbers ? member.overload : null,
       trend: trends[index]?.get(member.name),
     })),

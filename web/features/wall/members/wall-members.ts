@@ -38,6 +38,8 @@ export type WallMember = TileStatus & {
   /** Names the cluster on a wall of several. `key` is the cluster's. */
   caption?: { key: string; texts: string[] };
   instances?: readonly string[];
+  /** The instances that a member ran before it went down. It then has no `instances`. */
+  lastRunning?: readonly string[];
   trend?: LoadTrend | undefined;
 };
 

@@ -11,7 +11,7 @@ import { describeHandling } from '#web/lib/status/handling.ts';
 import { assessmentInZone } from '#web/lib/status/in-zone.ts';
 import { pageAssessment } from '#web/lib/status/page-assessment.ts';
 import { useSize } from '#web/ui/useSize.ts';
-import { detailOf, useAffected } from '../dashboard/outage.ts';
+import { useAffected } from '../dashboard/outage.ts';
 import { LastHad, Since, keepCounts, labelBeside, shortStepOf } from '../dashboard/problem-parts.tsx';
 import { WallAffected } from '../dashboard/WallAffected.tsx';
 import { longestNameEm } from '../members/wall-names.ts';
@@ -57,7 +57,7 @@ function useDetails(cluster: string, { key }: ProblemSummary): BriefingItem | un
   const { briefing } = assessmentInZone(pageAssessment(view, nowMs, false), view.snapshot.observedAtMs, zone);
   const item = briefing.find((each) => each.key === key && each.standing !== undefined);
   if (item === undefined) return undefined;
-  const detail = detailOf(item, view.snapshot);
+  const { detail } = item;
   return { ...item, detail: hasFooterNote ? detail.replace(NO_SPARE_VOTER, '').trim() : detail };
 }
 

@@ -60,6 +60,15 @@ describe('a tile', () => {
     });
   });
 
+  it('says what an unreachable standalone server last ran', () => {
+    const problems = [problemOf('nas', 'unknown', { outage: 'unreachable', instances: 2 })];
+    const tile = tileOf({ ...summaryOf('nas', 'unknown'), standalone: true, problems }, [
+      { ...member, lastRunning: ['restic', 'samba'] },
+    ]);
+    expect(tile).toMatchObject({ instances: [], lastRunning: ['restic', 'samba'] });
+    expect(tile?.running[0]).toBe('last had 2 running');
+  });
+
   it('stands for a cluster that was never read', () => {
     expect(tileOf(summaryOf('lab', 'unknown'), [])).toMatchObject({ name: 'lab', status: ['Unknown'] });
   });

@@ -2,6 +2,7 @@
 
 import { lookOfCluster } from '~domain/verdict/look.ts';
 import type { ClusterSummary } from '~wire/api.ts';
+import { formatCount } from '#web/lib/text/units.ts';
 import type { WallMember } from '../members/wall-members.ts';
 import { type WallSummary, levelAppearance } from '../wall-summary.ts';
 import type { MapCluster } from './site-clusters.ts';
@@ -14,6 +15,12 @@ export const isSmallSite = (clusters: readonly Pick<ClusterSummary, 'memberCount
   clusters.reduce((sum, { memberCount }) => sum + Math.max(1, memberCount), 0) <= MAX_TILES;
 
 const NO_FIGURES = { running: [], usage: [], load: null, overload: null, instances: [], trend: undefined };
+
+/** The count that the problem's panel has, which an acknowledgment removes. */
+function lastCountOf({ problems = [] }: WallSummary): string[] {
+  const count = problems.find(({ standing }) => standing.outage === 'unreachable')?.standing.instances;
+  return count ? [`last had ${formatCount(count)} running`, `${formatCount(count)} unknown`] : [];
+}
 
 /** Adds the name and the status of a cluster to the tiles of its members. */
 export function siteTilesOf(summary: WallSummary, members: readonly WallMember[]): WallMember[] {
@@ -29,7 +36,7 @@ export function siteTilesOf(summary: WallSummary, members: readonly WallMember[]
   return members.map((member) => {
     // Problems refer to a standalone server by its configured name.
     const tile = { ...member, name: standalone ? name : member.name, caption: { key, texts } };
-    if (isUnreachable) return { ...tile, ...ofCluster };
+    if (isUnreachable) return { ...tile, ...ofCluster, running: standalone ? lastCountOf(summary) : [] };
     if (standalone && level !== 'ok') return { ...tile, icon };
     // An online member can have a fault, such as a full pool.
     const hasFault = member.icon.shape === 'online' && faulty.some((each) => each.name === member.name);

@@ -21,7 +21,17 @@ import type { ProblemParams } from '#core/wire/problem-params.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { ReasonCode } from '#core/wire/verdict.ts';
 import type { Described, Detected, Finding } from '../finding.ts';
-import { CLUSTER, type Predicate, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
+import {
+  CLUSTER,
+  type Predicate,
+  type ProblemGroup,
+  type ProblemKind,
+  did,
+  has,
+  is,
+  seenAt,
+  was,
+} from '../kind.ts';
 import { crashAdvice, crashParams, crashTitle, followsCrash } from '../own-crash.ts';
 import { namesOf, singularOrPlural } from '../phrases.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
@@ -29,7 +39,7 @@ import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 import { describeStandstill } from '../upgrade-progress.ts';
 import { memberRecovery } from './member-phase.ts';
-import { standaloneOutage, standaloneSentence } from './standalone.ts';
+import { standaloneDetail, standaloneOutage, standaloneSentence } from './standalone.ts';
 
 /** Returns why the member list is unreadable, or null if it is readable or another kind explains it. */
 export function accessFailure(situation: Situation): ReasonCode | null {
@@ -98,6 +108,13 @@ function unreachableText(snapshot: ClusterSnapshot, lastResponseMs: number | nul
     : `No data from the cluster for ${age}.`;
 }
 
+function unreachableDetail({ snapshot, nowMs }: Situation): string {
+  if (isStandalone(snapshot) || snapshot.members.length === 1) return 'No data arrives from the server.';
+  return lastResponseTime(snapshot) === null || isFresh(snapshot, snapshot, nowMs)
+    ? 'No member of the cluster is responding.'
+    : 'No data arrives from the cluster.';
+}
+
 const unreadable = (
   code: ReasonCode,
 ): Pick<ProblemKind, 'detect' | 'recovery' | 'key' | 'cause' | 'notifies'> => ({
@@ -162,6 +179,12 @@ export const listFailing: ProblemKind = {
   label: 'unreadable',
   name: ({ params }) => (params.hasOneMember === true ? "the server's status" : 'the member list'),
   wording: { present: is('unreadable'), past: was('unreadable'), resolved: is('readable again') },
+  detail(_group, { snapshot }) {
+    const { failure } = snapshot.parts.members;
+    return failure === null || isStandalone(snapshot)
+      ? undefined
+      : `The last request failed: ${failureLabel(failure.kind)}.`;
+  },
   sentence: (_group, { snapshot, nowMs, product }) =>
     isMemberListCurrent(snapshot, nowMs)
       ? `${product} lists no members at all.`
@@ -207,6 +230,16 @@ function refusedText({ params }: Described, { snapshot }: Situation): string {
   );
 }
 
+function knownCauseText({ first }: ProblemGroup, situation: Situation): string | null {
+  const standstill = describeStandstill(situation);
+  if (standstill !== null) return standstill;
+  if (areAllDaemonsDown(first)) return refusedText(first, situation);
+  const { gateway } = first.params;
+  return typeof gateway === 'string'
+    ? `Rollcall reaches the cluster only through ${gateway}, which does not respond. The other members may be running.`
+    : null;
+}
+
 /** For a standalone server, this is an outage of its only member. */
 export const unreachable: ProblemKind = {
   detect(situation) {
@@ -245,16 +278,14 @@ export const unreachable: ProblemKind = {
     recovering: wordedAs(is('back'), is('recovering')),
     resolved: wordedAs(is('back'), is('reachable again')),
   },
+  detail: (group, situation) =>
+    knownCauseText(group, situation) ?? standaloneDetail(group, situation) ?? unreachableDetail(situation),
   sentence(group, situation) {
     const { snapshot, nowMs } = situation;
-    const standstill = describeStandstill(situation);
-    if (standstill !== null) return standstill;
-    if (areAllDaemonsDown(group.first)) return refusedText(group.first, situation);
-    const { gateway } = group.first.params;
-    if (typeof gateway === 'string')
-      return `Rollcall reaches the cluster only through ${gateway}, which does not respond. The other members may be running.`;
     return (
-      standaloneSentence(group, situation) ?? unreachableText(snapshot, lastResponseTime(snapshot), nowMs)
+      knownCauseText(group, situation) ??
+      standaloneSentence(group, situation) ??
+      unreachableText(snapshot, lastResponseTime(snapshot), nowMs)
     );
   },
   nextStep(problem) {

@@ -204,6 +204,10 @@ export const databaseSilent: ProblemKind = {
   cause: () => 'database-down',
   label: 'database down',
   wording: NO_RESPONSE,
+  detail: (_group, { snapshot, quorum }) =>
+    quorum.voters > 0 && quorum.present >= quorum.needed
+      ? `${votersReachable(quorum, snapshot)}, ${quorum.needed} needed.`
+      : '',
   sentence(_group, { snapshot, quorum, nowMs }) {
     const reachable =
       quorum.voters > 0 && quorum.present >= quorum.needed

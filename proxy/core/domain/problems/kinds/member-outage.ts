@@ -41,7 +41,7 @@ import { type Situation, membersWhere } from '../situation.ts';
 import { clockParams } from './clock-skew.ts';
 import { coveredByElection } from './database.ts';
 import { findingOf, memberRecovery, outageOf, phase, withBound } from './member-phase.ts';
-import { standaloneOutage, standaloneSentence } from './standalone.ts';
+import { standaloneDetail, standaloneOutage, standaloneSentence } from './standalone.ts';
 
 const unreachableFor = (members: readonly Member[], nowMs: number): string =>
   `${namesOf(members)} unreachable${durationSuffix(members, ({ probe }) => probe.since, nowMs)}`;
@@ -239,6 +239,7 @@ export const silent: ProblemKind = {
     ].map(withBound(situation));
   },
   label: 'unreachable',
+  detail: standaloneDetail,
   sentence(group, situation) {
     const members = outsideElection(group.members, situation);
     if (members.length === 0) return null;

@@ -59,3 +59,17 @@ export function standaloneSentence(
     ? `${state}. The host is up, and its daemon may be starting.`
     : `${state}. The host or the network may be down.`;
 }
+
+/** The line below the title, where the pages add the duration. Returns undefined for a cluster. */
+export function standaloneDetail(
+  { first, members: [member] }: ProblemGroup,
+  { snapshot, product }: Situation,
+): string | undefined {
+  if (member === undefined || !isStandalone(snapshot)) return undefined;
+  if (first.level === 'critical') return `The host refuses connections, so the ${product} daemon is down.`;
+  const kind = member.probe.failure?.kind ?? 'timeout';
+  if (first.level === 'degraded') return `One endpoint fails (${failureLabel(kind)}), but another responds.`;
+  return kind === 'refused'
+    ? 'The host is up, and its daemon may be starting.'
+    : `The host or the network may be down (${failureLabel(kind)}).`;
+}
