@@ -260,7 +260,7 @@ it('names a standalone server once, and lists a deleted instance after one that 
     ...deletedEntries([{ cluster: 'nas', project: 'shop', name: 'samba' }], site, paths),
     ...allEntries({
       clusters: site,
-      instances: [{ cluster: 'nas', project: 'default', name: 'samba', location: 'nas-1' }],
+      instances: [{ cluster: 'nas', project: 'default', name: 'new-samba', location: 'nas-1' }],
       here: { ...nowhere, past: false },
       actions: null,
       loggedIn: null,

@@ -313,7 +313,10 @@ export function find(typed: string, index: PaletteIndex): PaletteResults {
   const groups = GROUP_ORDER.flatMap((value) => {
     const ofGroup = best.filter(({ entry }) => entry.group === value);
     const [first] = ofGroup;
-    return first === undefined ? [] : [{ value, rank: first.rank, items: ofGroup.map(({ entry }) => entry) }];
+    if (first === undefined) return [];
+    // These arrive last, and must not replace the result that Enter is about to open.
+    const rank = value === 'Deleted instances' ? Infinity : first.rank;
+    return [{ value, rank, items: ofGroup.map(({ entry }) => entry) }];
   });
   return {
     groups: groups.toSorted((a, b) => a.rank - b.rank).map(({ value, items }) => ({ value, items })),

@@ -432,7 +432,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       };
       const facts = Object.entries(names).flatMap(([member, all]) => [
         fact(`member:${member}`, DAY_0, {}, 'lane'),
-        ...all.map((name) => fact(name, DAY_0, null, `instance@${member}`)),
+        ...all.map((each) => fact(each, DAY_0, null, `instance@${member}`)),
       ]);
       await write(1, DAY_0, { facts });
       const find = async (cluster: string, prefix: string) =>

@@ -60,8 +60,10 @@ describe('a tile', () => {
     });
   });
 
-  it('says what an unreachable standalone server last ran', () => {
-    const problems = [problemOf('nas', 'unknown', { outage: 'unreachable', instances: 2 })];
+  it('says what an unreachable standalone server last ran, once that is acknowledged', () => {
+    const problems = [
+      problemOf('nas', 'unknown', { outage: 'unreachable', instances: 2, handling: 'acknowledged' }),
+    ];
     const tile = tileOf({ ...summaryOf('nas', 'unknown'), standalone: true, problems }, [
       { ...member, lastRunning: ['restic', 'samba'] },
     ]);

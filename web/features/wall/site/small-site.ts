@@ -1,5 +1,6 @@
 /** Decides whether a site is small enough for tiles, and adapts the tiles and totals of its clusters. */
 
+import { isUnhandled } from '~domain/verdict/attention.ts';
 import { lookOfCluster } from '~domain/verdict/look.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { formatCount } from '#web/lib/text/units.ts';
@@ -16,9 +17,10 @@ export const isSmallSite = (clusters: readonly Pick<ClusterSummary, 'memberCount
 
 const NO_FIGURES = { running: [], usage: [], load: null, overload: null, instances: [], trend: undefined };
 
-/** The count that the problem's panel has, which an acknowledgment removes. */
+/** The count moves to the tile when an acknowledgment or a silence removes the problem's panel. */
 function lastCountOf({ problems = [] }: WallSummary): string[] {
-  const count = problems.find(({ standing }) => standing.outage === 'unreachable')?.standing.instances;
+  const outage = problems.find((each) => each.standing.outage === 'unreachable' && !isUnhandled(each));
+  const count = outage?.standing.instances;
   return count ? [`last had ${formatCount(count)} running`, `${formatCount(count)} unknown`] : [];
 }
 

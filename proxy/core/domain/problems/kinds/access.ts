@@ -108,11 +108,15 @@ function unreachableText(snapshot: ClusterSnapshot, lastResponseMs: number | nul
     : `No data from the cluster for ${age}.`;
 }
 
+/** Like `unreachableText`, but without the duration, which the pages add. */
 function unreachableDetail({ snapshot, nowMs }: Situation): string {
   if (isStandalone(snapshot) || snapshot.members.length === 1) return 'No data arrives from the server.';
-  return lastResponseTime(snapshot) === null || isFresh(snapshot, snapshot, nowMs)
-    ? 'No member of the cluster is responding.'
-    : 'No data arrives from the cluster.';
+  const lastResponseMs = lastResponseTime(snapshot);
+  if (lastResponseMs !== null && !isFresh(snapshot, snapshot, nowMs))
+    return 'No data arrives from the cluster.';
+  return lastResponseMs !== null && lastResponseMs < snapshot.watchedSinceMs
+    ? 'No member of the cluster has responded since Rollcall started.'
+    : 'No member of the cluster is responding.';
 }
 
 const unreadable = (
