@@ -98,10 +98,14 @@ function impactMatches(evidence: Evidence, title: string, { json }: Exports, ass
   const detail = `the digest has "${title}", and the export ${listed}`;
   const isComplete = named.length === names.length && watched.length <= counted && counted <= unnamed.length;
   assert(isComplete, 'digest-instances', json.fromMs, detail);
+  // For a problem that includes short recoveries, a title gives the whole interval as an upper bound.
+  const flappingMs = (json.incident?.problems ?? []).flatMap(({ flaps, startedAtMs, endedAtMs }) =>
+    bound === 'up to ' && flaps !== undefined && endedAtMs !== null ? endedAtMs - startedAtMs : [],
+  );
   const fits = (counted === 0 ? named : down).some(
     ({ minMs, maxMs }) =>
       (bound === 'at least ' || parseLength(to) + INSTANCE_EVENT_MS >= minMs) &&
-      parseLength(from) - INSTANCE_EVENT_MS <= (maxMs ?? Infinity),
+      parseLength(from) - INSTANCE_EVENT_MS <= Math.max(maxMs ?? Infinity, ...flappingMs),
   );
   assert(fits, 'digest-downtime', json.fromMs, detail);
 }
