@@ -48,7 +48,8 @@ function causeOf(account: Account): string | null {
   const outage = clusterOutageOf([...account.open, ...account.ended]);
   const events = eventsOf(account)
     .filter(([first]) => first !== outage)
-    .toSorted(([a], [b]) => compareSeriousness(a, b));
+    // A reboot that was found afterward weighs as much as an outage that was seen.
+    .toSorted(([a], [b]) => (isHostOutage(a) && isHostOutage(b) ? 0 : compareSeriousness(a, b)));
   const clauses = new Map(events.map((each) => eventClause(each, account)).map((each) => [each.text, each]));
   const [first, ...others] = [
     ...[...clauses.values()].slice(0, outage ? 1 : 2),
