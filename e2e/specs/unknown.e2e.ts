@@ -101,10 +101,11 @@ test(
     await expect(board.staleBanner).toBeHidden();
     await expect(staleWarning).toBeHidden();
     // After each stream failure, the page requests the cluster list to learn whether it has to log in.
-    // The status strips and the last incident load separately from the stream.
+    // The status strips, the digest and the last incident load separately from the stream.
     const isReconnect = (path: string): boolean =>
       path.startsWith('/api/stream?cluster=prod') ||
       path === '/api/clusters' ||
+      path === '/api/digest?cluster=prod&days=7' ||
       path === '/api/incidents?limit=1&cluster=prod' ||
       path === '/api/clusters/prod/trails';
     expect(requests.filter((path) => !isReconnect(path))).toEqual([]);

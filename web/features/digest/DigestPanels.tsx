@@ -33,15 +33,16 @@ export function DigestPanels(props: DigestProps): ReactNode {
   const problem = digest
     ? `Not updated since ${formatInstant(digest.toMs, zone, nowMs)}.`
     : 'Failed to load.';
-  const status = failure ? (
-    <p className="text-soft">{`${problem} ${failure}`}</p>
-  ) : (
-    !digest && (
-      <p data-awaited className="text-soft">
-        Loading…
-      </p>
-    )
-  );
+  const status =
+    failure !== undefined ? (
+      <p className="text-soft">{`${problem} ${failure}`.trim()}</p>
+    ) : (
+      !digest && (
+        <p data-awaited className="text-soft">
+          Loading…
+        </p>
+      )
+    );
   const dayOf = ({ atMs }: DigestEvent): ReactNode => (
     <time dateTime={new Date(atMs).toISOString()} title={formatFull(atMs, zone)}>
       {dayLabel(atMs, zone, nowMs)}

@@ -10,7 +10,7 @@ import { useAt } from '#web/core/url/at.tsx';
 import { withBasePath } from '#web/core/url/base-path.ts';
 import { timeParam, urlOf } from '#web/lib/url.ts';
 
-/** `failure` says why the digest is missing or no longer current. */
+/** `failure` says why the digest is missing or no longer current, and can be empty. */
 type DigestState = { digest: Digest | undefined; failure: string | undefined };
 
 export const daysOf = ({ fromMs, toMs }: Digest): number => Math.round((toMs - fromMs) / DAY_MS);
@@ -34,5 +34,6 @@ export function useDigest({ cluster, incidents }: DigestProps, days: string, isH
   const [digest, setDigest] = useState(data);
   const isRefresh = digest !== undefined && data !== undefined && daysOf(digest) === daysOf(data);
   if (data !== digest && !(isHeld && isRefresh)) setDigest(data);
-  return { digest, failure: isProxyLost ? 'This page cannot reach Rollcall.' : error?.message };
+  // The band already says that the proxy is lost.
+  return { digest, failure: isProxyLost ? '' : error?.message };
 }
