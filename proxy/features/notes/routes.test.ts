@@ -292,3 +292,9 @@ it('adds the same text to an incident once, also with another time', async () =>
   expect(await add({ ...DRAFT, fromMs: NOW_MS - 1, incident: 'a' })).toEqual(first);
   expect(await list()).toEqual([first]);
 });
+
+it('adds a text to an incident again after another note', async () => {
+  const texts = ['Power cycled', 'Replaced the PSU', 'Power cycled'];
+  for (const text of texts) await add({ ...DRAFT, text, incident: 'a' });
+  expect((await list()).map(({ text }) => text)).toEqual(texts);
+});

@@ -143,10 +143,12 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
         note.incident === undefined
           ? undefined
           : await store.notes(cluster.value, 0, 0, false, note.incident);
-      const same = own?.ok
-        ? own.value.find(({ text, author }) => text === note.text && author === note.author)
-        : undefined;
-      if (same !== undefined) return reply.code(201).header('cache-control', 'no-store').send(same);
+      // A text that returns after another note is no retry.
+      const previous = (own?.ok ? own.value : [])
+        .toSorted((a, b) => a.id - b.id)
+        .findLast(({ author }) => author === note.author);
+      if (previous?.text === note.text)
+        return reply.code(201).header('cache-control', 'no-store').send(previous);
       const written = await store.addNote(cluster.value, note);
       if (!written.ok) return reply.code(503).send(saveFailed(written.error));
       writeAudit(request, 'note-written', cluster.value, written.value);
