@@ -17,18 +17,19 @@ type RenderOptions = {
   client?: QueryClient;
   url?: string;
   role?: 'operator' | 'viewer';
+  isLimited?: boolean;
   connection?: 'live' | 'lost';
 };
 
 function sourcesOf(
-  { role = 'operator', connection = 'live' }: RenderOptions,
+  { role = 'operator', isLimited = false, connection = 'live' }: RenderOptions,
   queryClient: QueryClient,
 ): LiveSources {
   const clock = createProxyClock(() => ({ monotonicMs: 0, wallMs: NOW_MS }));
   const live = createLive({
     queryClient,
     clock,
-    viewer: { name: 'ana', role, by: 'account' },
+    viewer: { name: 'ana', role, by: 'account', ...(isLimited && { isLimited }) },
     open: () => expect.unreachable(),
     random: Math.random,
     onPossibleLogout() {},

@@ -2,7 +2,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { isChannelFailing } from '~features/alerts/rules/channel-state.ts';
 import type { ChannelState } from '~wire/alerts.ts';
 import { alertsQuery, testChannel } from '#web/core/api/alerts.ts';
-import { useNow } from '#web/core/api/live-context.tsx';
+import { useNow, useViewer } from '#web/core/api/live-context.tsx';
 import {
   setNotificationsEnabled,
   useNotificationState,
@@ -29,6 +29,7 @@ const UNAVAILABLE_MESSAGES = {
 export function ChannelsPanel() {
   const nowMs = useNow('live');
   const isOperator = useIsOperator();
+  const isLimited = useViewer()?.isLimited === true;
   const query = useQuery(alertsQuery());
   const { stale, note } = useStaleness(query);
   const channels = query.data?.channels;
@@ -36,7 +37,7 @@ export function ChannelsPanel() {
     <Panel title="Channels">
       {note}
       {channels?.length === 0 &&
-        (isOperator ? (
+        (isOperator && !isLimited ? (
           <EmptyState
             title="No channels are configured"
             action={<DocLink page="alerts">Set up a channel</DocLink>}
@@ -45,7 +46,11 @@ export function ChannelsPanel() {
           </EmptyState>
         ) : (
           <EmptyState
-            title="Only operators can see channels"
+            title={
+              isOperator
+                ? 'Channels that also serve other clusters are hidden'
+                : 'Only operators can see channels'
+            }
             action={<DocLink page="access#roles">About roles</DocLink>}
           />
         ))}

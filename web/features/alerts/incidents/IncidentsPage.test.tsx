@@ -37,6 +37,7 @@ const CHANNEL: ChannelState = { name: 'ops', type: 'slack', waiting: 0, problem:
 
 type Scene = Partial<AlertsResponse> & {
   role?: 'operator' | 'viewer';
+  isLimited?: boolean;
   connection?: 'live' | 'lost';
   /** Null while the list loads. */
   open?: ListedIncident[] | null;
@@ -166,6 +167,11 @@ describe('channels', () => {
     ['Failing', { problem: 'connection refused', waiting: 2 }],
   ])('show %s for %j', (label, state) => {
     expect(textOf({ channels: [{ ...CHANNEL, ...state }] })).toContain(`ops slack${label}`);
+  });
+
+  it('are not called missing if the operator cannot see all of them', () => {
+    expect(textOf({})).toContain('No channels are configured');
+    expect(textOf({ isLimited: true })).toContain('Channels that also serve other clusters are hidden');
   });
 
   it('show the destination, the queue and the last error', () => {
