@@ -89,6 +89,27 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expect(page.getByRole('heading', { name: 'Incident not found' })).toBeVisible();
 });
 
+test('keeps the cursor in a note while an earlier entry arrives', async ({ board, page, rollcall, sim }) => {
+  await board.open();
+  await sim.control.kill('node-3');
+  const incident = await waitForIncident(rollcall);
+  const addNote = (text: string, fromMs: number) =>
+    page.request.post('/api/clusters/prod/notes', {
+      headers: { 'X-Rollcall': '1' },
+      data: { text, fromMs, toMs: null, incident },
+    });
+  await addNote('Replacing', Date.now());
+  await page.goto(`/incidents/${incident}`);
+  const log = page.getByRole('region', { name: 'Log' });
+  await log.getByRole('button', { name: 'Edit' }).click();
+  await page.keyboard.press('End');
+  await page.keyboard.type(' the');
+  await addNote('It was slow before', Date.now() - 60_000);
+  await expect(log).toContainText('It was slow before');
+  await page.keyboard.type(' disk');
+  await expect(page.getByLabel('Note text')).toHaveValue('Replacing the disk');
+});
+
 test.describe('with actions and a failing channel', () => {
   test.use({
     acting: true,

@@ -145,7 +145,10 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
         {(entry, index) => {
           const { atMs, visibleAtMs = atMs, level, body, isUntimed = false } = entry;
           return (
-            <li key={index} className="col-span-full grid grid-cols-subgrid items-baseline py-1 leading-6">
+            <li
+              key={entry.key ?? index}
+              className="col-span-full grid grid-cols-subgrid items-baseline py-1 leading-6"
+            >
               {!isUntimed && (
                 <TextLink
                   to={pagePaths(display, Math.ceil(visibleAtMs)).cluster(cluster)}

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { note } from '~domain/testing/history.ts';
 import { MINUTE } from '~domain/testing/snapshots.ts';
 import type { ReviewLogEntry } from '~wire/review.ts';
 import { incidentOf } from '#web/testing/incidents.ts';
 import { renderHtml, renderText } from '#web/testing/render-component.tsx';
-import { type LogLinks, earlierEntry } from './log-entries.tsx';
+import { type LogLinks, earlierEntry, noteEntry } from './log-entries.tsx';
 
 const LINKS: LogLinks = { time: (atMs) => `minute ${atMs / MINUTE}`, pathOf: () => '/' };
 
@@ -30,4 +31,12 @@ it('has a button only for differences that are shortened, and prints them in ful
   expect(html).toMatch(/<button[^>]*aria-expanded="false"/);
   expect(html).toMatch(/print:inline">a, &lt;b&gt;</);
   expect(renderHtml(bodyOf({ parts: [{ text: 'a', difference: true }] }))).not.toContain('<button');
+});
+
+it.each([
+  [1, 'Note by ben'],
+  [2, 'Note, last edited by ben'],
+])('names the author of revision %i of a note', (revision, text) => {
+  const { body } = noteEntry({ ...note(MINUTE, null), revision, author: 'ben' }, '/', null);
+  expect(renderText(body)).toBe(text);
 });

@@ -14,6 +14,8 @@ import { ChangeText } from './ChangeText.tsx';
 
 /** The entry links to the dashboard at `visibleAtMs`, which defaults to `atMs`. */
 export type LogEntry = Reportable & {
+  /** Keeps a note's editor mounted when an earlier entry arrives. */
+  key?: string;
   visibleAtMs?: number;
   isUntimed?: boolean;
   body: ReactNode;
@@ -78,17 +80,23 @@ export const historyEntry = ({ atMs, kind, text }: IncidentEntry): LogEntry => (
   kind,
 });
 
-export const noteEntry = ({ fromMs, author }: Note, path: string, body: ReactNode): LogEntry =>
-  entryOf(
+export const noteEntry = (
+  { id, revision, fromMs, author }: Note,
+  path: string,
+  body: ReactNode,
+): LogEntry => ({
+  ...entryOf(
     fromMs,
     <>
       <TextLink to={path} look="subtle" className="text-faint">
         Note
-        <UntrustedText prefix=" by " text={author} />
+        <UntrustedText prefix={revision === 1 ? ' by ' : ', last edited by '} text={author} />
       </TextLink>
       {body}
     </>,
-  );
+  ),
+  key: `note ${id}`,
+});
 
 /** Sorts the entries and attaches the deliveries. A message that reported none of them gets an entry of its own. */
 export function withDeliveries(unsorted: readonly LogEntry[], deliveries: readonly Delivery[]): LogEntry[] {
