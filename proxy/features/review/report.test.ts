@@ -302,6 +302,31 @@ describe('a report', () => {
     expect(report).toContain('Nothing happened, and no data is missing.');
     expect(report).toContain('## Changes\n\nNone.');
   });
+
+  it('gives no status for a time in the future', async () => {
+    const unfinished = await incidentReport(incident({ toMs: TO_MS + 30 * MINUTE }));
+    expect(unfinished).toContain('| 2026-11-20 04:30:00 +01:00 | degraded |');
+    const statusHistory = statusHistoryOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: FROM_MS - 1, firstMs: 0 });
+    const rangeHistory = { statusHistory, changes: [], occurrences: [], notes: [] };
+    const future = await incidentReport(incident({ rangeHistory, madeAtMs: FROM_MS - 1 }));
+    expect(future).not.toMatch(/Status at start|no data is missing/);
+  });
+
+  it('gives no availability if the status was never known', async () => {
+    const { rangeHistory } = incident();
+    const statusHistory = statusHistoryOf({
+      ...rangeHistory.statusHistory,
+      levels: [{ fromMs: FROM_MS, level: 'unknown' }],
+    });
+    const report = await incidentReport(incident({ rangeHistory: { ...rangeHistory, statusHistory } }));
+    expect(report).toContain('## Availability\n\nThe status was unknown for 27 min.');
+  });
+
+  it('does not call the editor of a note its author', async () => {
+    const notes = [1, 2].map((revision) => note(FROM_MS, null, { revision, author: `user${revision}` }));
+    const report = await incidentReport(incident({ rangeHistory: { ...incident().rangeHistory, notes } }));
+    expect(report).toMatch(/\), by user1:.*\), last edited by user2:/s);
+  });
 });
 
 describe('the first paragraph', () => {

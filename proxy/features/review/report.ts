@@ -134,7 +134,7 @@ function problemSections(report: Report, clock: Clock): string[] {
   );
   const lines = summary.filter(({ kind }) => kind !== 'incident');
   const empty =
-    incident === null && listed.size + incidents.length === 0
+    incident === null && listed.size + incidents.length === 0 && fromMs < report.madeAtMs
       ? 'Nothing happened, and no data is missing.'
       : '';
   return [
@@ -151,7 +151,8 @@ function problemSections(report: Report, clock: Clock): string[] {
 const statusOf = ({ sentence, quorum, reasons }: Verdict): string =>
   reasons[0]?.code === 'quorum-lost' ? sentence : `${sentence} ${quorum.sentence}`;
 
-function verdicts({ cluster, start, end, fromMs, toMs }: Report, clock: Clock): string {
+function verdicts({ cluster, start, end, fromMs, toMs, madeAtMs }: Report, clock: Clock): string {
+  if (fromMs >= madeAtMs) return '';
   const row = (atMs: number, verdict: Verdict | null): string[] => [
     ...clock.cells(atMs),
     verdict?.level ?? 'none',
@@ -159,7 +160,7 @@ function verdicts({ cluster, start, end, fromMs, toMs }: Report, clock: Clock): 
   ];
   return table(
     [...clock.titles, `${termsFor({ cluster }).Cluster} status`, 'Description'],
-    [row(fromMs, start), row(toMs, end)],
+    [row(fromMs, start), row(Math.min(toMs, madeAtMs), end)],
   );
 }
 
@@ -216,9 +217,9 @@ function changeCells(entry: ChronicleEntry): [what: string, why: string] {
 function notes({ notes: all }: RangeHistory, clock: Clock): string {
   const sorted = all.filter(({ deleted }) => !deleted).toSorted((a, b) => a.fromMs - b.fromMs);
   return sorted
-    .map(({ fromMs, toMs, author, text }) => {
+    .map(({ fromMs, toMs, revision, author, text }) => {
       const until = toMs === null ? '' : ` to ${clock.both(toMs)}`;
-      const by = author === null ? '' : `, by ${markdownText(author)}`;
+      const by = author === null ? '' : `, ${revision === 1 ? '' : 'last edited '}by ${markdownText(author)}`;
       return `${clock.both(fromMs)}${until}${by}:\n\n${markdownQuote(text)}`;
     })
     .join('\n\n');
@@ -240,7 +241,7 @@ function availabilitySection(
   const { levels, unrecordedMs, unreachableMs } = cluster;
   const unknownMs = levels.unknown - unreachableMs;
   const whole = [
-    describeAvailableShare(cluster, terms),
+    cluster.availableShare !== null && describeAvailableShare(cluster, terms),
     describeCriticalTime(cluster, terms),
     describeUnreachableTime(cluster, terms),
     isRange &&
