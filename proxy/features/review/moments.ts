@@ -101,7 +101,10 @@ function worstOf(
     (atMs) => atMs < toMs,
   );
   const states = times.flatMap((atMs, index) => {
-    const open = openAt(atMs).filter(({ key, level }) => keys.has(key) || level !== 'notice');
+    // A probe is overdue for a moment after Rollcall starts, which does not make the incident worse.
+    const open = openAt(atMs).filter(
+      ({ key, level, code }) => keys.has(key) || (level !== 'notice' && code !== 'probe-stale'),
+    );
     if (open.length === 0) return [];
     const present = open.filter(({ state, awaitsEvidence }) => state !== 'recovering' && !awaitsEvidence);
     return {

@@ -154,6 +154,17 @@ describe('the links of an incident', () => {
     expect(times).toEqual([at(160) + 1, at(0) - 1, at(3), at(160) + 1]);
   });
 
+  it('do not lead to a restart of Rollcall during the outage', async () => {
+    const stale = { ...open, key: 'probe-stale/node-2', code: 'probe-stale', level: 'unknown' } as const;
+    const shown = [
+      { problem: open, fromMs: at(3), toMs: at(160) },
+      { problem: stale, fromMs: at(100), toMs: at(102) },
+      { problem: outage, fromMs: at(160), toMs: Infinity },
+    ];
+    await start({ incident, reader: { shownProblems: async () => ok(shown) } });
+    expect((await review()).moments?.duringAtMs).toBe(at(3));
+  });
+
   it('cover the changes that follow a recovery that was recorded at once', async () => {
     const shown = [
       { problem: open, fromMs: at(3), toMs: at(150) },
