@@ -36,12 +36,13 @@ afterEach(async () => {
 async function start({
   demo = false,
   name = 'ana',
+  rights = {},
   wrap = (store: HistoryStore) => store,
 } = {}): Promise<string> {
   await running?.close();
   const access = {
     sessions: DEFAULT_LIMITS,
-    accounts: [{ name, password: cheapHash('correct horse'), role: 'operator' as const }],
+    accounts: [{ name, password: cheapHash('correct horse'), role: 'operator' as const, ...rights }],
     oidc: null,
     header: null,
   };
@@ -104,6 +105,23 @@ it("an account's API token ends for good once the account is missing from the co
       expect.objectContaining({ kind: 'token-revoked', detail: 'deploy, operator, for all clusters' }),
     ]),
   });
+});
+
+it.each([
+  [{ role: 'viewer' }, { role: 'operator', clusters: 'all' }, 401],
+  [{ role: 'viewer' }, { role: 'viewer', clusters: 'all' }, 200],
+  [{ clusters: ['prod'] }, { role: 'viewer', clusters: 'all' }, 401],
+  [{ clusters: ['lab'] }, { role: 'viewer', clusters: ['prod'] }, 401],
+  [{ clusters: ['prod'] }, { role: 'operator', clusters: ['prod'] }, 200],
+])('after an account is limited to %o, its token %o gets status %i', async (rights, draft, status) => {
+  const url = await start();
+  const created = await fetch(`${url}/api/tokens`, {
+    method: 'POST',
+    headers: { cookie: await logIn(url), 'x-rollcall': '1', 'content-type': 'application/json' },
+    body: JSON.stringify({ name: 'deploy', ...draft, forMs: null }),
+  });
+  const headers = { authorization: `Bearer ${CreateTokenResponse.parse(await created.json()).secret}` };
+  expect((await fetch(`${await start({ rights })}/api/clusters`, { headers })).status).toBe(status);
 });
 
 it('requires a new login if logout records are unreadable', async () => {

@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';
+import type { Account } from '../core/auth/account.ts';
 import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
 import { startAuthenticator } from '../core/auth/login-authenticator.ts';
 import { KEY_ROTATION_MS, openSessionKeys } from '../core/auth/session-keys.ts';
-import { accountOf, openTokens, DISPLAY_LIMITS } from '../core/auth/tokens.ts';
+import { type IssuedToken, accountOf, openTokens, DISPLAY_LIMITS } from '../core/auth/tokens.ts';
 import { type HeaderAuthConfig, type HeaderAuth, createHeaderAuth } from '../core/auth/trusted-header.ts';
+import { canSeeCluster } from '../core/auth/viewer.ts';
 import type { Config } from '../core/config/config.ts';
 import type { HistoryStore } from '../core/history/store.ts';
 import type { Peers } from '../core/peers/peers.ts';
@@ -60,8 +62,9 @@ export async function startAuth({
   // `rollcall user remove` revokes an account's tokens itself, but an edit of the file does not.
   for (const token of tokens.list() ?? []) {
     const account = accountOf(token);
-    if (account === null || token.revokedAtMs !== null || accounts.some(({ name }) => name === account))
-      continue;
+    if (account === null || token.revokedAtMs !== null) continue;
+    const owner = accounts.find(({ name }) => name === account);
+    if (owner !== undefined && hasAccessOf(owner, token, config)) continue;
     const { ok: saved } = await tokens.revoke(token);
     await store.addAudit({
       atMs: now(),
@@ -71,7 +74,10 @@ export async function startAuth({
       address: 'configuration',
       detail: tokenAuditDetail(token),
     });
-    log.warn({ name: token.name, account, saved }, 'revoked an API token, because its account was removed');
+    log.warn(
+      { name: token.name, account, saved },
+      'revoked an API token, because its account no longer has its access',
+    );
   }
   const longestMs = Math.max(limits.longestMs, DISPLAY_LIMITS.idleMs);
   const localKeys = openSessionKeys({
@@ -119,6 +125,14 @@ export async function startAuth({
     if (latest.ok) applyRevocations(latest.value);
   });
   return { ...auth, tokens };
+}
+
+/** Whether the account may do all that the token may. A cluster that is no longer configured does not count. */
+function hasAccessOf(account: Account, token: IssuedToken, { clusters }: Config): boolean {
+  if (token.role === 'operator' && account.role !== 'operator') return false;
+  const visible = account.clusters ?? 'all';
+  if (token.clusters === 'all') return visible === 'all';
+  return clusters.every(({ key }) => !canSeeCluster(token.clusters, key) || canSeeCluster(visible, key));
 }
 
 /** Sets up trusted header authentication, and logs attempts to use it from untrusted addresses. */
