@@ -16,7 +16,7 @@ import { Message } from '#web/ui/Message.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { isUnknownRun, runQuery, runPagesQuery, sendCommand } from '../api/maintenance.ts';
 import { GateList } from '../GateList.tsx';
-import { type Confirmation, confirmationOf } from './confirmation.ts';
+import { type Confirmation, confirmationOf, refreshed } from './confirmation.ts';
 import { DowntimePanel } from './DowntimePanel.tsx';
 import { LogPanel } from './LogPanel.tsx';
 import { ProgressPanel } from './ProgressPanel.tsx';
@@ -113,7 +113,7 @@ function Run({ run, refreshError }: { run: MaintenanceReport; refreshError: Erro
       </div>
       {confirmation !== null && (
         <CommandDialog
-          confirmation={confirmation}
+          confirmation={refreshed(confirmation, run)}
           request={mutation}
           onSubmit={() => mutation.mutate(confirmation.command, { onSuccess: closeDialog })}
           onClose={closeDialog}

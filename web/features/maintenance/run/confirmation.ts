@@ -45,6 +45,8 @@ export function confirmationOf(run: MaintenanceRun, command: MaintenanceCommand)
       ],
       gates: member.gates.filter(({ id }) => command.gates?.includes(id)),
     };
+  // Skipping ends only a pause that the member caused.
+  const staysPaused = run.pause !== null && (run.pause.kind === 'operator' || name !== run.current);
   if (command.command === 'skip')
     return {
       command,
@@ -54,7 +56,9 @@ export function confirmationOf(run: MaintenanceRun, command: MaintenanceCommand)
         step === 'waiting' || step === 'gates'
           ? `${name} will not be evacuated in this run.`
           : `If ${name} is still evacuated, Rollcall restores it first. Make sure that no work is in progress on the host.`,
-        'The run continues with the remaining members.',
+        staysPaused
+          ? 'The run stays paused, and does nothing until you resume it.'
+          : 'The run continues with the remaining members.',
       ],
       gates: [],
     };
@@ -73,3 +77,9 @@ export function confirmationOf(run: MaintenanceRun, command: MaintenanceCommand)
     };
   return null;
 }
+
+/** The run goes on while a dialog is open, which changes what its command does. The gates stay as confirmed. */
+export const refreshed = (opened: Confirmation, run: MaintenanceRun): Confirmation => ({
+  ...(confirmationOf(run, opened.command) ?? opened),
+  gates: opened.gates,
+});
