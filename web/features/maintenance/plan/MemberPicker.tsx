@@ -44,7 +44,7 @@ export function MemberPicker({ members, selection, disabled }: MemberPickerProps
                 onChange={() => toggle(name)}
                 className="px-5 py-2 hover:bg-hover"
               >
-                <UntrustedText text={name} className="one-line font-medium" />{' '}
+                <UntrustedText text={name} className="min-w-0 font-medium wrap-anywhere" />{' '}
                 {role.value === 'leader' && (
                   <span className="shrink-0 text-sm text-faint">{describeRole(role)} </span>
                 )}

@@ -59,9 +59,9 @@ export function ProgressPanel({ run, stale, nowMs, disabledReason, onCommand }: 
             <li
               key={name}
               aria-current={isCurrent ? 'step' : undefined}
-              className="grid min-h-10 grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 gap-y-0.5 px-5 py-2 md:grid-cols-[8rem_7rem_minmax(0,1fr)_auto]"
+              className="grid min-h-10 grid-cols-[minmax(0,1fr)_auto] items-center gap-x-4 gap-y-0.5 px-5 py-2 md:grid-cols-[15rem_7rem_minmax(0,1fr)_auto]"
             >
-              <MemberLink name={name} className="one-line w-fit max-w-full font-medium" />
+              <MemberLink name={name} className="w-fit max-w-full font-medium wrap-anywhere" />
               <StepBar step={isCurrent && run.hold !== undefined ? 'ready' : step} shape={shape} />
               <div>
                 <p
