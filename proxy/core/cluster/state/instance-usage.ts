@@ -48,7 +48,7 @@ export type InstanceUsageState = {
   list(nowMs: number, member?: string): InstanceUsageResponse;
   /** Returns the members that have fresh readings. */
   freshMembers(nowMs: number): string[];
-  /** Returns the fresh readings of these members, without instances that have since stopped or moved. */
+  /** Returns the fresh readings of these members, without instances that have since stopped, moved or been replaced. */
   readings(members: readonly string[], nowMs: number): InstanceUsage[];
   /** Returns the sizes of the instances of these members that are not running. */
   stopped(members: readonly string[], nowMs: number): InstanceUsage[];
@@ -106,6 +106,14 @@ export function createInstanceUsage(
   const isFresh = ({ part, everyMs }: MemberUsage, nowMs: number): boolean =>
     part.status === 'ok' && Math.abs(nowMs - (part.observedAtMs ?? 0)) <= FRESH_INTERVALS * everyMs;
 
+  /** Whether the latest reading under this name is from a run that began before the instance was created. */
+  const wasReplaced = (instance: MonitoredInstance): boolean => {
+    const startedAtMs = baselines.get(instance.location)?.counters.get(instanceId(instance))?.startedAtMs;
+    // A move can change the time of creation of an instance that keeps running.
+    if (startedAtMs === undefined || startedAtMs === instance.lastUsedAtMs) return false;
+    return startedAtMs < (instance.createdAtMs ?? 0);
+  };
+
   const readings: InstanceUsageState['readings'] = (members, nowMs) => {
     const latest = new Map<string, InstanceUsage>();
     for (const member of members) {
@@ -123,7 +131,7 @@ export function createInstanceUsage(
     const unlisted = [...latest.values()].filter(({ project }) => !projects.has(project));
     const running = members.flatMap(listedOn).flatMap((instance) => {
       const reading = WITH_PROCESSES.has(instance.status) ? latest.get(instanceId(instance)) : undefined;
-      return reading?.member === instance.location ? [reading] : [];
+      return reading?.member === instance.location && !wasReplaced(instance) ? [reading] : [];
     });
     return [...running, ...unlisted];
   };

@@ -7,7 +7,8 @@ import { createUsageSampler } from './usage-sampler.ts';
 
 /** The instance was sampled with 300 bytes, and read with 1900 later in the same minute. */
 function setUp() {
-  let listed = [instance('wiki', 'node-1')];
+  const times = { createdAtMs: DAY_0 - 9 * MINUTE, lastUsedAtMs: DAY_0 - 8 * MINUTE };
+  let listed = [instance('wiki', 'node-1', times)];
   const usage = createInstanceUsage(
     () => listed,
     () => null,
@@ -24,7 +25,9 @@ function setUp() {
   expect(sample(0)).toEqual([[0, 300]]);
   read(20, 1900);
   expect(sample(21)).toEqual([]);
-  return { usage, sample, stop: () => (listed = [instance('wiki', 'node-1', { status: 'Stopped' })]) };
+  const change = (fields: Parameters<typeof instance>[2]) =>
+    (listed = [instance('wiki', 'node-1', { ...times, ...fields })]);
+  return { usage, sample, read, change, stop: () => change({ status: 'Stopped' }) };
 }
 
 test('a running instance gets one sample per minute', () => {
@@ -42,4 +45,18 @@ test('the last reading of a member that fails is stored in its own minute', () =
   const { usage, sample } = setUp();
   usage.update('node-1', err({ kind: 'timeout', message: 'no response' }), MINUTE, DAY_0 + MINUTE);
   expect(sample(60)).toEqual([[0, 1900]]);
+});
+
+test('an instance does not get the reading of a deleted one with its name', () => {
+  const { sample, read, change } = setUp();
+  change({ createdAtMs: DAY_0 + 40 * SECOND, lastUsedAtMs: DAY_0 + 41 * SECOND });
+  expect(sample(60)).toEqual([]);
+  read(80, 100);
+  expect(sample(120)).toEqual([[120, 100]]);
+});
+
+test.each(['createdAtMs', 'lastUsedAtMs'])('an instance keeps its reading if only %s changes', (field) => {
+  const { sample, change } = setUp();
+  change({ [field]: DAY_0 + 40 * SECOND });
+  expect(sample(60)).toEqual([[60, 1900]]);
 });
