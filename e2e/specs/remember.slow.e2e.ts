@@ -75,6 +75,16 @@ test("an older tab keeps another tab's columns, which only this user's HTML has"
   await expect(header(page, 'Type')).toBeVisible();
 });
 
+test("a column that is chosen on a member's page leaves the cluster's list its Member column", async ({
+  page,
+}) => {
+  await page.goto(`${MEMBER}/instances`);
+  await pick(page, 'Type');
+  await page.goto(`${OVERVIEW}/instances`);
+  await expect(header(page, 'Type')).toBeVisible();
+  await expect(header(page, 'Member')).toBeVisible();
+});
+
 test("a member's page keeps its range across its tabs", async ({ page }) => {
   const range = page.getByRole('navigation', { name: 'Time range' });
   const tabs = page.getByRole('navigation', { name: 'About this member' });

@@ -148,7 +148,9 @@ export function InstanceList({
     sorted: sort.column,
     hasCheckbox: maySelect,
   });
-  const chosen = choice ?? defaults.filter((column) => available.includes(column));
+  // All lists share the choice, so it keeps a default that this one cannot have, such as the member.
+  const chosen =
+    choice ?? defaults.filter((column) => available.includes(column) || !columns.includes(column));
   const visibleColumns = useStableValue(
     available.filter((column) => chosen.includes(column) || column === sort.column),
   );
