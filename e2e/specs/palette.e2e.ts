@@ -32,7 +32,9 @@ test.describe('two clusters', () => {
       const [instance] = (await clusters.get('prod')?.control.instances()) ?? [];
       await openPalette(page);
       await page.keyboard.type(`prod ${instance?.name}`);
-      await expect(highlighted(page)).toHaveText(`${instance?.name}${instance?.member}, prod`);
+      await expect(highlighted(page)).toHaveText(
+        `${instance?.name}${instance?.project}, ${instance?.member}, prod`,
+      );
       await page.keyboard.press('Control+a');
       await page.keyboard.type('prod');
       await page.keyboard.press('Enter');
@@ -162,7 +164,7 @@ test.describe('on a page without a cluster', () => {
       ['vms', 'Instancesprod'],
       ['login', 'Accesssettings'],
       ['add', 'Add cluster'],
-      [instance?.name ?? '', `${instance?.name}${instance?.member}`],
+      [instance?.name ?? '', `${instance?.name}${instance?.project}, ${instance?.member}`],
     ] as const) {
       await page.keyboard.press('Control+a');
       await page.keyboard.type(typed);

@@ -1,7 +1,7 @@
 /** Searches the history for instances that were deleted or renamed, and still have a page. */
 
 import type { Cluster } from '#core/cluster/cluster.ts';
-import { createRanker, toRankTarget } from '#core/domain/activity/rank.ts';
+import { createRanker, toRankTarget, wordsOf } from '#core/domain/activity/rank.ts';
 import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
 import { instanceName } from '#core/history/facts.ts';
 import type { HistoryStore, StoreResult } from '#core/history/store.ts';
@@ -18,7 +18,7 @@ export async function searchDeleted(
   clusters: readonly Cluster[],
   text: string,
 ): StoreResult<DeletedInstance[]> {
-  const words = text.match(/\S+/g)?.slice(0, MAX_WORDS) ?? [];
+  const words = wordsOf(text).slice(0, MAX_WORDS);
   const prefixes = new Set(words.flatMap((word) => [word, word.toLowerCase()]));
   const rankOf = createRanker(text);
   const matches: { rank: number; instance: DeletedInstance }[] = [];

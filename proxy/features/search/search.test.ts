@@ -79,6 +79,8 @@ it.each([
   ['text=web-2', ['graz/web-2']],
   ['text=graz+web', ['graz/web-host', 'graz/web-2']],
   ['text=sales', ['wien/shop']],
+  ['text=sales/shop', ['wien/shop']],
+  ['text=sales/web-1', []],
   ['text=w-2+shop', ['wien/shop']],
   ['text=l-1', ['linz/l-1']],
   ['text=nothing+of+it', []],
@@ -126,6 +128,7 @@ async function findDeleted(text: string, of = app): Promise<string[]> {
 it.each([
   ['web-1', ['graz/default/web-1']],
   ['Web-o', ['wien/sales/web-old', 'graz/sales/web-old']],
+  ['sales/web-old', ['wien/sales/web-old', 'graz/sales/web-old']],
   ['wien+web', ['wien/sales/web-old']],
   ['', []],
 ])('finds the recorded instances that a cluster is known to lack: %s', async (text, names) => {

@@ -101,7 +101,7 @@ describe('the palette', () => {
           'Keyboard shortcuts help',
         ],
       ],
-      ['Instances', ['web web-1, prod', 'web web-1, prod']],
+      ['Instances', ['web web-1, prod', 'web shop, web-1, prod']],
     ]);
     expect(resultTexts('all clusters')[0]).toEqual([
       'Pages',
@@ -189,11 +189,11 @@ describe('the palette', () => {
     expect(pages?.items[0]?.name).toBe(name);
   });
 
-  it('finds an instance of any cluster, and links to its page', () => {
-    const { groups } = search('shop web', { cluster: 'lab', member: null });
+  it.each(['shop web', 'shop/web'])('finds %s in any cluster, and links to its page', (typed) => {
+    const { groups } = search(typed, { cluster: 'lab', member: null });
     const found = groups.find(({ value }) => value === 'Instances')?.items;
     expect(found).toMatchObject([
-      { context: 'web-1, prod', target: { to: '/clusters/prod/instances/shop/web' } },
+      { context: 'shop, web-1, prod', target: { to: '/clusters/prod/instances/shop/web' } },
     ]);
   });
 
@@ -272,7 +272,7 @@ it('names a standalone server once, and lists a deleted instance after one that 
     { group: 'Instances', context: 'Storage' },
     {
       group: 'Deleted instances',
-      context: 'Storage',
+      context: 'shop, Storage',
       target: { to: paths.instance('nas', 'shop', 'samba') },
     },
   ]);

@@ -194,6 +194,10 @@ function memberEntries({ clusters, here, actions, paths }: PaletteSources): Pale
   );
 }
 
+/** Instances of different projects can have the same name. */
+const inProject = (project: string, where: string): string =>
+  project === 'default' ? where : `${project}, ${where}`;
+
 function instanceEntries({ clusters, instances, paths }: PaletteSources): PaletteEntry[] {
   const byKey = new Map(clusters.map((each) => [each.key, each]));
   return instances.map(({ cluster, name, project, location, addresses = [] }) => {
@@ -201,7 +205,7 @@ function instanceEntries({ clusters, instances, paths }: PaletteSources): Palett
     const onMember = byKey.size > 1 ? `${location}, ${clusterName}` : location;
     const where = standalone ? clusterName : onMember;
     return {
-      ...linkEntry('Instances', name, where, paths.instance(cluster, project, name)),
+      ...linkEntry('Instances', name, inProject(project, where), paths.instance(cluster, project, name)),
       id: `Instances ${cluster}/${project}/${name}`,
       keywords: `${project} ${location}`,
       addresses,
@@ -217,7 +221,12 @@ export const deletedEntries = (
   instances.map(({ cluster, project, name }) => {
     const where = clusters.find(({ key }) => key === cluster)?.name ?? cluster;
     return {
-      ...linkEntry('Deleted instances', name, where, paths.instance(cluster, project, name)),
+      ...linkEntry(
+        'Deleted instances',
+        name,
+        inProject(project, where),
+        paths.instance(cluster, project, name),
+      ),
       keywords: project,
     };
   });

@@ -19,6 +19,9 @@ export const toRankTarget = (
 /** Only such words are compared with addresses, or `web 1` would match every instance in 10.0.0.0/8. */
 export const hasAddressSeparator = (text: string): boolean => /[.:]/.test(text);
 
+/** A slash separates words too, because pages and alerts name an instance as `PROJECT/NAME`. */
+export const wordsOf = (text: string): string[] => text.match(/[^\s/]+/g) ?? [];
+
 const EXACT = 0;
 const PREFIX = 1;
 const WORD_START = 2;
@@ -38,7 +41,7 @@ export const rankOf = (input: string, target: RankTarget): number | null => crea
 export function createRanker(input: string): (target: RankTarget) => number | null {
   const query = input.trim().toLowerCase();
   if (query === '') return () => EXACT;
-  const words = query.split(/\s+/);
+  const words = wordsOf(query);
   return (target) => {
     const whole = substringRank(query, target.name);
     const summed = sumOfRanks(words, target);
