@@ -6,7 +6,7 @@ import { Button } from '#web/ui/Button.tsx';
 import { LongText } from '#web/ui/LongText.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
-import { compare } from './compare.ts';
+import { compare, describeUnchangedMetrics } from './compare.ts';
 import { ComparisonGroup, ComparisonRow, ComparisonTable, NameLink } from './ComparisonTable.tsx';
 import { type DifferenceGroup, groupByMember } from './groups.ts';
 import type { ComparedSides } from './useSide.ts';
@@ -40,7 +40,7 @@ export function Differences(sides: ComparedSides) {
         sides={sides}
         title="Metric changes"
         groups={metrics}
-        emptyMessage="No significant changes in load, memory, storage or latency."
+        emptyMessage={describeUnchangedMetrics(before.view.snapshot, after.view.snapshot)}
       />
     </>
   );

@@ -4,9 +4,10 @@ import { describeGrant } from '~domain/access/grant.ts';
 import { changedCertificate } from '~domain/access/trust.ts';
 import { memberOfWarning } from '~domain/activity/warning.ts';
 import { isFresh } from '~domain/freshness.ts';
-import { readingsOf } from '~domain/members/readings.ts';
+import { isUnreachable, readingsOf } from '~domain/members/readings.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { termsOf } from '~domain/members/terms.ts';
+import { nameList } from '~domain/problems/phrases.ts';
 import { share } from '~domain/resources/usage.ts';
 import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
@@ -52,6 +53,19 @@ export function compare(before: SnapshotAtTime, after: SnapshotAtTime, zone: Zon
       ({ warnings }) => warnings.map(ofWarning),
     ),
   ];
+}
+
+/** A member that is down has no figures, which does not mean that they stayed the same. */
+export function describeUnchangedMetrics(...snapshots: ClusterSnapshot[]): string {
+  const names = snapshots.flatMap(({ members }) => members.map(({ server_name }) => server_name));
+  const down = snapshots.flatMap((snapshot) =>
+    snapshot.members.filter((each) => isUnreachable(each, snapshot, snapshot.observedAtMs)),
+  );
+  const unread = new Set(down.map(({ server_name }) => server_name));
+  const unchanged = 'No significant changes in load, memory, storage or latency.';
+  if (unread.size === 0) return unchanged;
+  const doubt = `The figures of ${nameList([...unread])} are missing at one of the two times.`;
+  return names.every((name) => unread.has(name)) ? doubt : `${unchanged} ${doubt}`;
 }
 
 /**
