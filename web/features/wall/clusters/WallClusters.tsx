@@ -1,5 +1,6 @@
 import { useNow } from '#web/core/api/live-context.tsx';
 import { Prose } from '#web/ui/Prose.tsx';
+import { useDropRemovedClusters } from '../recovery/useDropRemovedClusters.ts';
 import { WallSite } from '../site/WallSite.tsx';
 import { useWallDisplay } from '../wall-display.ts';
 import { LiveCluster } from './LiveCluster.tsx';
@@ -11,6 +12,7 @@ export function WallClusters() {
   const { rotateMs } = useWallDisplay();
   const nowMs = useNow();
   const { clusters, listedAtMs, untilMs } = useSummaries();
+  useDropRemovedClusters();
   const [first, second] = clusters;
   if (first === undefined) return <Prose title="No clusters">Add one in rollcall.yaml.</Prose>;
   if (second === undefined) return <LiveCluster summary={first} />;
