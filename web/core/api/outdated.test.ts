@@ -297,8 +297,11 @@ describe('a large cluster', () => {
     );
   });
 
-  it("reloads a member's list at once if its counts change", () => {
-    expect(reloaded(viewAt(0), viewAt(1000, { running: 299 }))).toEqual(['instances node-2']);
+  it("reloads a member's list and the cluster's predictions at once if its counts change", () => {
+    expect(reloaded(viewAt(0), viewAt(1000, { running: 299 }))).toEqual([
+      'instances node-2',
+      ...KEYS.slice(6, 8),
+    ]);
   });
 
   it("reloads a member's list at once after its event, such as a restart", () => {

@@ -93,7 +93,7 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
   const hasNewSeverity = before.snapshot.incident?.severity !== after.snapshot.incident?.severity;
   if (membersChanged || hasNewSeverity) invalidate('statusHistory');
   const isPredictionDue = (member: string | null): boolean => hasNews(member) || passed(PREDICTION_STEP_MS);
-  if (isPaced(after.snapshot, null) ? isPredictionDue(null) : predictionChanged)
+  if (isPaced(after.snapshot, null) ? recounted.size > 0 || isPredictionDue(null) : predictionChanged)
     invalidateKey(
       queryClient,
       ['cluster', key, 'resilience'],

@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
 import { identify } from '~domain/problems/detect.ts';
-import { NOW_MS, lifecycle, online, snapshotOf, vitals } from '~domain/testing/snapshots.ts';
+import { NOW_MS, lifecycle, online, operation, snapshotOf, vitals } from '~domain/testing/snapshots.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import { useRoutineActivity } from './useTimelineHistory.ts';
 
@@ -34,6 +34,12 @@ it.each([
   ['waits in a large cluster', LARGE, 29_000, '0'],
   ['appears there after 30 s', LARGE, 30_000, '1'],
   ['appears at once during a problem', { ...LARGE, problems: [PROBLEM] }, 1000, '1'],
+  [
+    'appears at once with a failed operation',
+    { ...LARGE, operations: [operation('a', { status_code: 400 })] },
+    1000,
+    '1',
+  ],
   ['appears at once in a small cluster', withInstances(20), 1000, '1'],
   [
     'appears at once after a switch of cluster',
@@ -52,4 +58,15 @@ it.each([
     root.render(<EventCount view={{ ...before, snapshot, events }} nowMs={NOW_MS + afterMs} />),
   );
   expect(container.textContent).toBe(expected);
+});
+
+it('keeps the events that it showed during a problem when that ends', () => {
+  const container = document.createElement('div');
+  const root = createRoot(container);
+  onTestFinished(() => root.unmount());
+  const before: ClusterView = { seq: 1, snapshot: LARGE, changes: [], events: [], flapping: [] };
+  const after = { ...before, events: [lifecycle(1)] };
+  for (const view of [before, { ...after, snapshot: { ...LARGE, problems: [PROBLEM] } }, after])
+    flushSync(() => root.render(<EventCount view={view} nowMs={NOW_MS} />));
+  expect(container.textContent).toBe('1');
 });

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
+import { hasFailed } from '~domain/activity/operation.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
@@ -139,7 +140,7 @@ export function useTimelineHistory(
 const PACED_INTERVAL_MS = 30_000;
 
 /**
- * Each new value rebuilds the list of all events in the range, so a paced cluster collects them. `listKey` refetches the
+ * Each new value rebuilds the list of all events in the range, so a paced cluster collects them until something fails. `listKey` refetches the
  * stored lists at the same time, which then have the operations that have left the live one.
  */
 export function useRoutineActivity({ events, snapshot }: ClusterView, listKey: string, nowMs: number) {
@@ -151,8 +152,18 @@ export function useRoutineActivity({ events, snapshot }: ClusterView, listKey: s
     () => ({ cluster, events, operations, warnings, members, listKey }),
     [cluster, events, operations, warnings, members, listKey],
   );
-  const collected = useThrottledValue(latest, nowMs, PACED_INTERVAL_MS);
-  return isPaced(snapshot, null) && collected.cluster === cluster ? collected : latest;
+  const news = [
+    cluster,
+    ...operations.filter(hasFailed).map(({ id }) => id),
+    ...warnings.map(({ uuid }) => uuid),
+  ].join();
+  const [shown, setShown] = useState({ value: latest, news, atMs: nowMs });
+  // `Math.abs` prevents a clock that was set backwards from delaying the update.
+  const canWait =
+    isPaced(snapshot, null) && news === shown.news && Math.abs(nowMs - shown.atMs) < PACED_INTERVAL_MS;
+  if (shown.value === latest || canWait) return shown.value;
+  setShown({ value: latest, news, atMs: nowMs });
+  return latest;
 }
 
 type HistoryPart = {
