@@ -26,6 +26,7 @@ async function serveHistory(page: Page, changes: object = {}): Promise<string> {
         isOnZfs: true,
         cpuLimitCores: 4,
         usage: { cpuCores: column(1), memoryBytes: column(2 ** 30) },
+        means: { cpuCores: 1, memoryBytes: 2 ** 30 },
       },
       {
         project: 'default',
@@ -35,9 +36,10 @@ async function serveHistory(page: Page, changes: object = {}): Promise<string> {
           sentBytesPerSecond: column(0, 2 ** 26),
           readBytesPerSecond: column(0, 2 ** 27),
         },
+        means: { cpuCores: 0.3, sentBytesPerSecond: 2 ** 26 / 11, readBytesPerSecond: 2 ** 27 / 11 },
       },
     ],
-    others: { count: 198, usage: { cpuCores: column(0.5) } },
+    others: { count: 198, usage: { cpuCores: column(0.5) }, means: { cpuCores: 0.5 } },
     unaccountedMemoryBytes: column(2 ** 29),
     unmeasured: [{ chart: 'disk', count: 1, onZfs: 1, instances: [db] }],
     load: { values: [], members: [] },
@@ -161,7 +163,7 @@ test('pointing at a row highlights its area', async ({ page }) => {
 });
 
 test('a member without recorded usage says why it has no charts', async ({ page }) => {
-  await serveHistory(page, { instances: [], others: { count: 0, usage: {} } });
+  await serveHistory(page, { instances: [], others: { count: 0, usage: {}, means: {} } });
   await page.route('**/instance-usage?*', async (route) => {
     const usage: { part: object } = await (await route.fetch()).json();
     await route.fulfill({ json: { ...usage, part: { ...usage.part, status: 'refused' } } });
@@ -174,7 +176,14 @@ test('a member without recorded usage says why it has no charts', async ({ page 
 test('after a single reading, a chart of rates says that it needs another', async ({ page }) => {
   await serveHistory(page, {
     recorded: column(0, 1).map((value) => value === 1),
-    instances: [{ project: 'shop', name: 'db', usage: { memoryBytes: column(2 ** 30) } }],
+    instances: [
+      {
+        project: 'shop',
+        name: 'db',
+        usage: { memoryBytes: column(2 ** 30) },
+        means: { memoryBytes: 2 ** 30 },
+      },
+    ],
   });
   await page.goto(TAB);
   await expect(page.getByRole('figure', { name: 'Network' })).toContainText('Too little history');

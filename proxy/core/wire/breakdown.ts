@@ -17,6 +17,8 @@ const NamedInstance = z.extend(InstanceRef, {
   type: z.exactOptional(z.string()),
   /** Set if it has left the member or the pool. */
   gone: z.exactOptional(z.enum(['moved', 'deleted'])),
+  /** Set if it was deleted: the last time at which it was there. Its name can now belong to another instance. */
+  existedAtMs: z.exactOptional(z.number()),
 });
 
 /**
@@ -28,6 +30,10 @@ export const UsageShare = z.extend(figureSeriesSchema(Column), {
   memoryBytes: z.exactOptional(Column),
 });
 export type UsageShare = z.infer<typeof UsageShare>;
+
+/** Over the whole range. Time in which an instance did not run counts as zero, and time without a reading is left out. */
+const RangeMeans = z.partialRecord(z.enum(SERIES_NAMES), z.number());
+export type RangeMeans = z.infer<typeof RangeMeans>;
 
 /** `instances` names the first few. */
 const SomeInstances = z.object({ count: z.number(), instances: z.array(InstanceRef) });
@@ -59,6 +65,7 @@ export const UsageBreakdown = z.object({
   instances: z.array(
     z.extend(UsingInstance, {
       usage: UsageShare,
+      means: RangeMeans,
       /** Its highest reading, and the index of the step that has it. */
       memoryPeak: z.exactOptional(z.object({ value: z.number(), step: z.number() })),
     }),
@@ -72,7 +79,7 @@ export const UsageBreakdown = z.object({
   /** The highest load of any member in each step, and that member. It includes the host's own work. */
   load: z.object({ values: Column, members: z.array(z.nullable(z.string())) }),
   /** The sum of all other instances that ran on the member during the range. */
-  others: z.object({ count: z.number(), usage: UsageShare }),
+  others: z.object({ count: z.number(), usage: UsageShare, means: RangeMeans }),
   /** The member's used memory that no instance accounts for. Null where that is unknown. */
   unaccountedMemoryBytes: Column,
   /** The instances that ran without any value in a chart. `onZfs` counts some of them. */

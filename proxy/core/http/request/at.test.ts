@@ -48,7 +48,7 @@ beforeAll(async () => {
         stepMs: MINUTE,
         recorded: [],
         instances: [],
-        others: { count: 0, usage: {} },
+        others: { count: 0, usage: {}, means: {} },
         unaccountedMemoryBytes: [],
         unmeasured: [],
         load: { values: [], members: [] },

@@ -11,11 +11,11 @@ import { SHOWN, useUsageScope } from './usage-scope.ts';
 
 type UsageRowNameProps = { row: UsageRow; timesMs: readonly number[]; selected: number | null };
 
-type InstanceNameProps = { instance: Omit<NamedUsage, 'usage'>; atMs?: number | undefined };
+type InstanceNameProps = { instance: Omit<NamedUsage, 'usage' | 'means'>; atMs?: number | undefined };
 
 export function InstanceName({ instance, atMs }: InstanceNameProps) {
   const { cluster, member } = useUsageScope();
-  const [paths, withRange] = [usePaths(atMs), useChartLink()];
+  const [paths, withRange] = [usePaths(atMs ?? instance.existedAtMs), useChartLink()];
   return (
     <span className="min-w-0 wrap-anywhere">
       <TextLink

@@ -14,7 +14,6 @@ import {
   type UsageRows,
   burstsOf,
   limitOf,
-  meanOf,
   peakOf,
 } from './usage-rows.ts';
 import { useUsageScope } from './usage-scope.ts';
@@ -53,7 +52,7 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
   const summaries = useMemo(
     () =>
       COLUMNS.map(({ name, head }) => {
-        const means = usage.rows.map((row) => meanOf(row, name, usage.recorded));
+        const means = usage.rows.map((row) => row.means[name] ?? null);
         const bursts = burstsOf(usage, name);
         const highs = usage.rows.map(({ key }, index) => bursts.get(key)?.value ?? means[index] ?? null);
         return { name, head, means, bursts, highest: largestOf(usage.rows, highs) };

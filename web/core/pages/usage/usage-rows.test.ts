@@ -10,12 +10,16 @@ import {
   instanceKeys,
   largestIn,
   linkStepOf,
-  meanOf,
   usageRows,
   withGaps,
 } from './usage-rows.ts';
 
-const named = (name: string, usage: UsageShare): NamedUsage => ({ project: 'default', name, usage });
+const named = (name: string, usage: UsageShare, means = {}): NamedUsage => ({
+  project: 'default',
+  name,
+  usage,
+  means,
+});
 
 function rowsOf(instances: NamedUsage[], rest: Partial<UsageBreakdown> = {}): UsageRows {
   const breakdown: UsageBreakdown = {
@@ -24,7 +28,7 @@ function rowsOf(instances: NamedUsage[], rest: Partial<UsageBreakdown> = {}): Us
     stepMs: 10,
     recorded: [true, true, true, true],
     instances,
-    others: { count: 0, usage: {} },
+    others: { count: 0, usage: {}, means: {} },
     unaccountedMemoryBytes: [],
     unmeasured: [],
     load: { values: [], members: [] },
@@ -53,26 +57,16 @@ describe('the rows of a member’s usage', () => {
     expect(areasOf(rows, 'disk')).toEqual([]);
   });
 
-  it('count a stopped instance as zero in a mean, but neither a gap nor unknown host memory', () => {
-    const { rows, recorded } = rowsOf([named('a', { memoryBytes: [6, null, null, 3] }), named('b', {})], {
-      recorded: [true, true, false, true],
-      unaccountedMemoryBytes: [4, null, null, 2],
-    });
-    expect(rows.map((row) => meanOf(row, 'memoryBytes', recorded))).toEqual([3, null, 3]);
-  });
-
-  it('leave a rate out of a mean while it was not measured', () => {
-    const { rows, recorded } = rowsOf([
-      named('a', { memoryBytes: [1, 1, 1, null], sentBytesPerSecond: [null, null, 8, null] }),
-    ]);
-    expect(rows.map((row) => meanOf(row, 'sentBytesPerSecond', recorded))).toEqual([4]);
+  it('leave unknown host memory out of its mean', () => {
+    const { rows } = rowsOf([], { unaccountedMemoryBytes: [4, null, null, 2] });
+    expect(rows.map(({ means }) => means)).toEqual([{ memoryBytes: 3 }]);
   });
 
   it('show the peak of a large burst, but not of a steady load or a small burst', () => {
     const usage = rowsOf([
-      named('steady', { cpuCores: [4, 5, 4, 4] }),
-      named('burst', { cpuCores: [0, 0, 3, 0] }),
-      named('small', { cpuCores: [0, 0.5, 0, 0] }),
+      named('steady', { cpuCores: [4, 5, 4, 4] }, { cpuCores: 4.25 }),
+      named('burst', { cpuCores: [0, 0, 3, 0] }, { cpuCores: 0.75 }),
+      named('small', { cpuCores: [0, 0.5, 0, 0] }, { cpuCores: 0.125 }),
     ]);
     expect([...burstsOf(usage, 'cpuCores')]).toEqual([['default/burst', { value: 3, at: 2 }]]);
   });

@@ -1,7 +1,7 @@
 /** Turns a member's usage into the rows that its charts stack and its table lists. */
 
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { MAX_NAMED, type UsageBreakdown, type UsageShare } from '~wire/breakdown.ts';
+import { MAX_NAMED, type RangeMeans, type UsageBreakdown, type UsageShare } from '~wire/breakdown.ts';
 import {
   BREAKDOWN_CHARTS,
   type BreakdownChart,
@@ -18,7 +18,7 @@ import type { ChartArea } from '#web/ui/Chart.tsx';
 export type ShareSeries = keyof UsageShare;
 export type NamedUsage = UsageBreakdown['instances'][number];
 
-export type UsageRow = { key: string; label: string; color: string; usage: UsageShare } & (
+export type UsageRow = { key: string; label: string; color: string; usage: UsageShare; means: RangeMeans } & (
   | { kind: 'instance'; instance: NamedUsage; memoryPeak?: Peak }
   | { kind: 'others' | 'rest' }
 );
@@ -75,6 +75,7 @@ export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | n
       label: qualifiedName(instance),
       color,
       usage: onAxis(instance.usage),
+      means: instance.means,
       instance,
       ...(instance.memoryPeak && {
         memoryPeak: { value: instance.memoryPeak.value, at: instance.memoryPeak.step - first },
@@ -83,11 +84,15 @@ export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | n
   });
   if (others.count > 0) {
     const label = `${formatCount(others.count)} other ${others.count === 1 ? 'instance' : 'instances'}`;
-    rows.push({ kind: 'others', key: 'others', label, color: OTHERS_COLOR, usage: onAxis(others.usage) });
+    const [usage, means] = [onAxis(others.usage), others.means];
+    rows.push({ kind: 'others', key: 'others', label, color: OTHERS_COLOR, usage, means });
   }
   const rest = onAxis({ memoryBytes: unaccountedMemoryBytes });
-  if (rest.memoryBytes !== undefined)
-    rows.push({ kind: 'rest', key: 'rest', label: 'Host and other', color: REST_COLOR, usage: rest });
+  const known = (rest.memoryBytes ?? []).filter((bytes) => bytes !== null);
+  if (known.length > 0) {
+    const means = { memoryBytes: known.reduce((sum, bytes) => sum + bytes) / known.length };
+    rows.push({ kind: 'rest', key: 'rest', label: 'Host and other', color: REST_COLOR, usage: rest, means });
+  }
   return { timesMs: recorded.map((_, at) => fromMs + (first + at) * stepMs), recorded, rows };
 }
 
@@ -124,18 +129,6 @@ export function withGaps(areas: readonly ChartArea[]): ChartArea[] {
   }));
 }
 
-/** An instance adds nothing while it does not run. While it runs, as the host always does, a missing value is unknown. */
-function samplesOf({ kind, usage }: UsageRow, name: ShareSeries, recorded: readonly boolean[]): number[] {
-  const runs = (at: number): boolean =>
-    kind === 'rest' || SERIES.some((each) => (usage[each]?.[at] ?? null) !== null);
-  return (usage[name] ?? []).flatMap((value, at) => value ?? (recorded[at] && !runs(at) ? 0 : []));
-}
-
-export function meanOf(row: UsageRow, name: ShareSeries, recorded: readonly boolean[]): number | null {
-  const samples = samplesOf(row, name, recorded);
-  return samples.length === 0 ? null : samples.reduce((sum, value) => sum + value, 0) / samples.length;
-}
-
 export function peakOf(values: readonly (number | null)[]): Peak {
   const value = Math.max(0, ...values.map((each) => each ?? 0));
   return { value, at: values.indexOf(value) };
@@ -144,7 +137,7 @@ export function peakOf(values: readonly (number | null)[]): Peak {
 const storedPeakOf = (row: UsageRow): Peak | undefined =>
   row.kind === 'instance' ? row.memoryPeak : undefined;
 
-export function limitOf(instance: Omit<NamedUsage, 'usage'>, name: SeriesName): number | undefined {
+export function limitOf(instance: Omit<NamedUsage, 'usage' | 'means'>, name: SeriesName): number | undefined {
   if (name === 'processes') return instance.processLimit;
   if (name === 'cpuCores') return instance.cpuLimitCores;
   return name === 'memoryBytes' ? instance.memoryLimitBytes : undefined;
@@ -170,7 +163,7 @@ export function largestIn(
 }
 
 /** Returns, by row key, the large peaks that the mean of the range hides. */
-export function burstsOf({ rows, recorded }: UsageRows, name: ShareSeries): Map<string, Peak> {
+export function burstsOf({ rows }: UsageRows, name: ShareSeries): Map<string, Peak> {
   const peaks = rows
     .filter(({ kind }) => kind !== 'rest')
     .map((row) => ({
@@ -181,8 +174,7 @@ export function burstsOf({ rows, recorded }: UsageRows, name: ShareSeries): Map<
   const floor = Math.max(highest * MIN_BURST_SHARE, axisOf(USAGE_SERIES[name].unit).atLeast);
   const bursts = peaks.filter(
     ({ row, peak }) =>
-      peak.value >=
-      Math.max(floor, BURST_FACTOR[USAGE_SERIES[name].kind] * (meanOf(row, name, recorded) ?? 0)),
+      peak.value >= Math.max(floor, BURST_FACTOR[USAGE_SERIES[name].kind] * (row.means[name] ?? 0)),
   );
   return new Map(bursts.map(({ row, peak }) => [row.key, peak]));
 }

@@ -99,6 +99,55 @@ describe('a name that is reused', () => {
       [undefined, 1],
     ]);
   });
+
+  it('has a time at which the deleted instance existed, in the full list and in the pool', async () => {
+    const sized = { sizeBytes: MIB };
+    const usage = [...ran('job', 0, 20, sized), ...ran('job', 30, 60, sized)];
+    const { reader, pool } = await historyWith({ facts, usage });
+    const { all } = UsageBreakdown.parse(
+      await unwrap(reader.usageBreakdown({ member: null, range: 'hour', atMs: END_MS, all: true })),
+    );
+    for (const list of [all, (await pool())?.instances])
+      expect(new Map(list?.map(({ gone, existedAtMs }) => [gone, existedAtMs]))).toEqual(
+        new Map([
+          ['deleted', at(20) - 1],
+          [undefined, undefined],
+        ]),
+      );
+  });
+});
+
+describe('the mean of a range', () => {
+  it.each(['hour', 'day'] as const)(
+    'leaves out the time in which a member was not read, also in the cluster (%s)',
+    async (range) => {
+      const { reader } = await historyWith({
+        facts: [
+          placed('db'),
+          placed('db', at(43), { status: 'Unknown' }),
+          placed('web', START_MS, {}, 'node-2'),
+        ],
+        usage: [...ran('db', 0, 43, { memoryBytes: 85 * MIB }), ...ran('web', 0, 60, { member: 'node-2' })],
+      });
+      for (const member of ['node-1', null]) {
+        const { instances } = UsageBreakdown.parse(
+          await unwrap(reader.usageBreakdown({ member, range, atMs: END_MS })),
+        );
+        expect(instances.find(({ name }) => name === 'db')?.means.memoryBytes).toBe(85 * MIB);
+      }
+    },
+  );
+
+  it('counts a stopped instance as zero, and leaves out a rate that was not measured', async () => {
+    const history = await historyWith({
+      facts: [placed('db'), placed('db', at(30), { status: 'Stopped' })],
+      usage: [
+        ...ran('db', 0, 20, { cpuCores: null, memoryBytes: 6 * MIB }),
+        ...ran('db', 20, 30, { cpuCores: 4, memoryBytes: 6 * MIB }),
+      ],
+    });
+    expect((await history.usage()).instances[0]?.means).toEqual({ cpuCores: 1, memoryBytes: 3 * MIB });
+  });
 });
 
 describe('custom volumes', () => {

@@ -206,11 +206,14 @@ export async function readStays(
   };
 }
 
-/** Returns the optional field for an instance whose last stay on a member or a pool is `last`. */
-export const goneOf = (
+/** Returns the optional fields for an instance whose last stay on a member or a pool is `last`. */
+export function goneOf(
   stays: Stays,
   key: string,
   last: Stay | undefined,
   atMs: number,
-): { gone?: 'moved' | 'deleted' } =>
-  last !== undefined && last.toMs > atMs ? {} : { gone: stays.exists(key) ? 'moved' : 'deleted' };
+): { gone?: 'moved' | 'deleted'; existedAtMs?: number } {
+  if (last !== undefined && last.toMs > atMs) return {};
+  if (stays.exists(key)) return { gone: 'moved' };
+  return { gone: 'deleted', ...(last && { existedAtMs: last.toMs - 1 }) };
+}

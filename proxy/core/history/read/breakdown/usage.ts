@@ -17,6 +17,7 @@ import { inTurn } from '#core/util/take-turns.ts';
 import {
   MAX_NAMED,
   type InstanceStatistics,
+  type RangeMeans,
   type UsageBreakdown,
   type UsageShare,
 } from '#core/wire/breakdown.ts';
@@ -67,16 +68,22 @@ function peakOf({ readings }: User, name: Series): { value: number; step: number
   return highest;
 }
 
+/** Returns for how long a series was measured, and the sum of its values over that time. */
+function integralOf({ readings }: User, name: Series): { sum: number; ranMs: number } {
+  const series = SERIES.indexOf(name);
+  let [sum, ranMs] = [0, 0];
+  for (const reading of readings) {
+    const mean = meanOf(reading, series);
+    if (mean !== null) [sum, ranMs] = [sum + mean * ranMsOf(reading), ranMs + ranMsOf(reading)];
+  }
+  return { sum, ranMs };
+}
+
 /** The mean covers only the time in which the instance ran. */
 function statisticsOf(user: User): InstanceStatistics['figures'] {
   const figures: InstanceStatistics['figures'] = {};
   for (const name of [...SHARES, 'processes' as const]) {
-    const series = SERIES.indexOf(name);
-    let [sum, ranMs] = [0, 0];
-    for (const reading of user.readings) {
-      const mean = meanOf(reading, series);
-      if (mean !== null) [sum, ranMs] = [sum + mean * ranMsOf(reading), ranMs + ranMsOf(reading)];
-    }
+    const { sum, ranMs } = integralOf(user, name);
     const [mean = null, peak = null] = rounded(
       [sum / ranMs, peakOf(user, name)?.value ?? null],
       digitsOf(name),
@@ -84,6 +91,32 @@ function statisticsOf(user: User): InstanceStatistics['figures'] {
     if (mean !== null && peak !== null) figures[name] = { mean, peak };
   }
   return figures;
+}
+
+/**
+ * Adds up the means of instances from `firstStep` on. Only an instance's own records show when it did not run, because
+ * the readings of other instances do not prove that its member was read.
+ */
+function rangeMeansOf(
+  { steps, stays, watchedMs }: BreakdownSources,
+  firstStep: number,
+  users: readonly User[],
+): RangeMeans {
+  const watched = watchedMs.map((ms, step) => (step < firstStep ? 0 : ms));
+  const totalMs = watched.reduce((sum, ms) => sum + ms, 0);
+  const means: RangeMeans = {};
+  for (const user of users) {
+    const running = durationsOf(steps, (stays.byInstance.get(user.key) ?? []).filter(isRunning));
+    const expectedMs = [...running].reduce((sum, [step, ms]) => sum + Math.min(ms, watched[step] ?? 0), 0);
+    const measuredMs = user.readings.reduce((sum, reading) => sum + ranMsOf(reading), 0);
+    // Readings count in whole minutes, so the seconds before the first list of instances must not count either.
+    const idleMinutes = Math.max(0, Math.floor((totalMs - Math.max(expectedMs, measuredMs)) / MINUTE_MS));
+    for (const name of SHARES) {
+      const { sum, ranMs } = integralOf(user, name);
+      if (ranMs > 0) means[name] = (means[name] ?? 0) + sum / (ranMs + idleMinutes * MINUTE_MS);
+    }
+  }
+  return means;
 }
 
 const LIMITED_SERIES = (['cpuCores', 'memoryBytes', 'processes'] as const).map((name) =>
@@ -278,19 +311,24 @@ export async function readUsageBreakdown(
         atLimit: limitsReached(sources, user),
       })),
     );
+  const recorded = recordedMs.map((ms) => ms > 0);
+  const figuresOf = async (some: readonly User[]): Promise<{ usage: UsageShare; means: RangeMeans }> => ({
+    usage: await usageOf(some),
+    means: await inTurn(() => rangeMeansOf(sources, recorded.indexOf(true), some)),
+  });
   const instanceMemory = await inTurn(() => columnOf(users, 'memoryBytes'));
   return {
     nowMs: atMs,
     fromMs: steps.fromMs,
     stepMs: steps.stepMs,
-    recorded: recordedMs.map((ms) => ms > 0),
+    recorded,
     instances: await Promise.all(
       named.map(async (user) => {
         const memoryPeak = peakOf(user, 'memoryBytes');
-        return { ...describe(user), usage: await usageOf([user]), ...(memoryPeak && { memoryPeak }) };
+        return { ...describe(user), ...(await figuresOf([user])), ...(memoryPeak && { memoryPeak }) };
       }),
     ),
-    others: { count: others.length, usage: await usageOf(others) },
+    others: { count: others.length, ...(await figuresOf(others)) },
     ...(query.all && { all }),
     unnamedLeaders: charts.flatMap(({ chart, leaders }) =>
       [...leaders].flatMap(([step, { user, value }]) =>

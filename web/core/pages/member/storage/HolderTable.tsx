@@ -120,7 +120,8 @@ const Cell = ({ className, children }: { className: string; children: ReactNode 
 
 function HolderName({ row, pool }: { row: HolderRow; pool: PoolHistory }) {
   const { cluster, view } = useMember();
-  const [paths, withRange] = [usePaths(), useChartLink()];
+  const paths = usePaths(row.kind === 'instance' ? row.instance.existedAtMs : undefined);
+  const withRange = useChartLink();
   if (row.kind === 'others') return <OthersLink count={row.count} isShared={pool.isShared} />;
   if (row.kind === 'other-volumes')
     return `${formatCount(row.count)} other ${row.count === 1 ? 'volume' : 'volumes'}`;
