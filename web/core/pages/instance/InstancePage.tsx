@@ -117,6 +117,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
         <div className="flex min-w-0 flex-col gap-4">
           <OutagesPanel
             cluster={cluster}
+            instance={instance}
             history={history}
             nowMs={nowMs}
             tools={

@@ -10,16 +10,25 @@ import {
 import { formatDowntime, instanceDowntime } from '~domain/summary/downtime.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
+import type { Problem } from '~wire/incident.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
+import type { InstanceRef } from '~wire/instance-problem.ts';
 import { toSpanIntervals } from '#web/core/components/instances/span-states.ts';
 import { Ribbon } from '#web/core/components/lanes/Ribbon.tsx';
+import { isAboutInstance } from '#web/core/components/outage-problems.ts';
 import { OutageTable } from '#web/core/components/OutageTable.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 
-type OutagesPanelProps = { cluster: string; history: InstanceHistory; nowMs: number; tools: ReactNode };
+type OutagesPanelProps = {
+  cluster: string;
+  instance: InstanceRef;
+  history: InstanceHistory;
+  nowMs: number;
+  tools: ReactNode;
+};
 
 /** Shows the instance's spans, and a row for each time that it was down. */
-export function OutagesPanel({ cluster, history, nowMs, tools }: OutagesPanelProps) {
+export function OutagesPanel({ cluster, instance, history, nowMs, tools }: OutagesPanelProps) {
   const { spans, toMs } = history;
   // A history that is shorter than the range fills the strip.
   const bounds = { fromMs: spans[0]?.fromMs ?? history.fromMs, toMs };
@@ -34,6 +43,7 @@ export function OutagesPanel({ cluster, history, nowMs, tools }: OutagesPanelPro
     witnessed: outage.downtime?.witnessed !== false,
     isPlanned: outage.condition === 'planned',
     length: describeLength(outage, toMs),
+    isAbout: (problem: Problem) => isAboutInstance(problem, instance, outage.cause),
     texts: [describeCause(outage.cause), outage.ending ? describeEnding(outage.ending) : ''],
   }));
   const notes = [

@@ -8,11 +8,13 @@ import { availability, formatUpShare } from '~domain/summary/availability.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
+import type { Problem } from '~wire/incident.ts';
 import { statusHistoryQuery } from '#web/core/api/member-queries.ts';
 import { kindLabel } from '#web/core/components/lanes/kind-label.ts';
 import { memberStates, problemsByMember } from '#web/core/components/lanes/lane-states.ts';
 import { endLane, lanesOf, lastSeen } from '#web/core/components/lanes/member-lanes.ts';
 import { Ribbon } from '#web/core/components/lanes/Ribbon.tsx';
+import { isAboutMember, isAboutUpgrade } from '#web/core/components/outage-problems.ts';
 import { OutageTable } from '#web/core/components/OutageTable.tsx';
 import { OUTAGE_RANGE, RANGE_CHOICES } from '#web/core/url/chart-range.ts';
 import { useParam } from '#web/core/url/param.ts';
@@ -76,8 +78,11 @@ export function MemberOutages({ query, problems, followed, outages }: ReturnType
     // An open outage is known to have lasted only until the last data.
     const length = `${formatSpan(span, knownMs)}${toMs === Infinity ? ' so far' : ''}${isPlanned ? ', planned' : ''}`;
     const { startedAtMs, witnessed } = span;
+    const isAbout = (problem: Problem): boolean =>
+      isAboutMember(problem, name) || (isWaiting && isAboutUpgrade(problem));
+    const texts = [event, instances];
     return toMs > fromMs
-      ? { fromMs: startedAtMs, toMs, witnessed, isPlanned, isWaiting, length, texts: [event, instances] }
+      ? { fromMs: startedAtMs, toMs, witnessed, isPlanned, isWaiting, isAbout, length, texts }
       : [];
   });
   const unknownMs = own?.probe.unknown ?? 0;
