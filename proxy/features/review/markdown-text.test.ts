@@ -60,6 +60,14 @@ describe('markdownQuote', () => {
     );
   });
 
+  it.each([
+    ['Run `lxc start <name>`.', ['> ````markdown', '> Run `lxc start <name>`.', '> ````']],
+    ['````\nmysql <dump.sql\n````', ['> `````markdown', '> ````', '> mysql <dump.sql', '> ````', '> `````']],
+    ['Run `ls` in <b>', ['> Run `ls` in &lt;b>']],
+  ])('keeps the code in %j as it was written', (note, lines) => {
+    expect(markdownQuote(note)).toBe(lines.join('\n'));
+  });
+
   it('prefixes every line with >', () => {
     fc.assert(
       fc.property(
@@ -67,7 +75,8 @@ describe('markdownQuote', () => {
         (text) => {
           const lines = markdownQuote(text).split(/[\n\r\u2028\u2029\u0085]/);
           for (const line of lines) expect(line).toMatch(/^>/);
-          expect(markdownQuote(text)).not.toMatch(/<[a-z/!?]/i);
+          const outsideFence = markdownQuote(text).replace(/^> (`{4,})markdown\n(?:(?!\1)[^])*\n> \1$/, '');
+          expect(outsideFence).not.toMatch(/<[a-z/!?]/i);
         },
       ),
     );

@@ -47,11 +47,25 @@ const href = (url: string): string =>
 export const markdownLink = (label: string, url: string): string =>
   `[${markdownText(label)}](<${href(url)}>)`;
 
-/** Wraps user-written Markdown in a block quote that its content cannot end. HTML is escaped. */
+const TAG_START = /<(?=[a-z/!?])/giu;
+/** Roughly matches code spans and fenced blocks. It only chooses between two safe forms. */
+const CODE = /(`+|~~~)[^]*?\1/gu;
+
+/**
+ * Code would show an escape literally, and renderers disagree on where code ends. A text with such code therefore
+ * becomes a single code block, whose fence is longer than any in the text.
+ */
+function withoutHtml(markdown: string): string {
+  const hasTagInCode = markdown.match(CODE)?.some((code) => code.search(TAG_START) !== -1) ?? false;
+  if (!hasTagInCode) return markdown.replaceAll(TAG_START, '&lt;');
+  let fence = '````';
+  while (markdown.includes(fence)) fence += '`';
+  return `${fence}markdown\n${markdown}\n${fence}`;
+}
+
+/** Wraps user-written Markdown in a block quote that its content cannot end. HTML stays text. */
 export const markdownQuote = (markdown: string): string =>
-  markdown
-    .replaceAll(INVISIBLE, toCodePointLabel)
-    .replaceAll(/<(?=[a-z/!?])/giu, '&lt;')
+  withoutHtml(markdown.replaceAll(INVISIBLE, toCodePointLabel))
     .split(/\r\n|[\r\n]/)
     .map((line) =>
       `> ${line.replaceAll(/[\p{Cc}]/gu, (control) => (control === '\t' ? control : ' '))}`.trimEnd(),

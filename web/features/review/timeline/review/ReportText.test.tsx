@@ -8,3 +8,9 @@ it('prints escaped names as text, and the headings of a note within its quote', 
   expect(html).toContain('<td>&lt;b&gt; | R&amp;D *</td>');
   expect(html).toMatch(/<blockquote.*<h4.*Cause.*&lt;img src=x&gt;.*<\/blockquote>/);
 });
+
+it('prints a note as Markdown although the report has it in a code block', () => {
+  const markdown = '> ````markdown\n> **Run** `lxc start <name>`\n> ````\n';
+  const html = renderToStaticMarkup(<ReportText markdown={markdown} />);
+  expect(html).toMatch(/<strong.*Run.*<code[^>]*>lxc start &lt;name&gt;<\/code>/);
+});

@@ -11,12 +11,18 @@ export const ReportText = ({ markdown }: { markdown: string }): ReactNode =>
   markdown.split('\n\n').map((block, index) =>
     block.startsWith('>') ? (
       <blockquote key={index} className="border-l-2 border-edge pl-3">
-        <Markdown text={block.replaceAll(/^> ?/gm, '').replaceAll('&lt;', '<')} />
+        <Markdown text={noteOf(block)} />
       </blockquote>
     ) : (
       <MarkdownTokens key={index} tokens={lexer(block)} rules={RULES} />
     ),
   );
+
+/** Undoes the two ways in which the report keeps the HTML of a note from being rendered. */
+function noteOf(quote: string): string {
+  const text = quote.replaceAll(/^> ?/gm, '').trimEnd();
+  return /^(`{4,})markdown\n([^]*)\n\1$/.exec(text)?.[2] ?? text.replaceAll('&lt;', '<');
+}
 
 const RULES: MarkdownRules = { classNames: {}, renderOther };
 
