@@ -1,5 +1,7 @@
+import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { describeRecurrence } from '~domain/text/recurrence.ts';
 import type { Silence, SilenceDraft } from '~wire/alerts.ts';
+import { useIsStandalone } from '#web/core/components/useIsStandalone.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { formatInstant } from '#web/lib/time/instant.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -10,10 +12,11 @@ const MAX_TIME_MS = Date.UTC(9999, 11, 31);
 
 export function SilenceSubject({ of }: { of: Pick<Silence, 'cluster' | 'member' | 'instance'> }) {
   const nameOf = useClusterName();
-  const { cluster, member, instance } = of;
+  const { cluster, instance } = of;
+  // A standalone server is its own only member.
+  const member = useIsStandalone(cluster ?? undefined) ? null : of.member;
   const where = cluster === null ? 'all clusters' : nameOf(cluster);
-  const prefix = instance === undefined || instance.project === 'default' ? '' : `${instance.project}/`;
-  const subject = instance === undefined ? member : `${prefix}${instance.name}`;
+  const subject = instance === undefined ? member : qualifiedName(instance);
   return (
     <>
       <UntrustedText text={subject ?? where} className="font-medium text-ink" />
