@@ -3,7 +3,7 @@
 import { UNREACHABLE_KEY, UPGRADE_KEY } from '~domain/problems/record.ts';
 import type { Problem } from '~wire/incident.ts';
 import type { SpanCause } from '~wire/instance-history.ts';
-import type { InstanceRef } from '~wire/instance-problem.ts';
+import type { InstanceProblem, InstanceRef } from '~wire/instance-problem.ts';
 
 /** While no member responds, their outages are one problem of the cluster. */
 export const isAboutMember = ({ key, subject }: Problem, member: string): boolean =>
@@ -21,3 +21,9 @@ export function isAboutInstance(
   if (kind === 'instance') return name === instance.name && project === instance.project;
   return (cause?.kind === 'host' || cause?.kind === 'failed-work') && isAboutMember(problem, cause.member);
 }
+
+/** An unwatched instance that failed by itself is part of no incident. */
+export const isDownWithMember = (
+  status: string,
+  problem: Pick<InstanceProblem, 'cause'> | undefined,
+): boolean => status === 'Down' && (problem === undefined || problem.cause !== undefined);

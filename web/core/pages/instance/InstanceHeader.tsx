@@ -14,6 +14,7 @@ import { type InstanceRow, shownStatus } from '#web/core/components/instances/in
 import { InstanceShape } from '#web/core/components/instances/InstanceStatus.tsx';
 import { quietFailuresOf } from '#web/core/components/instances/quiet-failures.ts';
 import { WatchMenu } from '#web/core/components/instances/WatchMenu.tsx';
+import { isDownWithMember } from '#web/core/components/outage-problems.ts';
 import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
 import { HeaderNote, HeaderTools } from '#web/core/components/slots.tsx';
 import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
@@ -89,7 +90,7 @@ export function InstanceHeader({ history, row, stale, usage, dashboard }: Instan
           </div>
         </div>
         <div className="flex flex-wrap items-center gap-2">
-          {incident !== undefined && (isDegraded || status === 'Down') && (
+          {incident !== undefined && (isDegraded || isDownWithMember(status, problem)) && (
             <TextLink to={paths.incident(incident.id)} className="order-first mr-1">
               View incident
             </TextLink>
