@@ -36,7 +36,7 @@ test('gives the same result in a new thread and in a used one', { tags: 'slow' }
   };
   const first = await runner.run(scenario);
   expect(first.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(scenario.steps));
-  expect(first.invariants).toHaveLength(20);
+  expect(first.invariants).toHaveLength(21);
   expect(await runner.run(scenario)).toEqual(first);
 });
 
