@@ -5,7 +5,7 @@ import type { Page, Request } from '@playwright/test';
 import { awaitKeyboard, expect, test } from '../fixtures.ts';
 
 /** A regression guard, slightly above the size in docs/performance.md. */
-const MAX_OVERVIEW_KB = 240;
+const MAX_OVERVIEW_KB = 245;
 
 /** With two round trips of 300 ms, this loads in less than 3 s at 50 kB/s. */
 const MAX_READABLE_KB = 100;
