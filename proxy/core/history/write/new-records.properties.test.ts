@@ -4,6 +4,7 @@ import { createMemberDetails } from '#core/cluster/state/member-details.ts';
 import { deltaOf } from '#core/domain/delta.ts';
 import { isFresh, isProbeFresh } from '#core/domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf } from '#core/domain/members/member-status.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { NOW_MS, PIN, answering, failed, online, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { stripNumbers } from '#core/domain/text/strip-numbers.ts';
 import { assess } from '#core/domain/verdict/assess.ts';
@@ -94,7 +95,10 @@ const heard = (history: readonly ClusterSnapshot[]): ClusterSnapshot[] =>
 
 it('reads back each snapshot with its original verdict', { tags: 'slow' }, async () => {
   await fc.assert(
-    fc.asyncProperty(histories, fc.nat(8), async (history, restartAt) => {
+    fc.asyncProperty(histories, fc.nat(8), async (observed, restartAt) => {
+      // The recorder only ever receives snapshots whose problems are tracked.
+      const history: ClusterSnapshot[] = [];
+      for (const each of observed) history.push(trackProblems(history.at(-1) ?? each, each));
       const { past, store } = await recorded(history, restartAt);
       for (const snapshot of heard(history)) {
         const atMs = snapshot.observedAtMs;
