@@ -44,7 +44,7 @@ const JOBS = 12;
 /** A job starts this long after its creation, and is deleted this long after its stop. */
 const JOB_STEP_MS = 1000;
 
-const serverName = (cluster: string, index: number): string =>
+export const serverName = (cluster: string, index: number): string =>
   `dc1-${cluster}-compute-${String(index + 1).padStart(2, '0')}`;
 
 /** Every site's main cluster has these. The instance runs on the member. */

@@ -18,10 +18,13 @@ import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { createPastFigures } from '#features/demo/usage-figures.ts';
 import { seededUsage } from '#sim/instances/usage.ts';
+import type { Sim } from '#sim/sim.ts';
 import { CLUSTER_KEY as cluster } from './rollcall.ts';
-import { CI_PROJECT, type Site } from './simulated-site.ts';
+import { CI_PROJECT, serverName } from './simulated-site.ts';
 
 export const MONTH_MS = 30 * DAY_MS;
+/** Only this member reports the pool as shared, so one history serves to measure both kinds. */
+export const SHARING_MEMBER = serverName(cluster, 2);
 const JOBS_PER_BATCH = 500;
 /** The pool of the simulator's instances. */
 const POOL = 'local';
@@ -103,15 +106,12 @@ function jobAt(index: number, member: string, createdAtMs: number, stepMs: numbe
   };
 }
 
-/**
- * `endMs` must be a whole hour. Only the rack's first member reports the pool as shared, so one history serves to
- * measure both kinds.
- */
-export async function writeMonth(
+/** `endMs` must be a whole hour. */
+export async function writeUsageMonth(
   directory: string,
-  { main: { control }, rack }: Site,
+  { control }: Sim,
   endMs: number,
-  jobs: number,
+  jobs = 0,
 ): Promise<void> {
   const state = control.state();
   const figures = createPastFigures(state);
@@ -151,7 +151,7 @@ export async function writeMonth(
   await write({
     facts: [
       ...members.flatMap((member) =>
-        memberFacts(member, startMs, [{ name: POOL, driver: 'btrfs', remote: member === rack[0] }]),
+        memberFacts(member, startMs, [{ name: POOL, driver: 'btrfs', remote: member === SHARING_MEMBER }]),
       ),
       ...members.map((member) => countsFact(member, placed.length / members.length, startMs)),
       ...placed.map(({ each, member }) => instanceFact(each, member, startMs)),

@@ -7,7 +7,7 @@ import * as z from 'zod/mini';
 import { SECOND_MS } from '#core/domain/time.ts';
 import { CLUSTER_KEY, type RollcallActor } from '../actors/rollcall.ts';
 import { SITE_MEMBER } from '../actors/simulated-site.ts';
-import { MONTH_MS } from '../actors/usage-history.ts';
+import { MONTH_MS, SHARING_MEMBER } from '../actors/usage-history.ts';
 import type { Omission, Part, Visit } from './part.ts';
 import { fillPath } from './paths.ts';
 import { type Target, readJson } from './target.ts';
@@ -43,7 +43,7 @@ const MAX_REPEATED_S = 3;
 function variantsOf(
   pattern: string,
   parameters: readonly Parameter[],
-  { names, pastMs, monthEndMs, site }: Target,
+  { names, pastMs, monthEndMs }: Target,
 ): Variant[] {
   const find = (name: string): Parameter | undefined => parameters.find((each) => each.name === name);
   const incident = { incident: names['incidents/id'] ?? '' };
@@ -55,7 +55,7 @@ function variantsOf(
   const month = { range: 'month', at: new Date(monthEndMs).toISOString() };
   const poolVariants = [
     { label: 'local pool, range=month', query: month },
-    { label: 'shared pool, range=month', query: month, names: { member: site.rack[0] ?? '' } },
+    { label: 'shared pool, range=month', query: month, names: { member: SHARING_MEMBER } },
   ];
   const variants: (Variant | false | undefined)[] = [
     { label: '', query: {} },

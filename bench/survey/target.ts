@@ -14,7 +14,7 @@ import {
   runJobs,
   startSite,
 } from '../actors/simulated-site.ts';
-import { writeMonth } from '../actors/usage-history.ts';
+import { writeUsageMonth } from '../actors/usage-history.ts';
 import type { Scope } from '../harness/scope.ts';
 
 export const CHECKOUT = join(import.meta.dirname, '../..');
@@ -78,7 +78,7 @@ export async function startTarget(
   const dataDir = await scope.directory();
   const endMs = Math.floor(Date.now() / HOUR_MS) * HOUR_MS;
   progress('writing the month');
-  await writeMonth(dataDir, site, endMs, PAST_JOBS[size]);
+  await writeUsageMonth(dataDir, site.main, endMs, PAST_JOBS[size]);
   await writeFile(join(dataDir, 'rollcall.yaml'), site.config, { mode: 0o600 });
   if (size === 'large') await runJobs(scope, site.main);
   const rollcall = await startConfigured(scope, { checkout: CHECKOUT, dataDir });
