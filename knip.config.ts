@@ -20,6 +20,7 @@ export default {
         'packaging/{release,sbom}.ts',
         'bin/check/{main,licenses,advisories,lint-plugin}.ts',
         'bench/*.ts',
+        'bench/actors/report-usage.mjs',
         'bin/follow-parent.mjs',
         'proxy/vite.config.ts',
       ],
