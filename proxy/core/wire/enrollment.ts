@@ -5,14 +5,15 @@ import { Grant } from './grant.ts';
 
 /** A token is typically a few hundred characters long. */
 const MAX_TOKEN_CHARS = 10_000;
+const MAX_NAME_CHARS = 63;
 
 /**
  * A request to enroll a cluster. `token` is the secret trust token. If `name` is null, the product name (LXD
- * or Incus) is used. The enrollment checks the name by the rules of the configuration, and explains them.
+ * or Incus) is used.
  */
 export const EnrollmentDraft = z.object({
   token: z.string().check(z.minLength(1), z.maxLength(MAX_TOKEN_CHARS)),
-  name: z.nullable(z.string()),
+  name: z.nullable(z.string().check(z.minLength(1), z.maxLength(MAX_NAME_CHARS))),
 });
 export type EnrollmentDraft = z.infer<typeof EnrollmentDraft>;
 

@@ -96,13 +96,6 @@ describe('browser enrollment', () => {
     expect(answer.body + lines.join('')).not.toContain(TOKEN);
   });
 
-  it('leaves a name that is too long to the enrollment, which explains the rule', async () => {
-    const { post, drafts } = await begin(async () => err({ kind: 'settings', what: 'too long', remedy: '' }));
-    const draft = { ...DRAFT, name: 'n'.repeat(64) };
-    expect((await post(draft)).json()).toMatchObject({ code: 'not-enrolled' });
-    expect(drafts).toEqual([draft]);
-  });
-
   it('returns 409 for a concurrent request', async () => {
     const first = Promise.withResolvers<void>();
     const { post } = await begin(async () => {
