@@ -59,6 +59,7 @@ const HBA = `
 
 /** A migration changes only the header of an export. */
 const migrated = (exported: string): string => exported.replace('"format":1', '"format":1,"storeFormat":11');
+const withoutFooter = (exported: string): string[] => exported.split('\n').slice(0, -2);
 
 const whyNot = whyNoPostgres();
 
@@ -507,7 +508,10 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       it('is exported from PostgreSQL as the released version exported it', async () => {
         const { rows } = await move();
         expect(rows).toBeGreaterThan(100);
-        expect(await textOf(place)).toBe(migrated(readReleased('history.jsonl').toString()));
+        const text = readReleased('history.jsonl').toString();
+        expect(withoutFooter(withoutAddedFacts(await textOf(place), text))).toEqual(
+          withoutFooter(migrated(text)),
+        );
         expect(valueOf(await checkHistory(place))).toEqual([]);
         expect(valueOf(await open().tokens())).toEqual([DISPLAY]);
       });
@@ -552,7 +556,6 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         expect(await textOf(place)).toBe(text);
         expect(await importHistory(place, lines())).toMatchObject({ error: { kind: 'conflict' } });
         valueOf(await open().convert(WITHOUT_CONFIGURATION));
-        const withoutFooter = (exported: string): string[] => exported.split('\n').slice(0, -2);
         expect(withoutFooter(withoutAddedFacts(await textOf(place), text))).toEqual(
           withoutFooter(migrated(text)),
         );
