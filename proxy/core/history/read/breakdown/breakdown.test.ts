@@ -117,6 +117,24 @@ describe('a name that is reused', () => {
   });
 });
 
+describe('the mean of a step', () => {
+  it.each(['node-1', null])('leaves out the time in which a member was not read (%s)', async (member) => {
+    const { reader } = await historyWith({
+      facts: [
+        placed('db'),
+        placed('db', at(43), { status: 'Unknown' }),
+        placed('web', START_MS, {}, 'node-2'),
+      ],
+      usage: [...ran('db', 0, 43, { memoryBytes: 85 * MIB }), ...ran('web', 0, 60, { member: 'node-2' })],
+    });
+    const { instances } = UsageBreakdown.parse(
+      await unwrap(reader.usageBreakdown({ member, range: 'day', atMs: END_MS })),
+    );
+    const steps = instances.find(({ name }) => name === 'db')?.usage.memoryBytes;
+    expect(new Set(steps)).toEqual(new Set([null, 85 * MIB]));
+  });
+});
+
 describe('the mean of a range', () => {
   it.each(['hour', 'day'] as const)(
     'leaves out the time in which a member was not read, also in the cluster (%s)',

@@ -31,7 +31,7 @@ import {
   type Reading,
   readSources,
 } from './sources.ts';
-import { goneOf, isRunning, rootPoolOf } from './stays.ts';
+import { type Stay, goneOf, isRunning, rootPoolOf } from './stays.ts';
 
 /** Longer steps would flatten a nightly job. */
 const STEPS_MS = { hour: MINUTE_MS, day: 10 * MINUTE_MS, week: 30 * MINUTE_MS, month: 2 * HOUR_MS };
@@ -44,6 +44,8 @@ const MAX_UNMEASURED_NAMED = 3;
 export type UsageBreakdownQuery = BreakdownQuery & { all?: boolean };
 
 type Series = (typeof SERIES)[number];
+/** The readings and the stays of each instance of a member or a cluster. */
+type Scope = { readings: Reading[][]; stays: Stay[][]; answered: Column };
 type User = { key: string; ref: InstanceRef; readings: Reading[] };
 /** `leaders` has the largest user of each step. */
 type ChartUsers = ChartPeaks<User> & { leaders: Map<number, { user: User; value: number }> };
@@ -174,22 +176,38 @@ function sumsByStep(
  * ran longest shows how much is missing. Time in which it did not run counts as measured, or short jobs on an otherwise
  * idle member would fill their steps.
  */
-function recordedMsOf({ steps, stays, instances, watchedMs, metric }: BreakdownSources): number[] {
+function recordedMsOf(
+  { steps, watchedMs }: BreakdownSources,
+  { readings, stays, answered }: Scope,
+): number[] {
   const highest = (all: Iterable<Map<number, number>>): number[] => {
     const column = filled(steps, 0);
     for (const each of all) for (const [step, ms] of each) column[step] = Math.max(column[step] ?? 0, ms);
     return column;
   };
-  const measured = highest(Array.from(instances.values(), ({ readings }) => sumsByStep(readings, ranMsOf)));
-  const expected = highest(
-    Array.from(stays.byInstance.values(), (own) => durationsOf(steps, own.filter(isRunning))),
-  );
-  const answered = metric('answered');
+  const measured = highest(readings.map((own) => sumsByStep(own, ranMsOf)));
+  const expected = highest(stays.map((own) => durationsOf(steps, own.filter(isRunning))));
   return measured.map((measuredMs, step) => {
     const expectedMs = expected[step] ?? 0;
     if (measuredMs === 0 && (expectedMs > 0 || !answered[step])) return 0;
     return Math.min(steps.stepMs, measuredMs + Math.max(0, (watchedMs[step] ?? 0) - expectedMs));
   });
+}
+
+function splitByMember<T extends { member: string }>(lists: readonly T[][]): Map<string, T[][]> {
+  const parts = lists.flatMap((list) => [...Map.groupBy(list, ({ member }) => member).values()]);
+  return Map.groupBy(parts, ([first]) => first?.member ?? '');
+}
+
+/** The readings of one member do not prove that another was read, so each has its own time. */
+function recordedMsByMember(sources: BreakdownSources, whole: Scope): Map<string, number[]> {
+  const stays = splitByMember(whole.stays);
+  return new Map(
+    Array.from(splitByMember(whole.readings), ([member, readings]) => [
+      member,
+      recordedMsOf(sources, { ...whole, readings, stays: stays.get(member) ?? [] }),
+    ]),
+  );
 }
 
 export async function readUsageBreakdown(
@@ -204,10 +222,16 @@ export async function readUsageBreakdown(
     ofAllMembers: query.member === null,
   });
   const { steps, stays, atMs } = sources;
-  const recordedMs = await inTurn(() => recordedMsOf(sources));
   const users = Array.from(sources.instances, ([key, own]): User => ({ key, ...own })).toSorted((a, b) =>
     compareInstances(a.ref, b.ref),
   );
+  const whole: Scope = {
+    readings: users.map(({ readings }) => readings),
+    stays: [...stays.byInstance.values()],
+    answered: sources.metric('answered'),
+  };
+  const recordedMs = await inTurn(() => recordedMsOf(sources, whole));
+  const memberMs = await inTurn(() => recordedMsByMember(sources, whole));
 
   /** The share is null if none of the series was measured. */
   const shareOf = (reading: Reading, series: readonly number[]): number | null => {
@@ -216,7 +240,8 @@ export async function readUsageBreakdown(
       const mean = meanOf(reading, each);
       if (mean !== null) sum = (sum ?? 0) + mean;
     }
-    return sum === null ? null : (sum * ranMsOf(reading)) / (recordedMs[reading.step] || steps.stepMs);
+    if (sum === null) return null;
+    return (sum * ranMsOf(reading)) / (memberMs.get(reading.member)?.[reading.step] || steps.stepMs);
   };
   const columnOf = (some: readonly User[], name: keyof UsageShare): Column => {
     const column = filled<number | null>(steps, null);
