@@ -35,7 +35,7 @@ test(
     await checkedStep(page, 'instances are watched, and have a plausible CPU usage at once', async () => {
       await page.goto('/clusters/demo/members/rowan');
       const row = page.getByRole('row', { name: /monitor-1/ });
-      await expect(row).toContainText(/Running\s*\d\d?(\.\d)?%/);
+      await expect(row).toContainText(/Running\s*CPU \d\d?(\.\d)?%/);
       await expect(row).not.toContainText('not watched');
     });
 

@@ -23,7 +23,14 @@ fakeClustersTest(
 
     await main.getByRole('combobox', { name: 'Group by' }).selectOption('site');
     await expect(page).toHaveURL(/\?group=site$/);
-    await expect(main.getByRole('heading', { level: 2 })).toHaveText(['vienna', 'graz', 'linz', 'salzburg']);
+    await expect(main.getByRole('heading', { level: 2 })).toHaveText([
+      'vienna',
+      'graz',
+      'linz',
+      'salzburg',
+      'Worth a look',
+      'The last 7 days',
+    ]);
     await expect(main.getByRole('region', { name: 'graz' })).toContainText('2 clusters degraded.');
     await expect(main.getByRole('table', { name: 'graz' }).getByRole('rowheader')).toHaveCount(25);
     await page.reload();
@@ -140,12 +147,8 @@ test.describe('the timeline of all clusters', () => {
       await expect(page.getByText(/^It has been open for/)).toBeVisible({ timeout: 60_000 });
       await page.getByRole('button', { name: 'Zoom in' }).click();
       await expect(page.getByText('1 incident in this range')).toBeVisible();
-      const headline = page.getByText(/^It has been open for/);
-      const first = await headline.innerText();
-      await expect(async () => {
-        await page.clock.fastForward(30_000);
-        expect(await headline.innerText()).not.toBe(first);
-      }).toPass({ timeout: 60_000 });
+      await page.clock.fastForward(30_000);
+      await expect(page.getByText(/^At the end of this range, it had been open for/)).toBeVisible();
       await page.getByRole('navigation', { name: 'Time range' }).getByRole('link', { name: '1 h' }).click();
       await expect(page.getByText('1 incident in the last hour')).toBeVisible();
 

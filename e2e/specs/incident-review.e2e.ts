@@ -133,6 +133,8 @@ test.describe('with actions and a failing channel', () => {
       await sim.control.heal('node-3');
       await expect(log).toContainText([/evacuated by healing/]);
       await sim.control.start('node-3');
+      // A preview from before the instances were read would have to be confirmed again.
+      await expect(page.getByRole('heading', { level: 1 })).toContainText('5 instances are down');
       await page.getByRole('button', { name: 'Restore node-3' }).click();
       await page
         .getByRole('dialog')

@@ -108,7 +108,7 @@ test(
       await expect.poll(observed).toBeGreaterThan(lostMs);
       const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
       const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
-      expect(report).toMatch(/\n\n\*\*node-3 is (?:offline|unreachable)/);
+      expect(report).toMatch(/The whole incident: \*\*node-3 is (?:offline|unreachable)/);
       const links = [...report.matchAll(/\]\(<([^>]+\?at=([^>]+))>\)/g)];
       expect(links.map(([, , at = '']) => Date.parse(at))).toEqual([wellMs, lostMs]);
       expect(report).toMatch(/\| degraded \| node-3 has been offline/);

@@ -17,7 +17,7 @@ async function cutDepth(list: Locator): Promise<number> {
   return Math.min(...boxes.map((box) => Math.abs((box?.y ?? 0) + (box?.height ?? 0) - (y + height - cover))));
 }
 
-test('fits the verdict, the next step, 7 members and the trends in 1440x900', async ({
+test('fits the verdict, the next step, 7 members and the digest in 1440x900', async ({
   board,
   page,
   sim,
@@ -33,7 +33,9 @@ test('fits the verdict, the next step, 7 members and the trends in 1440x900', as
   await expect(board.statusCell('node-3')).toContainText('Offline');
   await expect(board.verdict).toContainText('since');
   await expect(board.cell('node-3', 'Load')).toHaveText('–');
-  await expectInView(board.verdict, ...(await board.rows.all()), board.totals);
+  const digest = page.getByRole('region', { name: /^(?:Worth a look|The last 7 days)$/ });
+  await expect(digest).toHaveCount(2);
+  await expectInView(board.verdict, ...(await board.rows.all()), ...(await digest.all()));
   for (const { name } of await sim.control.members()) await sim.control.setFailureDomain(name, 'rack-2');
   await expect(board.activity).toHaveAttribute('data-more');
   await expect.poll(() => cutDepth(board.activity)).toBeLessThan(1);

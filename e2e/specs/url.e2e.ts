@@ -46,9 +46,10 @@ test.describe('a user in Tokyo', () => {
       await expect(page).toHaveURL(/[?&]status=Online\b/);
       await page.getByRole('button', { name: 'Columns' }).click();
       for (const column of ['Database', 'Load', 'Memory', 'Storage', 'Last 24 h']) {
+        const checkbox = page.getByRole('checkbox', { name: column, exact: true });
         // The checkbox follows the URL, so it updates asynchronously and `uncheck()` would fail.
-        await page.getByRole('checkbox', { name: column }).click();
-        await expect(page.getByRole('checkbox', { name: column })).not.toBeChecked();
+        await checkbox.click();
+        await expect(checkbox).not.toBeChecked();
       }
       await page.getByRole('checkbox', { name: 'Message' }).click();
       await expect(page.getByRole('checkbox', { name: 'Message' })).toBeChecked();
