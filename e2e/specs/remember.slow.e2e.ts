@@ -1,7 +1,7 @@
 /** What lasts across pages and visits: the chosen columns, and a member's range across its tabs. */
 
 import type { Page } from '@playwright/test';
-import { expect, test } from '../fixtures.ts';
+import { awaitKeyboard, expect, test } from '../fixtures.ts';
 import { LONG_NAMES, longName } from '../fixtures/long-names.ts';
 
 test.use(LONG_NAMES);
@@ -83,6 +83,40 @@ test("a column that is chosen on a member's page leaves the cluster's list its M
   await page.goto(`${OVERVIEW}/instances`);
   await expect(header(page, 'Type')).toBeVisible();
   await expect(header(page, 'Member')).toBeVisible();
+});
+
+test('a choice of columns keeps those whose figures are still missing', async ({ page }) => {
+  let rates: object = { cpuCores: null };
+  await page.route('**/instance-usage', async (route) => {
+    const body = await (await route.fetch()).json();
+    const value = body.value?.map((each: object) => ({
+      ...each,
+      receivedBytesPerSecond: undefined,
+      sentBytesPerSecond: undefined,
+      ...rates,
+    }));
+    await route.fulfill({ json: { ...body, value } });
+  });
+  // The server renders a page with its own data, so the list is opened by a link.
+  const openList = async (): Promise<void> => {
+    await page.goto('/help');
+    await awaitKeyboard(page);
+    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Instances' }).click();
+    await expect(header(page, 'Memory')).toBeVisible();
+  };
+  await openList();
+  await expect(header(page, 'Network')).toBeHidden();
+  await pick(page, 'Type');
+  await expect(header(page, 'Network')).toBeVisible();
+
+  rates = { cpuCores: 1 };
+  await openList();
+  await expect(page.getByRole('cell', { name: /^[\d.]+%$/ }).first()).toBeVisible();
+  await expect(header(page, 'Network')).toBeHidden();
+
+  rates = { cpuCores: 1, sentBytesPerSecond: 2048 };
+  await expect(page.getByRole('cell', { name: '2.00 KiB/s' }).first()).toBeVisible();
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
 test("a member's page keeps its range across its tabs", async ({ page }) => {

@@ -54,7 +54,7 @@ import { InstanceSortMenu } from './InstanceSortMenu.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
 import { InstanceTable } from './InstanceTable.tsx';
 import { InstancesDenied, NoInstances } from './NoInstances.tsx';
-import { withSizeReadings } from './row-figures.ts';
+import { awaitsRates, withSizeReadings } from './row-figures.ts';
 import { UnmeasuredNotes } from './UnmeasuredNotes.tsx';
 import { UsageNote } from './UsageNote.tsx';
 import { useAffectedRows } from './useAffectedRows.ts';
@@ -135,8 +135,9 @@ export function InstanceList({
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
   const [choice, setChoice] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
   const withValues = useFilledColumns(columns, all);
-  // After a restart, rates are missing until the second reading. An architecture that all share is not missing.
-  const kept = [sort.column, ...(choice ?? []).filter((column) => column !== 'architecture')];
+  // An architecture that all share is not missing.
+  const awaited = awaitsRates(usage.data) ? choice?.filter((column) => column !== 'architecture') : undefined;
+  const kept = [sort.column, ...(awaited ?? NONE)];
   const filled = columns.filter((column) => withValues.includes(column) || kept.includes(column));
   const available = metricsOnly ? filled.filter((column) => METRICS_COLUMNS.has(column)) : filled;
   const maySelect = at === 'live' && !metricsOnly;
@@ -148,9 +149,8 @@ export function InstanceList({
     sorted: sort.column,
     hasCheckbox: maySelect,
   });
-  // All lists share the choice, so it keeps a default that this one cannot have, such as the member.
-  const chosen =
-    choice ?? defaults.filter((column) => available.includes(column) || !columns.includes(column));
+  // A first choice keeps the defaults that this list lacks, because they can have values later or in another list.
+  const chosen = choice ?? defaults;
   const visibleColumns = useStableValue(
     available.filter((column) => chosen.includes(column) || column === sort.column),
   );
