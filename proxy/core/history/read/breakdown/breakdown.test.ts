@@ -133,6 +133,31 @@ describe('the mean of a step', () => {
     const steps = instances.find(({ name }) => name === 'db')?.usage.memoryBytes;
     expect(new Set(steps)).toEqual(new Set([null, 85 * MIB]));
   });
+
+  it('counts an instance once that moves to a member that was read for part of the step', async () => {
+    const used = { memoryBytes: 85 * MIB };
+    const onSecond = { member: 'node-2' };
+    const { reader } = await historyWith({
+      facts: [
+        placed('db'),
+        placed('db', at(46), {}, 'node-2'),
+        placed('web', START_MS, {}, 'node-2'),
+        placed('web', at(35), { status: 'Unknown' }, 'node-2'),
+        placed('web', at(45), {}, 'node-2'),
+      ],
+      usage: [
+        ...ran('db', 0, 46, used),
+        ...ran('db', 46, 60, { ...used, ...onSecond }),
+        ...ran('web', 0, 35, onSecond),
+        ...ran('web', 45, 60, onSecond),
+      ],
+    });
+    const { instances } = UsageBreakdown.parse(
+      await unwrap(reader.usageBreakdown({ member: null, range: 'day', atMs: END_MS })),
+    );
+    const steps = instances.find(({ name }) => name === 'db')?.usage.memoryBytes;
+    expect(new Set(steps)).toEqual(new Set([null, 85 * MIB]));
+  });
 });
 
 describe('the mean of a range', () => {

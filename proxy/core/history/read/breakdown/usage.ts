@@ -31,7 +31,7 @@ import {
   type Reading,
   readSources,
 } from './sources.ts';
-import { type Stay, goneOf, isRunning, rootPoolOf } from './stays.ts';
+import { goneOf, isRunning, rootPoolOf } from './stays.ts';
 
 /** Longer steps would flatten a nightly job. */
 const STEPS_MS = { hour: MINUTE_MS, day: 10 * MINUTE_MS, week: 30 * MINUTE_MS, month: 2 * HOUR_MS };
@@ -44,9 +44,7 @@ const MAX_UNMEASURED_NAMED = 3;
 export type UsageBreakdownQuery = BreakdownQuery & { all?: boolean };
 
 type Series = (typeof SERIES)[number];
-/** The readings and the stays of each instance of a member or a cluster. */
-type Scope = { readings: Reading[][]; stays: Stay[][]; answered: Column };
-type User = { key: string; ref: InstanceRef; readings: Reading[] };
+type User = { key: string; ref: InstanceRef; readings: Reading[]; knownMs: Map<number, number> };
 /** `leaders` has the largest user of each step. */
 type ChartUsers = ChartPeaks<User> & { leaders: Map<number, { user: User; value: number }> };
 
@@ -176,17 +174,17 @@ function sumsByStep(
  * ran longest shows how much is missing. Time in which it did not run counts as measured, or short jobs on an otherwise
  * idle member would fill their steps.
  */
-function recordedMsOf(
-  { steps, watchedMs }: BreakdownSources,
-  { readings, stays, answered }: Scope,
-): number[] {
+function recordedMsOf({ steps, stays, instances, watchedMs, metric }: BreakdownSources): number[] {
   const highest = (all: Iterable<Map<number, number>>): number[] => {
     const column = filled(steps, 0);
     for (const each of all) for (const [step, ms] of each) column[step] = Math.max(column[step] ?? 0, ms);
     return column;
   };
-  const measured = highest(readings.map((own) => sumsByStep(own, ranMsOf)));
-  const expected = highest(stays.map((own) => durationsOf(steps, own.filter(isRunning))));
+  const measured = highest(Array.from(instances.values(), ({ readings }) => sumsByStep(readings, ranMsOf)));
+  const expected = highest(
+    Array.from(stays.byInstance.values(), (own) => durationsOf(steps, own.filter(isRunning))),
+  );
+  const answered = metric('answered');
   return measured.map((measuredMs, step) => {
     const expectedMs = expected[step] ?? 0;
     if (measuredMs === 0 && (expectedMs > 0 || !answered[step])) return 0;
@@ -194,20 +192,20 @@ function recordedMsOf(
   });
 }
 
-function splitByMember<T extends { member: string }>(lists: readonly T[][]): Map<string, T[][]> {
-  const parts = lists.flatMap((list) => [...Map.groupBy(list, ({ member }) => member).values()]);
-  return Map.groupBy(parts, ([first]) => first?.member ?? '');
-}
-
-/** The readings of one member do not prove that another was read, so each has its own time. */
-function recordedMsByMember(sources: BreakdownSources, whole: Scope): Map<string, number[]> {
-  const stays = splitByMember(whole.stays);
-  return new Map(
-    Array.from(splitByMember(whole.readings), ([member, readings]) => [
-      member,
-      recordedMsOf(sources, { ...whole, readings, stays: stays.get(member) ?? [] }),
-    ]),
-  );
+/**
+ * Returns for how long an instance was measured or did not run in each step that has a reading. The readings of other
+ * instances do not prove that its member was read.
+ */
+function knownMsOf(
+  { steps, stays, watchedMs }: BreakdownSources,
+  key: string,
+  readings: readonly Reading[],
+): User['knownMs'] {
+  const running = durationsOf(steps, (stays.byInstance.get(key) ?? []).filter(isRunning));
+  const known = sumsByStep(readings, ranMsOf);
+  for (const [step, measuredMs] of known)
+    known.set(step, measuredMs + Math.max(0, (watchedMs[step] ?? 0) - (running.get(step) ?? 0)));
+  return known;
 }
 
 export async function readUsageBreakdown(
@@ -222,33 +220,29 @@ export async function readUsageBreakdown(
     ofAllMembers: query.member === null,
   });
   const { steps, stays, atMs } = sources;
-  const users = Array.from(sources.instances, ([key, own]): User => ({ key, ...own })).toSorted((a, b) =>
-    compareInstances(a.ref, b.ref),
-  );
-  const whole: Scope = {
-    readings: users.map(({ readings }) => readings),
-    stays: [...stays.byInstance.values()],
-    answered: sources.metric('answered'),
-  };
-  const recordedMs = await inTurn(() => recordedMsOf(sources, whole));
-  const memberMs = await inTurn(() => recordedMsByMember(sources, whole));
+  const recordedMs = await inTurn(() => recordedMsOf(sources));
+  const users: User[] = [];
+  for (const [key, own] of sources.instances)
+    users.push({ key, ...own, knownMs: await inTurn(() => knownMsOf(sources, key, own.readings)) });
+  users.sort((a, b) => compareInstances(a.ref, b.ref));
 
   /** The share is null if none of the series was measured. */
-  const shareOf = (reading: Reading, series: readonly number[]): number | null => {
+  const shareOf = ({ knownMs }: User, reading: Reading, series: readonly number[]): number | null => {
     let sum: number | null = null;
     for (const each of series) {
       const mean = meanOf(reading, each);
       if (mean !== null) sum = (sum ?? 0) + mean;
     }
     if (sum === null) return null;
-    return (sum * ranMsOf(reading)) / (memberMs.get(reading.member)?.[reading.step] || steps.stepMs);
+    const stepMs = recordedMs[reading.step] || steps.stepMs;
+    return (sum * ranMsOf(reading)) / Math.min(stepMs, knownMs.get(reading.step) || stepMs);
   };
   const columnOf = (some: readonly User[], name: keyof UsageShare): Column => {
     const column = filled<number | null>(steps, null);
     const series = [SERIES.indexOf(name)];
-    for (const { readings } of some)
-      for (const reading of readings) {
-        const share = shareOf(reading, series);
+    for (const user of some)
+      for (const reading of user.readings) {
+        const share = shareOf(user, reading, series);
         if (share !== null) addAt(column, reading.step, share);
       }
     return column;
@@ -270,7 +264,7 @@ export async function readUsageBreakdown(
     for (const user of users) {
       let peak: number | null = null;
       for (const reading of user.readings) {
-        const share = shareOf(reading, series);
+        const share = shareOf(user, reading, series);
         if (share === null) continue;
         addAt(totals, reading.step, share);
         peak = Math.max(peak ?? 0, share);
