@@ -417,6 +417,11 @@ it.each(['?sort=-network', '?columns=name,network'])('keeps a column without val
   expect(render({ instances: three, usage: [], search }).head).toContain('Network');
 });
 
+it('omits a chosen column without values while nothing runs', () => {
+  const instances = [instance('a', 'node-1', { status: 'Stopped' })];
+  expect(render({ instances, usage: [], search: '?columns=name,network' }).head).not.toContain('Network');
+});
+
 it('sorts an instance without a snapshot first, and does not call unread snapshots none', () => {
   const instances = [
     instance('a', 'node-1'),

@@ -54,7 +54,7 @@ import { InstanceSortMenu } from './InstanceSortMenu.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
 import { InstanceTable } from './InstanceTable.tsx';
 import { InstancesDenied, NoInstances } from './NoInstances.tsx';
-import { awaitsRates, withSizeReadings } from './row-figures.ts';
+import { withSizeReadings } from './row-figures.ts';
 import { UnmeasuredNotes } from './UnmeasuredNotes.tsx';
 import { UsageNote } from './UsageNote.tsx';
 import { useAffectedRows } from './useAffectedRows.ts';
@@ -135,8 +135,11 @@ export function InstanceList({
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
   const [choice, setChoice] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
   const withValues = useFilledColumns(columns, all);
-  // An architecture that all share is not missing.
-  const awaited = awaitsRates(usage.data) ? choice?.filter((column) => column !== 'architecture') : undefined;
+  // After a restart, rates are missing until the second reading.
+  const awaitsRates =
+    usage.data?.value?.every(({ cpuCores }) => cpuCores === null) &&
+    all.some(({ status }) => status === 'Running');
+  const awaited = awaitsRates ? choice?.filter((column) => METRICS_COLUMNS.has(column)) : undefined;
   const kept = [sort.column, ...(awaited ?? NONE)];
   const filled = columns.filter((column) => withValues.includes(column) || kept.includes(column));
   const available = metricsOnly ? filled.filter((column) => METRICS_COLUMNS.has(column)) : filled;

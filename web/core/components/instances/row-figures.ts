@@ -62,13 +62,6 @@ export function figureOf(row: RowReadings, figure: FigureName): number | null {
 export const hasFigure = (rows: readonly RowReadings[], figure: FigureName): boolean =>
   rows.some((row) => figureOf(row, figure) !== null);
 
-/** After a restart, rates are missing until the second reading. */
-export function awaitsRates(response: InstanceUsageResponse | undefined): boolean {
-  const status = response?.part.status;
-  if (status === 'refused' || status === 'unsupported') return false;
-  return (response?.value ?? []).every(({ cpuCores }) => cpuCores === null);
-}
-
 /** In history, an instance that stopped or started during a step can be in either list of the response. */
 export function withSizeReadings<Row extends Instance & RowReadings>(
   rows: readonly Row[],
