@@ -17,6 +17,7 @@ import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
 import { isRemoval, lossesOf } from './losses.ts';
 import { isClusterOutage } from './seriousness.ts';
+import { isUnexpectedStop } from './why-down.ts';
 
 /**
  * `id` stays the same while the work does, although the advice can change. A step is not due while its problem
@@ -83,9 +84,10 @@ function startStep(problem: AccountProblem, startable: readonly AccountProblem[]
   const instances = startable.map(instanceRefOf);
   // The advice to restore the member no longer applies.
   const { cause, ...params } = problem.params;
+  const jobs = startable.every(isUnexpectedStop) ? ' Unwatch any that are jobs.' : '';
   const forAll = startable.some((each) => each.params.startError)
     ? `Fix the cause, then start the ${instances.length} instances.`
-    : `Start the ${instances.length} instances, and check their logs to see why they were stopped.`;
+    : `Start the ${instances.length} instances, and check their logs to see why they were stopped.${jobs}`;
   const text =
     instances.length > 1
       ? forAll

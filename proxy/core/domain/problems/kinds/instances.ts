@@ -327,7 +327,7 @@ export const instanceStopped: ProblemKind = {
     stepForCause(problem) ??
     (problem.params.outOfMemory !== undefined
       ? `Raise the memory limit of ${instanceNameOf(problem)} or reduce its memory use, then start it.`
-      : `Check the log of ${instanceNameOf(problem)}, then start it.`),
+      : `Check the log of ${instanceNameOf(problem)}, then start it. If it is a job, unwatch it.`),
 };
 
 export const instanceNotRestarted: ProblemKind = {
