@@ -1,5 +1,5 @@
 # Builds an image from the package tarball in this directory. See docs/install.md.
-ARG NODE=node:24-slim
+ARG NODE=node:26-slim
 FROM ${NODE}
 COPY rollcall-*.tgz /tmp/
 RUN npm install --global --no-audit --no-fund /tmp/rollcall-*.tgz \

@@ -2,10 +2,6 @@ import { readFileSync } from 'node:fs';
 
 const { engines } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
 
-export const OLDEST_NODE = engines.node.match(/\d+\.\d+/)[0];
+export const OLDEST_NODE = Number(engines.node.match(/\d+/)[0]);
 
-export function isNewEnough() {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  const [oldestMajor, oldestMinor] = OLDEST_NODE.split('.').map(Number);
-  return major > oldestMajor || (major === oldestMajor && minor >= oldestMinor);
-}
+export const isNewEnough = () => Number.parseInt(process.versions.node, 10) >= OLDEST_NODE;

@@ -22,7 +22,7 @@ const { version } = JSON.parse(readFileSync(join(import.meta.dirname, '../packag
 const lxd = await realLxd();
 
 const FETCHED_AND_INSTALLED =
-  /^rollcall: Node 18\.20\.8 is older than 22\.22: fetching 24\S+ into \.node\/ \.\.\. [\d.]+ s\nrollcall: installing dependencies \.\.\. [\d.]+ s\n$/;
+  /^rollcall: Node 18\.20\.8 is older than 26: fetching 26\S+ into \.node\/ \.\.\. [\d.]+ s\nrollcall: installing dependencies \.\.\. [\d.]+ s\n$/;
 
 describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
   'a fresh clone, with nothing but Node 18 and npm',

@@ -19,7 +19,7 @@ export default defineConfig({
   build: {
     ssr: true,
     outDir: 'compiled',
-    target: 'node22',
+    target: 'node26',
     rolldownOptions: {
       input: {
         main: MAIN,

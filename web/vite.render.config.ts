@@ -11,7 +11,7 @@ export default defineConfig({
   build: {
     ssr: 'web/render.tsx',
     emptyOutDir: false,
-    target: 'node22',
+    target: 'node26',
     minify: true,
     rolldownOptions: { output: { entryFileNames: 'render.js', codeSplitting: false, charset: 'ascii' } },
   },

@@ -16,7 +16,7 @@ jobs:
     timeout-minutes: 45
     # Installing Debian's LXD and starting real clusters require root.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@v5

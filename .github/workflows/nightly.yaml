@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 240
     # Installing Debian's LXD and starting real clusters require root.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@v5
@@ -35,7 +35,7 @@ jobs:
   simulate:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    container: node:24-bookworm
+    container: node:26-bookworm
     strategy:
       fail-fast: false
       matrix:
@@ -58,7 +58,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     strategy:
       fail-fast: false

@@ -210,6 +210,6 @@ test.runIf(isLinuxX64)('exits with upgrade instructions on an unsupported Node v
   expect(await rollcall.ended).toBe(1);
   expect(rollcall.output()).toEqual({
     stdout: '',
-    stderr: expect.stringMatching(/^rollcall: Node 18\.20\.8 .*22\.22.*https:\/\/nodejs\.org\n$/),
+    stderr: expect.stringMatching(/^rollcall: Node 18\.20\.8 .*26.*https:\/\/nodejs\.org\n$/),
   });
 });

@@ -1,20 +1,15 @@
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { promisify } from 'node:util';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { z } from 'zod';
 
-/** Sets the variables after startup, so that every version of Node.js has no proxy dispatcher of its own. */
+/** Logins use `fetch`, whose dispatcher undici could replace when it loads. */
 const SCRIPT = `
-  import { once } from 'node:events';
-  import { createServer } from 'node:net';
   import { loadUndici } from ${JSON.stringify(new URL('undici.ts', import.meta.url))};
-  async function listen(name) {
-    const server = createServer(() => process.stdout.write(name, () => process.exit()));
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    return 'http://127.0.0.1:' + server.address().port;
-  }
-  Object.assign(process.env, JSON.parse(process.argv[1]), { HTTP_PROXY: await listen('proxy') });
   loadUndici();
-  await fetch(await listen('server'));
+  await fetch(process.argv[1]);
 `;
 
 test.each([
@@ -22,7 +17,19 @@ test.each([
   [{ NODE_OPTIONS: '--use-env-proxy' }, 'proxy'],
   [{}, 'server'],
 ])('with %o, fetch connects to the %s after undici has loaded', async (variables, expected) => {
-  const args = ['--input-type=module', '--eval', SCRIPT, JSON.stringify(variables)];
-  const { stdout } = await promisify(execFile)(process.execPath, args, { env: {} });
-  expect(stdout).toBe(expected);
+  const reached = new Set<string>();
+  async function listen(name: string): Promise<string> {
+    const server = createServer((socket) => {
+      reached.add(name);
+      socket.once('data', () => socket.end('HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n'));
+    });
+    onTestFinished(() => void server.close());
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    return `http://127.0.0.1:${z.object({ port: z.number() }).parse(server.address()).port}`;
+  }
+  const args = ['--input-type=module', '--eval', SCRIPT, await listen('server')];
+  const env = { ...variables, HTTP_PROXY: await listen('proxy') };
+  // The request fails if the proxy refuses a tunnel.
+  await Promise.allSettled([promisify(execFile)(process.execPath, args, { env })]);
+  expect([...reached]).toEqual([expected]);
 });
