@@ -37,7 +37,6 @@ export default {
   // Installed by the operating system, not by npm.
   ignoreBinaries: [
     'dpkg',
-    'openssl',
     'unshare',
     'taskset',
     'mount',

@@ -235,14 +235,14 @@ export default defineConfig({
     'rollcall/subpath-imports': 'error',
     // Reports exhaustive switches, which the compiler already checks.
     'typescript/consistent-return': 'off',
+    // Reports `z.NEVER`, and variables that are assigned in a callback.
+    'typescript/no-unsafe-never': 'off',
     // Most objects are built from closures, so their methods do not use `this`.
     'typescript/unbound-method': 'off',
     // Small helpers are often easier to read next to their use.
     'unicorn/consistent-function-scoping': 'off',
     // Style sheets, fonts and reflect-metadata are imported for their side effects.
     'import/no-unassigned-import': 'off',
-    // `fc.string()` and `z.string()` are the documented way to use these libraries.
-    'import/no-named-as-default-member': 'off',
     // The compiler already checks the return type of `then` callbacks.
     'promise/always-return': 'off',
     // `z.catch(schema, value)` is mistaken for a promise method.

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ROOT } from '../program.ts';
 
-type Package = { integrity?: string; hasInstallScript?: boolean; link?: boolean };
+type Package = { integrity?: string; hasInstallScript?: boolean; link?: boolean; inBundle?: boolean };
 type Lock = { packages: Record<string, Package> };
 
 it('has a hash for every package and no install scripts', () => {
@@ -12,6 +12,8 @@ it('has a hash for every package and no install scripts', () => {
     ([path, { link }]) => path.includes('node_modules/') && link !== true,
   );
   expect(packages.length).toBeGreaterThan(100);
-  expect(packages.filter(([, { integrity }]) => integrity?.startsWith('sha512-') !== true)).toEqual([]);
+  // The hash of a package covers the packages that it bundles.
+  const downloaded = packages.filter(([, { inBundle }]) => inBundle !== true);
+  expect(downloaded.filter(([, { integrity }]) => integrity?.startsWith('sha512-') !== true)).toEqual([]);
   expect(packages.filter(([, { hasInstallScript }]) => hasInstallScript === true)).toEqual([]);
 });

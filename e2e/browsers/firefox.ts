@@ -118,7 +118,9 @@ async function launch(options: Launch): Promise<Driver> {
       await send('browsingContext.setViewport', { ...tab, viewport: WINDOW });
       await send('browsingContext.navigate', { ...tab, url, wait: 'complete' });
     },
-    perform: async (source) => void (await send('input.performActions', { ...tab, actions: [source] })),
+    perform: async (source) => {
+      await send('input.performActions', { ...tab, actions: [source] });
+    },
     pendingRequests: () =>
       [...requests.values()].filter(({ context }) => context === tab?.context).map(({ url }) => url),
     async takeErrors() {

@@ -56,7 +56,9 @@ async function launch(options: Launch): Promise<Driver> {
       recorder.origins.add(new URL(url).origin);
       await send('POST', `${session}/url`, { url });
     },
-    perform: async (source) => void (await send('POST', `${session}/actions`, { actions: [source] })),
+    perform: async (source) => {
+      await send('POST', `${session}/actions`, { actions: [source] });
+    },
     pendingRequests: () => [...recorder.pending].map(String),
     async takeErrors() {
       const recorded = z.array(z.string()).parse(await evaluate(TAKE_RECORDED_ERRORS));

@@ -63,7 +63,9 @@ export function realInstances(
         roster.agent().client(['config', 'device', action, name, 'data', ...options, '--project', project]);
       await device('add', 'disk', `source=${source}`, 'path=/mnt');
       await rm(source, { recursive: true });
-      return async () => void (await device('remove'));
+      return async () => {
+        await device('remove');
+      };
     },
     async deleteInstance({ name, project = 'default' }) {
       await roster.agent().client(['delete', name, '--force', '--project', project]);

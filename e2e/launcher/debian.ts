@@ -68,7 +68,7 @@ export async function cachedDebian(variant: DebianVariant): Promise<string> {
 }
 
 async function bootstrap(path: string): Promise<void> {
-  const packages = '--include=systemd,systemd-sysv,ca-certificates';
+  const packages = '--include=systemd,systemd-sysv,ca-certificates,libatomic1';
   await execute('debootstrap', ['--variant=minbase', packages, 'bookworm', path], LARGE_OUTPUT);
   const settings = 'APT::Get::Assume-Yes "true";\nDpkg::Options { "--force-unsafe-io"; };\n';
   await writeFile(join(path, 'etc/apt/apt.conf.d/90test'), settings);

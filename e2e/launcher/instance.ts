@@ -58,7 +58,8 @@ export async function launchInstance(
   });
   return {
     run: inside,
-    publishAt: async (address) =>
-      void (await addDevice('page', `listen=tcp:${address}`, 'connect=tcp:127.0.0.1:8484')),
+    publishAt: async (address) => {
+      await addDevice('page', `listen=tcp:${address}`, 'connect=tcp:127.0.0.1:8484');
+    },
   };
 }

@@ -66,7 +66,9 @@ export async function startActionsFixture(
   );
 
   let proxy = await startProxy({ cwd: dir });
-  onFinished(async () => void (await proxy.stop()));
+  onFinished(async () => {
+    await proxy.stop();
+  });
   const [makeProgram = ''] = await commandsBelow('From a program');
   await shell(makeProgram);
   const secret = (await readFile(join(dir, 'rollcall.token'), 'utf8')).trim();

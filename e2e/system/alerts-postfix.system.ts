@@ -31,7 +31,9 @@ it.skipIf(whyMissing('postfix') !== undefined || process.getuid?.() !== 0)(
     await writeConfig(cwd, cwd, { clusters, beatMs: 500, certificate: 'restricted', more: { alerts } });
     const env = { NODE_OPTIONS: `--import=${import.meta.resolve('../fixtures/short-host-name.ts')}` };
     const proxy = await startRestartableProxy({ key: 'prod', cwd, env });
-    onTestFinished(async () => void (await proxy.kill()));
+    onTestFinished(async () => {
+      await proxy.kill();
+    });
     const subjects = (address: string) => postfix.mailbox(address).map(({ subject }) => subject);
     const channel = async () =>
       AlertsResponse.parse((await getJson(`${proxy.url}/api/alerts`)).body).channels[0];

@@ -81,7 +81,9 @@ for (const target of [await realLxd(), await realIncus(6)]) {
     it('does not interfere with a running Rollcall', async ({ onTestFinished }) => {
       await configure(cluster.restricted);
       const proxy = await startProxy({ cwd: installation.dir });
-      onTestFinished(async () => void (await proxy.stop()));
+      onTestFinished(async () => {
+        await proxy.stop();
+      });
       const findings = await installation.examine();
       expect(faultsOf(findings)).toEqual([]);
       expect(messagesOf(findings, 'history')).toContainEqual(expect.stringMatching(/^ok .*: readable, /));

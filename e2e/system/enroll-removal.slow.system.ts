@@ -82,7 +82,9 @@ for (const [label, software] of Object.entries(products)) {
         cwd: join(server.dir, 'first'),
         env: { ROLLCALL_DATA: join(server.dir, 'data') },
       });
-      context.onTestFinished(async () => void (await proxy.stop()));
+      context.onTestFinished(async () => {
+        await proxy.stop();
+      });
       await expect
         .poll(async () => (await fetch(`${proxy.url}/readyz`)).status, { timeout: 30_000 })
         .toBe(200);

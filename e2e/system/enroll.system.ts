@@ -136,7 +136,9 @@ for (const target of [await realLxd(), await realIncus(6)]) {
     it('exits with an error if its port is taken during the reload', async ({ onTestFinished }) => {
       const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(TAKE_PORT)}` };
       const proxy = await startProxy({ cwd: fixture.dir, env });
-      onTestFinished(async () => void (await proxy.stop()));
+      onTestFinished(async () => {
+        await proxy.stop();
+      });
       await enrollAt(proxy.url);
       const { code, stderr } = await proxy.ended();
       expect(code).toBe(2);

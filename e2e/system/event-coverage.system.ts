@@ -66,7 +66,9 @@ for (const software of [await findLxd(), await findIncus(7)]) {
       const files = await writeFiles(dir, await monitoringIdentity(cluster, api), cluster.serverCertPem);
       const env = environmentOf({ endpoints: cluster.endpoints, files });
       const proxy = await startRestartableProxy({ key: KEY, cwd: dir, env });
-      onTestFinished(async () => void (await proxy.stop()));
+      onTestFinished(async () => {
+        await proxy.stop();
+      });
 
       const observes = (running: number): Promise<void> =>
         eventually(async () => {

@@ -32,7 +32,9 @@ it.skipIf(reason !== undefined)(
     expect((await examine(dir)).filter(({ finding }) => finding === 'problem')).toEqual([]);
 
     const proxy = await startProxy({ cwd: dir });
-    context.onTestFinished(async () => void (await proxy.stop()));
+    context.onTestFinished(async () => {
+      await proxy.stop();
+    });
     await eventually(async () => {
       const { body } = await getJson(`${proxy.url}/api/clusters/prod`);
       const { verdict, snapshot } = ClusterResponse.parse(body);

@@ -87,7 +87,9 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
       };
       const before = await rightsOfOthers();
       const proxy = await startProxy({ cwd: dir });
-      context.onTestFinished(async () => void (await proxy.stop()));
+      context.onTestFinished(async () => {
+        await proxy.stop();
+      });
       const snapshot = async () => (await prodAt(proxy.url)).snapshot;
       await eventually(async () => expect((await snapshot()).rings.instances.status).toBe('refused'));
 

@@ -44,7 +44,9 @@ it.skipIf('missing' in software)(
       cwd: dir,
       env: environmentOf({ endpoints: cluster.endpoints, files }),
     });
-    onTestFinished(async () => void (await proxy.stop()));
+    onTestFinished(async () => {
+      await proxy.stop();
+    });
     const get = async (path: string): Promise<unknown> =>
       (await fetch(`${proxy.url}/api/clusters/${KEY}${path}`)).json();
     const predict = async (member: string): Promise<ScenarioDetail> =>

@@ -70,8 +70,10 @@ for (const [label, software, program, access] of products) {
         ...webhook('/hook'),
       );
     const read = (name: string): Promise<string> => readFile(join(cwd, name), 'utf8');
-    const state = async (): Promise<string[]> =>
-      Promise.all([server.member.client(['config', 'trust', 'list']), ...(await readdir(cwd)).map(read)]);
+    const state = async (): Promise<string[]> => [
+      await server.member.client(['config', 'trust', 'list']),
+      ...(await Promise.all((await readdir(cwd)).map(read))),
+    ];
 
     const invalid = [
       ['--alert-type', 'email', '--alert-url', 'smtp://127.0.0.1'],
@@ -133,7 +135,9 @@ for (const [label, software, program, access] of products) {
 
     it('lets the operator log in over verified HTTPS', async ({ onTestFinished }) => {
       const proxy = await startProxy({ cwd, env: { ROLLCALL_LISTEN: new URL(url).host } });
-      onTestFinished(async () => void (await proxy.stop()));
+      onTestFinished(async () => {
+        await proxy.stop();
+      });
       const dispatcher = new Agent({ connect: { ca: await read('rollcall-https.crt') } });
       onTestFinished(() => dispatcher.destroy());
       expect((await fetch(`${url}/api/clusters`, { dispatcher })).status).toBe(401);

@@ -51,7 +51,9 @@ for (const [label, software] of products) {
       config.setIn(['clusters', 0, 'actions', 'withoutLogIn'], true);
       await writeFile(configFile, config.toString());
       const proxy = await startRestartableProxy({ key: 'prod', cwd });
-      context.onTestFinished(async () => void (await proxy.stop()));
+      context.onTestFinished(async () => {
+        await proxy.stop();
+      });
 
       const expectHealthy = (clustered: boolean): Promise<ClusterResponse> =>
         eventually(async () => {

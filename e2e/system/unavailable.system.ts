@@ -39,7 +39,9 @@ async function startRollcall(
   const files = await writeFiles(cwd, identity, cluster.serverCertPem);
   const env = environmentOf({ endpoints: cluster.endpoints, files });
   const proxy = await startRestartableProxy({ key: 'lxd', cwd, env });
-  onTestFinished(async () => void (await proxy.stop()));
+  onTestFinished(async () => {
+    await proxy.stop();
+  });
   return proxy;
 }
 

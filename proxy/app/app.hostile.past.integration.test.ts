@@ -3,7 +3,7 @@
  * keep working.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { change } from '../core/domain/testing/history.ts';
@@ -135,7 +135,7 @@ it('returns a documented response to every query', async () => {
     .map(([name, value]) => `${name}=${value}`);
   const seen = new Map<number, number>();
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...PATHS), fc.array(pair, { maxLength: 4 }), async (path, pairs) => {
+    fc.property(fc.constantFrom(...PATHS), fc.array(pair, { maxLength: 4 }), async (path, pairs) => {
       const { statusCode, body } = await app.inject(`${path}?${pairs.join('&')}`);
       expectDocumented(statusCode, body);
       seen.set(statusCode, (seen.get(statusCode) ?? 0) + 1);
@@ -148,7 +148,7 @@ it('returns a documented response to every query', async () => {
 
 it('returns every change exactly once for any page size', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 60 }), async (limit) => {
+    fc.property(fc.integer({ min: 1, max: 60 }), async (limit) => {
       const ids: number[] = [];
       let cursor = '';
       do {
@@ -180,7 +180,7 @@ it('handles arbitrary request bodies', { tags: 'slow' }, async () => {
       ),
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom('POST', 'PUT', 'DELETE'),
       fc.constantFrom('', '/1', '/0', '/%2e%2e', '/x'),
       body,

@@ -58,7 +58,9 @@ export async function startDemo(
     ...sim,
     startedAtMs,
     script: {
-      suspend: async () => void (await Promise.all(stories.map((story) => story.suspend()))),
+      suspend: async () => {
+        await Promise.all(stories.map((story) => story.suspend()));
+      },
       resume: () => stories.forEach((story) => story.resume()),
     },
     async close() {

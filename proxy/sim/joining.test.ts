@@ -19,8 +19,8 @@ describe('joining and leaving', () => {
     expect(voterCounts).toEqual([1, 3, 3, 3, 3, 3, 1]);
   });
 
-  it('gives a new LXD 5.0 member its trust store by heartbeat within 13 s', () => {
-    fc.assert(
+  it('gives a new LXD 5.0 member its trust store by heartbeat within 13 s', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 30_000 }), (seed, atMs) => {
         const { clock, world } = createTestWorld(3, seed);
         clock.advance(atMs);

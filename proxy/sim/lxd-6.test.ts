@@ -47,8 +47,8 @@ const expectWithin = (seconds: number, [least, most]: readonly [number, number])
 };
 
 /** Runs `check` on three-member clusters with random seeds and idle times. */
-function atAnyTime(check: (stage: TestWorld) => void): void {
-  fc.assert(
+async function atAnyTime(check: (stage: TestWorld) => void): Promise<void> {
+  await fc.assert(
     fc.property(fc.nat(1000), fc.integer({ min: 0, max: 20_000 }), (seed, atMs) => {
       const stage = createTestWorld(3, seed, 0, 'lxd-6');
       stage.clock.advance(atMs);
@@ -60,8 +60,8 @@ function atAnyTime(check: (stage: TestWorld) => void): void {
 }
 
 describe('an LXD 6 leader', () => {
-  it('is replaced 5 s after a kill, then goes Offline and loses its vote', () => {
-    atAnyTime((stage) => {
+  it('is replaced 5 s after a kill, then goes Offline and loses its vote', async () => {
+    await atAnyTime((stage) => {
       const { world } = stage;
       const { newLeaderAfterS, list, offlineAfterS, listAtLast } = observed.leaderKilled;
       world.powerOff(named(world, 'node-1'), 'kill');
@@ -77,8 +77,8 @@ describe('an LXD 6 leader', () => {
     });
   });
 
-  it('is replaced 15 s after a freeze, and the member list recovers seconds later', () => {
-    atAnyTime((stage) => {
+  it('is replaced 15 s after a freeze, and the member list recovers seconds later', async () => {
+    await atAnyTime((stage) => {
       const { world } = stage;
       const { newLeaderAfterS, rightListAfterS, listAtLast } = observed.leaderFrozen;
       world.freeze(named(world, 'node-1'));
@@ -90,8 +90,8 @@ describe('an LXD 6 leader', () => {
   });
 });
 
-it('a stopped LXD 6 follower loses its vote, and is Online soon after a restart', () => {
-  atAnyTime((stage) => {
+it('a stopped LXD 6 follower loses its vote, and is Online soon after a restart', async () => {
+  await atAnyTime((stage) => {
     const { world, clock } = stage;
     const { listAtLast, onlineAfterStartS } = observed.followerStopped;
     world.powerOff(named(world, 'node-3'), 'stop');
@@ -104,8 +104,8 @@ it('a stopped LXD 6 follower loses its vote, and is Online soon after a restart'
   });
 });
 
-it('an evacuated member of LXD 6 has no vote until it is restored', () => {
-  atAnyTime((stage) => {
+it('an evacuated member of LXD 6 has no vote until it is restored', async () => {
+  await atAnyTime((stage) => {
     const { world, clock } = stage;
     const [one, two] = observed.evacuated;
     maintain('evacuate', named(world, 'node-2'), stage);

@@ -46,8 +46,8 @@ describe('rebalance', () => {
     },
   );
 
-  it('never exceeds the role targets, and fills voter slots with online members', () => {
-    fc.assert(
+  it('never exceeds the role targets, and fills voter slots with online members', async () => {
+    await fc.assert(
       fc.property(holders, (before) => {
         const wanted = wantedRoles(before.length);
         const after = applied(before, rebalance(before, undefined));
@@ -63,8 +63,8 @@ describe('rebalance', () => {
     );
   });
 
-  it('is idempotent', () => {
-    fc.assert(
+  it('is idempotent', async () => {
+    await fc.assert(
       fc.property(holders, (before) => {
         const once = applied(before, rebalance(before, undefined));
         expect(applied(once, rebalance(once, undefined))).toEqual(once);
@@ -72,8 +72,8 @@ describe('rebalance', () => {
     );
   });
 
-  it('keeps the leader a voter', () => {
-    fc.assert(
+  it('keeps the leader a voter', async () => {
+    await fc.assert(
       fc.property(holders, (before) => {
         const leader = before.find(({ role, online }) => role === 'voter' && online);
         fc.pre(leader !== undefined);

@@ -10,8 +10,8 @@ const nowMs = Date.UTC(2026, 10, 23, 10, 57, 48);
 const member: StatusSource = { evacuation: 'none', blocked: false, heartbeatAtMs: nowMs };
 
 describe('statusOf', () => {
-  it('returns Offline only after the threshold', () => {
-    fc.assert(
+  it('returns Offline only after the threshold', async () => {
+    await fc.assert(
       fc.property(fc.nat(60_000), fc.constantFrom(...versionNames), (ageMs, version) => {
         const { status } = statusOf(
           { ...member, heartbeatAtMs: nowMs - ageMs },

@@ -9,8 +9,8 @@ const statuses = ({ world, clock }: TestWorld): string[] =>
   world.members().map((member) => apiMember(world, member, clock.nowMs()).status);
 
 describe('heartbeats', () => {
-  it('are never older than 13 s in a healthy cluster', () => {
-    fc.assert(
+  it('are never older than 13 s in a healthy cluster', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 7 }),
         fc.nat(),
@@ -28,8 +28,8 @@ describe('heartbeats', () => {
     );
   });
 
-  it.each(['kill', 'freeze', 'stop'] as const)('mark a follower Offline 7 to 20 s after %s', (how) => {
-    fc.assert(
+  it.each(['kill', 'freeze', 'stop'] as const)('mark a follower Offline 7 to 20 s after %s', async (how) => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 60_000 }), (seed, atMs) => {
         const stage = createTestWorld(3, seed);
         const { clock, world } = stage;
@@ -56,8 +56,8 @@ describe('heartbeats', () => {
     expect(statuses(stage)[2]).toBe('Online');
   });
 
-  it('stay fresh for running members while the simulation is stalled', () => {
-    fc.assert(
+  it('stay fresh for running members while the simulation is stalled', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(20_000), fc.nat(20_000), (seed, beforeMs, afterMs) => {
         const stage = createTestWorld(3, seed);
         const { clock, world } = stage;
@@ -178,13 +178,13 @@ describe('quorum loss', () => {
     expect(statuses(stage)).toEqual(['Online', 'Offline', 'Online']);
   });
 
-  it('depends only on the responsive voters', () => {
+  it('depends only on the responsive voters', async () => {
     const step = fc.tuple(
       fc.integer({ min: 1, max: 5 }),
       fc.constantFrom('kill', 'freeze', 'back'),
       fc.nat(30_000),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), fc.array(step, { maxLength: 20 }), (members, steps) => {
         const { clock, world } = createTestWorld(members);
         for (const [index, what, waitMs] of steps) {

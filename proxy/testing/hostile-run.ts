@@ -5,7 +5,7 @@
 
 import { Agent, get } from 'node:http';
 import { connect } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { createClusterCalls } from '../core/cluster/calls.ts';
 import { memberRow, online, snapshotOf } from '../core/domain/testing/snapshots.ts';
@@ -62,7 +62,7 @@ export async function sendHostileRequests(
   };
 
   await fc.assert(
-    fc.asyncProperty(hostileRequest, async (request) => {
+    fc.property(hostileRequest, async (request) => {
       const said = await send(port, request, turn, () => clusters.events('prod').publish(OPERATION_FRAME));
       expect(said).not.toContain(SECRET);
       expect(said).not.toMatch(/\.ts\b|node_modules|\bat \w+.*:\d+/);
@@ -114,7 +114,7 @@ function send(
       reject(new Error('the server did not end the connection'));
       socket.destroy();
     }, TIMEOUT_MS);
-    socket.on('data', (chunk) => chunks.push(chunk));
+    socket.on('data', (chunk: Buffer) => chunks.push(chunk));
     socket.on('error', () => {});
     socket.on('close', () => {
       clearTimeout(stuck);

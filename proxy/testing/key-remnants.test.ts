@@ -3,9 +3,7 @@ import { expect, it } from 'vitest';
 import { remnantFinder } from './key-remnants.ts';
 
 const newKey = (): string =>
-  generateKeyPairSync('ec', { namedCurve: 'P-384' })
-    .privateKey.export({ format: 'pem', type: 'pkcs8' })
-    .toString();
+  generateKeyPairSync('ec', { namedCurve: 'P-384' }).privateKey.export({ format: 'pem', type: 'pkcs8' });
 const pem = newKey();
 const der = createPrivateKey(pem).export({ format: 'der', type: 'pkcs8' });
 const find = remnantFinder(pem);

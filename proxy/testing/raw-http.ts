@@ -17,7 +17,7 @@ export function exchange(port: number, bytes: string | Buffer): Promise<RawHttpR
         new Error(`the server did not close the connection; received: ${Buffer.concat(chunks).toString()}`),
       );
     }, TIMEOUT_MS);
-    socket.on('data', (chunk) => chunks.push(chunk));
+    socket.on('data', (chunk: Buffer) => chunks.push(chunk));
     // The server may reset the connection after rejecting a request. The data received before that still
     // counts.
     socket.on('error', () => {});

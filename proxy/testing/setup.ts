@@ -1,6 +1,6 @@
 /** Runs before each unit test file. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, vi } from 'vitest';
 import { enableFreezing } from '../core/util/freeze.ts';
 

@@ -23,7 +23,7 @@ export function openStream(port: number, query = '', headers: readonly string[] 
     socket.write([`GET /api/stream${query} HTTP/1.1`, 'Host: localhost', ...headers, '', ''].join('\r\n'));
   });
   let start = Buffer.alloc(0);
-  socket.on('data', (bytes) => {
+  socket.on('data', (bytes: Buffer) => {
     if (head !== null) {
       body.add(bytes);
       return;

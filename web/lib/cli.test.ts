@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shellQuote } from '~domain/text/shell.ts';
 import type { Action } from '~wire/action.ts';
@@ -56,8 +56,8 @@ describe('shellQuote', () => {
     expect(shellQuote(text)).toBeNull();
   });
 
-  it('round-trips through shell parsing', () => {
-    fc.assert(
+  it('round-trips through shell parsing', async () => {
+    await fc.assert(
       fc.property(fc.array(typable, { minLength: 1 }), (words) => {
         expect(readAsShell(words.map(shellQuote).join(' '))).toEqual(words);
       }),
@@ -125,8 +125,8 @@ describe('CLI commands', () => {
     expect(commandsOf('incus').pool('-x', '-y')).toBe('incus storage info --target -y -- -x');
   });
 
-  it('pass any name through the shell unchanged', () => {
-    fc.assert(
+  it('pass any name through the shell unchanged', async () => {
+    await fc.assert(
       fc.property(typable, typable, (member, pool) => {
         const commands = commandsOf('lxd');
         const last = (command: string | null): string | undefined =>
@@ -141,8 +141,8 @@ describe('CLI commands', () => {
     );
   });
 
-  it('are null for names with control characters', () => {
-    fc.assert(
+  it('are null for names with control characters', async () => {
+    await fc.assert(
       fc.property(names, fc.constantFrom('\n', '\r', '\u001b', '\u0007'), names, (before, control, after) => {
         const name = before + control + after;
         const commands = commandsOf('lxd');
@@ -155,8 +155,8 @@ describe('CLI commands', () => {
     );
   });
 
-  it('filter instances by the full member name', () => {
-    fc.assert(
+  it('filter instances by the full member name', async () => {
+    await fc.assert(
       fc.property(typable, (member) => {
         const filter = readAsShell(commandsOf('lxd').instances(member) ?? '')[2] ?? '';
         expect(filter).toMatch(/^location=[^\s,]*$/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { extendFullRows } from './full-rows.ts';
 
@@ -7,8 +7,8 @@ describe('extendFullRows', () => {
     .tuple(fc.nat(80), fc.integer({ min: 1, max: 40 }))
     .map(([first, count]) => ({ first, end: first + count }));
 
-  it('adds a few rows per step until all rendered rows are full', () => {
-    fc.assert(
+  it('adds a few rows per step until all rendered rows are full', async () => {
+    await fc.assert(
       fc.property(ranges, ranges, fc.nat(), fc.integer({ min: 1, max: 6 }), (before, drawn, place, most) => {
         const count = drawn.end - drawn.first;
         let whole = before;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type ShortcutAction,
@@ -74,8 +74,8 @@ describe('a key sequence', () => {
 });
 
 describe('a focused text field', () => {
-  it('suppresses shortcuts, including the end of a sequence', () => {
-    fc.assert(
+  it('suppresses shortcuts, including the end of a sequence', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...ALL), ({ keys }) => {
         if (keys.startsWith('Mod+')) return;
         expect(play(...strokesOf(keys).map((each) => ({ ...each, typing: true })))).toEqual([]);
@@ -99,14 +99,14 @@ it('matches letters regardless of Caps Lock', () => {
   expect(play(stroke('G'), stroke('T'))).toEqual(['timeline']);
 });
 
-it('keeps only a sequence prefix as pending state', () => {
+it('keeps only a sequence prefix as pending state', async () => {
   const strokes = fc.record({
     key: fc.oneof(fc.constantFrom(...ALL.flatMap(({ keys }) => keys.split(' '))), fc.string()),
     command: fc.boolean(),
     typing: fc.boolean(),
     atMs: fc.nat(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(strokes), (row) => {
       let pending: PendingSequence = null;
       for (const each of row) ({ pending } = matchKeystroke(pending, each));

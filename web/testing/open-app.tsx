@@ -107,7 +107,9 @@ export async function openApp({ url, fetch, zone, screen, nowMs }: AppOptions): 
   async function settleAfter(action: () => unknown): Promise<void> {
     await act(async () => void action());
     await settle();
-    await act(async () => void (await vi.advanceTimersByTimeAsync(PAUSE_MS)));
+    await act(async () => {
+      await vi.advanceTimersByTimeAsync(PAUSE_MS);
+    });
     await settle();
   }
 

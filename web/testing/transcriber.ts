@@ -222,6 +222,8 @@ export function createTranscriber(): Transcriber {
 
   return {
     read,
-    close: async () => void (await Promise.all([...scenes.values()].map((scene) => scene.close()))),
+    close: async () => {
+      await Promise.all([...scenes.values()].map((scene) => scene.close()));
+    },
   };
 }

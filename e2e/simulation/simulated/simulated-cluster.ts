@@ -148,7 +148,11 @@ export class SimulatedCluster implements TestedCluster {
         const members = step.members.flatMap((name) => this.#member(name) ?? []);
         const results = await Promise.all(members.map((member) => this.#hosts.takeDown(member, step.kind)));
         const undos = results.filter((undo) => undo !== null);
-        return undos.length === 0 ? null : async () => void (await Promise.all(undos.map((undo) => undo())));
+        return undos.length === 0
+          ? null
+          : async () => {
+              await Promise.all(undos.map((undo) => undo()));
+            };
       }
       case 'upgrade':
         return permanent(await this.#hosts.upgrade(step));

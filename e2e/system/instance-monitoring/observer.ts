@@ -34,7 +34,9 @@ export async function startObserver(cluster: TestCluster, identity: Identity, br
   return {
     proxy,
     verdict: async (): Promise<Verdict> => (await proxy.cluster()).verdict,
-    open: async (path: string): Promise<void> => void (await page.goto(`${proxy.url}${path}`)),
+    open: async (path: string): Promise<void> => {
+      await page.goto(`${proxy.url}${path}`);
+    },
     pageText: (): Promise<string> => page.locator('body').innerText(),
     messages,
     /** The titles and texts of the alerts of one kind since `sinceMs`, one alert per line. */

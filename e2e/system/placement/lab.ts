@@ -203,7 +203,9 @@ async function createBridge(
 ): Promise<string> {
   const bridge = `rc${randomBytes(4).toString('hex')}`;
   await run(['ip', 'link', 'add', bridge, 'type', 'bridge'], process.env);
-  onFinished(async () => void (await run(['ip', 'link', 'delete', bridge], process.env)));
+  onFinished(async () => {
+    await run(['ip', 'link', 'delete', bridge], process.env);
+  });
   // A new address, even a link-local one, makes the Chromium of a concurrent test abort its pending requests.
   await run(['ip', 'link', 'set', bridge, 'addrgenmode', 'none'], process.env);
   await run(['ip', 'link', 'set', bridge, 'up'], process.env);

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CompactEncrypt, compactDecrypt } from 'jose';
 import { describe, expect, it } from 'vitest';
 import { unseal, seal } from './seal.ts';
@@ -37,9 +37,9 @@ describe('a sealed value', () => {
     );
   });
 
-  it('never unseals to different claims when modified', () => {
+  it('never unseals to different claims when modified', async () => {
     const sealed = seal(CLAIMS, key);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(sealed.length - 1), fc.constantFrom('A', 'b', '9', '_', '.', '='), (at, letter) => {
         fc.pre(sealed[at] !== letter);
         const changed = sealed.slice(0, at) + letter + sealed.slice(at + 1);
@@ -66,8 +66,8 @@ describe('a sealed value', () => {
     expect(unseal([header, ...rest].join('.'), [key])).toBeUndefined();
   });
 
-  it('is never parsed from arbitrary text', () => {
-    fc.assert(
+  it('is never parsed from arbitrary text', async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         expect(unseal(text, [key])).toBeUndefined();
       }),

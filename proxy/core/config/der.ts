@@ -42,9 +42,7 @@ function certificatesIn(bytes: Buffer): string | null {
 function keyIn(key: Buffer): string | null {
   for (const type of ['pkcs8', 'sec1', 'pkcs1'] as const) {
     try {
-      return createPrivateKey({ key, format: 'der', type })
-        .export({ format: 'pem', type: 'pkcs8' })
-        .toString();
+      return createPrivateKey({ key, format: 'der', type }).export({ format: 'pem', type: 'pkcs8' });
     } catch {
       // Try the next encoding.
     }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   client,
@@ -299,10 +299,10 @@ test('rejects --config with a missing file', () => {
 /** Forms in which a key may be pasted by mistake: whole, partial, on one line, or as base64. */
 const misplaced = fc.constantFrom(client.key, client.key.replaceAll('\n', ' '), ...SECRETS, SECRETS.join(''));
 
-test('omits misplaced key material from errors', () => {
+test('omits misplaced key material from errors', async () => {
   const fields = ['name', 'endpoints', 'clientCert', 'clientKey', 'serverCert', 'serverFingerprint'];
   const places = fc.constantFrom(...fields, 'key', 'listen', 'raw');
-  fc.assert(
+  await fc.assert(
     fc.property(
       misplaced,
       places,

@@ -148,14 +148,16 @@ describe('a delta', () => {
 
 describe('for any two views of one run', () => {
   /** A shuffled subset of the members, to cover additions, removals and reordering. */
-  const someView = fc.tuple(snapshots, fc.infiniteStream(fc.nat(9))).map(([snapshot, random]) => ({
-    ...snapshot,
-    members: snapshot.members
-      .map((each) => ({ each, key: random.next().value }))
-      .filter(({ key }) => key > 1)
-      .toSorted((a, b) => a.key - b.key)
-      .map(({ each }) => each),
-  }));
+  const someView = fc
+    .tuple(snapshots, fc.iterator(fc.nat(9), { minLength: Infinity }))
+    .map(([snapshot, random]) => ({
+      ...snapshot,
+      members: snapshot.members
+        .map((each) => ({ each, key: random.next().value ?? 0 }))
+        .filter(({ key }) => key > 1)
+        .toSorted((a, b) => a.key - b.key)
+        .map(({ each }) => each),
+    }));
   const steps = fc.record({
     before: someView,
     after: someView,
@@ -164,8 +166,8 @@ describe('for any two views of one run', () => {
     more: fc.nat(2 * MAX_CHANGES),
   });
 
-  it('applying the delta yields the second view, even with changes beyond the cap', () => {
-    fc.assert(
+  it('applying the delta yields the second view, even with changes beyond the cap', async () => {
+    await fc.assert(
       fc.property(steps, ({ before, after, seq, changes, more }) => {
         const recordedAfter = (count: number) => ({
           changes: changesAfter(count),
@@ -181,8 +183,8 @@ describe('for any two views of one run', () => {
     );
   });
 
-  it('the delta contains no unchanged member', () => {
-    fc.assert(
+  it('the delta contains no unchanged member', async () => {
+    await fc.assert(
       fc.property(someView, fc.nat(), (snapshot, seq) => {
         const view = { seq, snapshot, changes: [], events: [], flapping: flappingAfter(3) };
         const { frame: _frame, ...delta } = deltaOf(view, { ...structuredClone(view), seq: seq + 1 });

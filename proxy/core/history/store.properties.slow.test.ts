@@ -48,7 +48,7 @@ const byName = (a: Fact, b: Fact): number =>
 
 test('point and range queries for facts match a naive model', async () => {
   await fc.assert(
-    fc.asyncProperty(someBatches, time, time, async (batches, one, other) => {
+    fc.property(someBatches, time, time, async (batches, one, other) => {
       const [fromMs, toMs] = [Math.min(one, other), Math.max(one, other)];
       await withStore(async (store) => {
         for (const each of batches) valueOf(await store.write(each));
@@ -90,8 +90,8 @@ const somePoints = timesIn(MINUTE).chain((times) =>
   ),
 );
 
-test('points round-trip through pack and unpack', () => {
-  fc.assert(
+test('points round-trip through pack and unpack', async () => {
+  await fc.assert(
     fc.property(somePoints, (points) => {
       expect(unpack(pack(points, DAY_0, MINUTE), DAY_0, MINUTE)).toEqual(points);
     }),
@@ -137,7 +137,7 @@ test('rollups match the raw samples for any order of writes and upkeep', async (
     maxBytes: 2 ** 40,
   };
   await fc.assert(
-    fc.asyncProperty(someEvents, fc.constantFrom(15 * MINUTE, HOUR, DAY), async (events, stepMs) => {
+    fc.property(someEvents, fc.constantFrom(15 * MINUTE, HOUR, DAY), async (events, stepMs) => {
       await withStore(async (store) => {
         const all: Sample[] = [];
         let seq = 0;
@@ -169,7 +169,7 @@ test('rollups match the raw samples for any order of writes and upkeep', async (
 test('pagination returns each change once, in order, while changes are added', async () => {
   const times = fc.array(fc.integer({ min: 0, max: 5 }), { minLength: 1, maxLength: 30 });
   await fc.assert(
-    fc.asyncProperty(times, fc.integer({ min: 1, max: 7 }), async (steps, limit) => {
+    fc.property(times, fc.integer({ min: 1, max: 7 }), async (steps, limit) => {
       await withStore(async (store) => {
         const changes: RecordedChange[] = [];
         let atMs = DAY_0;

@@ -36,7 +36,10 @@ const connect = (): LxdClient => connectAs(identity());
  * open.
  */
 const startSaying = (bytes: string, then: 'ends' | 'stays' = 'stays'): Promise<RecordingServer> =>
-  startTlsServer(server, (socket) => void (then === 'ends' ? socket.end(bytes) : socket.write(bytes)));
+  startTlsServer(server, (socket) => {
+    if (then === 'ends') socket.end(bytes);
+    else socket.write(bytes);
+  });
 
 describe('the User-Agent header', () => {
   it('identifies Rollcall and its version in a GET request', async () => {

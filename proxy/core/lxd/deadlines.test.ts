@@ -163,7 +163,9 @@ it('accepts a response that arrived in time while the event loop was blocked', a
   const worker = new Worker(new URL('testing/delayed-response.ts', import.meta.url), {
     workerData: { ...certificate, step },
   });
-  onTestFinished(async () => void (await worker.terminate()));
+  onTestFinished(async () => {
+    await worker.terminate();
+  });
   const [{ port }] = await once(worker, 'message');
   const origin = `https://127.0.0.1:${port}`;
   const own = connectAs({ ...identityFor(sim), serverFingerprint: certificate.fingerprint });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Failure, FailureKind } from '../wire/snapshot.ts';
 import { ConnectionError, mostRelevantFailure, toFailure } from './failure.ts';
@@ -66,8 +66,8 @@ describe('mostRelevantFailure', () => {
     expect(mostRelevantFailure(of.map(failure)).kind).toBe(expected);
   });
 
-  it('picks the same failure in any order, without mutating the input', () => {
-    fc.assert(
+  it('picks the same failure in any order, without mutating the input', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray([...kinds], { minLength: 1 }), (subset) => {
         const failures = subset.map(failure);
         const told = mostRelevantFailure(Object.freeze(failures));

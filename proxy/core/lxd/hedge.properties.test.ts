@@ -1,6 +1,6 @@
 /** Properties of hedged requests for arbitrary server behavior. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { type Result, err, ok } from '../util/result.ts';
 import type { Failure } from '../wire/snapshot.ts';
@@ -63,7 +63,7 @@ async function play({ manners, maxInFlight, deadlineMs }: Script) {
 
 it('settles once by the deadline, within the concurrency limit, leaking no request', async () => {
   await fc.assert(
-    fc.asyncProperty(script, async (played) => {
+    fc.property(script, async (played) => {
       const { results, most, left } = await play(played);
       expect(results).toHaveLength(1);
       expect(left).toBe(0);
@@ -74,7 +74,7 @@ it('settles once by the deadline, within the concurrency limit, leaking no reque
 
 it('succeeds only with a result from an endpoint that responded', async () => {
   await fc.assert(
-    fc.asyncProperty(script, async (played) => {
+    fc.property(script, async (played) => {
       const [result] = (await play(played)).results;
       if (result?.ok === true) expect(played.manners[result.value]?.kind).toBe('answers');
     }),
@@ -87,7 +87,7 @@ it('finds the responsive endpoint when all others hang or fail', async () => {
     { maxLength: 7 },
   );
   await fc.assert(
-    fc.asyncProperty(others, fc.nat(), fc.integer({ min: 2, max: 5 }), async (rest, at, maxInFlight) => {
+    fc.property(others, fc.nat(), fc.integer({ min: 2, max: 5 }), async (rest, at, maxInFlight) => {
       const place = at % (rest.length + 1);
       // Responds before an attempt can be replaced, even at the lowest concurrency limit.
       const answering: Manner = { kind: 'answers', afterMs: HEDGE_AFTER_MS - 10 };

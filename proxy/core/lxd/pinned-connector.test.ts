@@ -158,12 +158,13 @@ describe("the client's private key", () => {
       { clientCertPem: server.certPem, clientKeyPem: clientCertificate.keyPem },
       { clientCertPem: clientCertificate.keyPem, clientKeyPem: clientCertificate.keyPem },
     ].map((pair) => connectAs({ ...pair, serverFingerprint: server.fingerprint }));
+    const [plain, silent] = [await startPlainServer(), await startSilentServer()];
     const failures = await Promise.all([
       failureAt(connectWith(OTHER_PIN), origin),
       failureAt(good, garbled),
       failureAt(good, resetting),
-      failureAt(good, await startPlainServer()),
-      failureAt(good, await startSilentServer()),
+      failureAt(good, plain),
+      failureAt(good, silent),
       failureAt(good, CLOSED_ORIGIN),
       failureAt(good, 'https://rollcall.invalid:8443'),
       ...unusable.map((client) => failureAt(client, origin)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { escapeControlCharacters, escapeLines } from './escape-control-characters.ts';
 
@@ -17,8 +17,8 @@ it.each([
   expect(escapeControlCharacters(text)).toBe(line);
 });
 
-it('escapes all control characters in any input, and is idempotent', () => {
-  fc.assert(
+it('escapes all control characters in any input, and is idempotent', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       const line = escapeControlCharacters(text);
       expect(line).not.toMatch(/[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/u);

@@ -49,9 +49,10 @@ describe.each([
   });
 
   it('redacts private keys wherever they appear', () => {
-    const pem = generateKeyPairSync('ec', { namedCurve: 'P-384' })
-      .privateKey.export({ format: 'pem', type: 'pkcs8' })
-      .toString();
+    const pem = generateKeyPairSync('ec', { namedCurve: 'P-384' }).privateKey.export({
+      format: 'pem',
+      type: 'pkcs8',
+    });
     const find = remnantFinder(pem);
     const { log, text } = hear(isTTY);
     const options = {

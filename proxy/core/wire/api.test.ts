@@ -18,8 +18,8 @@ const views = fc.tuple(snapshots, snapshots, fc.nat()).map(([before, snapshot, s
 });
 
 describe('JSON round trip', () => {
-  it('preserves a view and a view event', () => {
-    fc.assert(
+  it('preserves a view and a view event', async () => {
+    await fc.assert(
       fc.property(views, (view) => {
         expect(ClusterView.parse(overTheWire(view))).toEqual(view);
         const event = { nowMs: NOW_MS, cluster: 'prod', view, assessment: assessmentOf(view.snapshot) };
@@ -28,8 +28,8 @@ describe('JSON round trip', () => {
     );
   });
 
-  it('preserves a delta', () => {
-    fc.assert(
+  it('preserves a delta', async () => {
+    await fc.assert(
       fc.property(views, views, (before, after) => {
         const event = { nowMs: NOW_MS, cluster: 'prod', delta: deltaOf(before, after) };
         expect(STREAM_EVENTS.delta.parse(overTheWire(event))).toEqual(event);
@@ -37,8 +37,8 @@ describe('JSON round trip', () => {
     );
   });
 
-  it('preserves a cluster response with its verdict', () => {
-    fc.assert(
+  it('preserves a cluster response with its verdict', async () => {
+    await fc.assert(
       fc.property(views, (view) => {
         const answer = { ...view, ...assessmentOf(view.snapshot), moment: null };
         expect(ClusterResponse.parse(overTheWire(answer))).toEqual(answer);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type ClockSample, checkClock, checkRoundTrip, skewOf } from './clock.ts';
 import { reporterFor } from './finding.ts';
@@ -12,9 +12,9 @@ const answerAt = (sentAtMs: number, skewMs: number, thereMs: number, backMs: num
   dateMs: Math.floor((sentAtMs + thereMs + skewMs) / 1000) * 1000,
 });
 
-test('estimates skew within its stated uncertainty for any network delay', () => {
+test('estimates skew within its stated uncertainty for any network delay', async () => {
   const ms = fc.integer({ min: 0, max: 2000 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: -1_000_000, max: 1_000_000 }),
       fc.array(fc.tuple(ms, ms, ms), { minLength: 1, maxLength: 8 }),

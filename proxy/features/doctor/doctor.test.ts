@@ -196,7 +196,9 @@ test('reports invalid YAML as a problem and no clusters as a note', async () => 
 test('reports the lock of a running Rollcall as a note', async () => {
   await settle();
   const lock = acquireLock(ward.path('data'), 12);
-  onTestFinished(() => void (lock.ok && lock.value.release()));
+  onTestFinished(() => {
+    if (lock.ok) lock.value.release();
+  });
   const findings = await ward.examine();
   expect(messagesOf(findings, 'lock')).toEqual([
     `note ${ward.path('data')}: Rollcall is running as process 12`,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatUtc } from '#core/domain/text/utc.ts';
 import { zonedFormatter } from './layout.ts';
@@ -22,8 +22,8 @@ describe('a formatted timestamp', () => {
     expect(formatUtc(AUTUMN_MS + 480)).toBe('2026-10-25 00:30:00');
   });
 
-  it('can be parsed back in every time zone', () => {
-    fc.assert(
+  it('can be parsed back in every time zone', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...Intl.supportedValuesOf('timeZone')),
         fc.integer({ min: Date.UTC(2000, 0), max: Date.UTC(2060, 0) }),

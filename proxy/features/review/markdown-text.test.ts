@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 
@@ -34,14 +34,14 @@ describe('markdownText', () => {
     expect(markdownText(text)).toBe(markdown);
   });
 
-  it('leaves no Markdown syntax unescaped for any input', () => {
+  it('leaves no Markdown syntax unescaped for any input', async () => {
     const hostile = fc.string({
       unit: fc.oneof(
         fc.constantFrom(...'|\\`*_[]<>&!#@~$-+=.:/\n\r\t\u2028\u202e\u0000 1w'.split(''), 'https://'),
         fc.string(),
       ),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(hostile, (text) => {
         const markdown = markdownText(text);
         // Strip the escapes and code spans that `markdownText` added.
@@ -68,8 +68,8 @@ describe('markdownQuote', () => {
     expect(markdownQuote(note)).toBe(lines.join('\n'));
   });
 
-  it('prefixes every line with >', () => {
-    fc.assert(
+  it('prefixes every line with >', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom(...'ab\n\r\u2028\u2029\u000b\u0085<!->`'.split('')) }),
         (text) => {

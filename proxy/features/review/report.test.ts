@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { accountOfEpisode } from '#core/domain/account/recorded.ts';
 import { CLUSTER } from '#core/domain/problems/kind.ts';
@@ -575,7 +575,7 @@ it('keeps its Markdown structure for any text from a cluster', async () => {
   };
   const form = formOf(await of('x'));
   await fc.assert(
-    fc.asyncProperty(hostile, async (text) => {
+    fc.property(hostile, async (text) => {
       const report = await of(text);
       expect(formOf(report)).toEqual(form);
       expect(report).not.toMatch(/<(?!https:)|[\u202a-\u202e]|```/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { backOffMs } from './back-off.ts';
 
@@ -8,8 +8,8 @@ it('waits longer with each failure, up to ten seconds', () => {
   ]);
 });
 
-it('jitter shortens the delay by at most half', () => {
-  fc.assert(
+it('jitter shortens the delay by at most half', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 1e6 }),
       fc.double({ min: 0, max: 1, noNaN: true }),

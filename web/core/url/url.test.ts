@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseAt, invalidAt, withAt } from './at.tsx';
 import { MEMBER_RANGE, OUTAGE_RANGE, RANGE_CHOICES } from './chart-range.ts';
@@ -39,33 +39,33 @@ const someParams = fc
   .map((entries) => new URLSearchParams(entries));
 
 describe('a URL round trip', () => {
-  it('keeps any list of words', () => {
-    fc.assert(
+  it('keeps any list of words', async () => {
+    await fc.assert(
       fc.property(words, (list) => {
         expect(parseList(formatList(list))).toEqual(list);
       }),
     );
   });
 
-  it('keeps any filter', () => {
-    fc.assert(
+  it('keeps any filter', async () => {
+    await fc.assert(
       fc.property(someParams, fc.string({ unit: 'grapheme' }), words, (params, text, statuses) => {
         expect(through(params, FILTER, { text, statuses })).toEqual({ text, statuses });
       }),
     );
   });
 
-  it('keeps any sort', () => {
+  it('keeps any sort', async () => {
     const sorts = fc.record({ column: fc.constantFrom(...COLUMNS), descending: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(someParams, fc.oneof(sorts, fc.constant(WORST_FIRST)), (params, sort) => {
         expect(through(params, SORT, sort)).toEqual(sort);
       }),
     );
   });
 
-  it('keeps any column selection, in canonical order and with the name column', () => {
-    fc.assert(
+  it('keeps any column selection, in canonical order and with the name column', async () => {
+    await fc.assert(
       fc.property(someParams, fc.shuffledSubarray([...COLUMNS]), (params, columns) => {
         const expected = COLUMNS.filter((column) => column === 'name' || columns.includes(column));
         expect(through(params, VISIBLE_COLUMNS, columns)).toEqual(expected);
@@ -73,9 +73,9 @@ describe('a URL round trip', () => {
     );
   });
 
-  it('keeps any arrangement and any kind of activity', () => {
+  it('keeps any arrangement and any kind of activity', async () => {
     const choices = fc.tuple(fc.constantFrom(...ARRANGEMENTS), fc.constantFrom(...ACTIVITY_KINDS));
-    fc.assert(
+    await fc.assert(
       fc.property(someParams, choices, (params, [arrangement, filter]) => {
         const arranged = withParam(params, ARRANGEMENT, arrangement);
         expect(through(arranged, ACTIVITY, filter)).toBe(filter);
@@ -84,22 +84,22 @@ describe('a URL round trip', () => {
     );
   });
 
-  it('keeps any theme and time zone', () => {
+  it('keeps any theme and time zone', async () => {
     const zones = Intl.supportedValuesOf('timeZone').filter((name) => name !== 'UTC');
     const displays = fc.record({
       zone: fc.oneof(fc.constantFrom(...ZONES), fc.constantFrom(...zones)),
       theme: fc.constantFrom(...THEMES),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(someParams, displays, (params, display) => {
         expect(parseDisplay(throughAddressBar(withDisplay(params, display)))).toEqual(display);
       }),
     );
   });
 
-  it('keeps any timestamp', () => {
+  it('keeps any timestamp', async () => {
     const moments = fc.oneof(fc.constant('live' as const), fc.integer({ min: 0, max: 4e12 }));
-    fc.assert(
+    await fc.assert(
       fc.property(someParams, moments, (params, at) => {
         const asked = throughAddressBar(withAt(params, at));
         expect(parseAt(asked)).toBe(at);
@@ -109,9 +109,9 @@ describe('a URL round trip', () => {
     );
   });
 
-  it('keeps any range, and any order of instances', () => {
+  it('keeps any range, and any order of instances', async () => {
     const sorts = fc.record({ column: fc.constantFrom(...INSTANCE_COLUMNS), descending: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(
         someParams,
         fc.constantFrom(...RANGE_CHOICES.map(({ value }) => value)),
@@ -125,8 +125,8 @@ describe('a URL round trip', () => {
     );
   });
 
-  it('keeps unrelated parameters', () => {
-    fc.assert(
+  it('keeps unrelated parameters', async () => {
+    await fc.assert(
       fc.property(fc.string(), (value) => {
         const params = new URLSearchParams({ else: value, sort: 'name' });
         const filtered = withParam(params, FILTER, { text: 'a', statuses: ['Online'] });

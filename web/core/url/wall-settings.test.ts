@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseWallLink, wallPath, withWallLink } from '#web/features/wall/url/wall-link.ts';
 import {
@@ -28,11 +28,11 @@ const settings: fc.Arbitrary<WallSettings> = fc.record({
 });
 
 describe('the link to a wall', () => {
-  it('round-trips through the URL of the setup page', () => {
+  it('round-trips through the URL of the setup page', async () => {
     const clusters = fc.option(
       fc.string({ unit: 'grapheme', minLength: 1 }).filter((name) => !/^\.{1,2}$/.test(name)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(clusters, settings, (cluster, chosen) => {
         const choice = { cluster, settings: chosen };
         const params = withWallLink(new URLSearchParams({ theme: 'light' }), choice);
@@ -62,8 +62,8 @@ describe('the link to a wall', () => {
 const read = (query: string) => parseWallSettings(new URLSearchParams(query));
 
 describe('wall settings', () => {
-  it('round-trip through the URL', () => {
-    fc.assert(
+  it('round-trip through the URL', async () => {
+    await fc.assert(
       fc.property(settings, (chosen) => {
         const { searchParams } = new URL(`https://rollcall.example/wall?${wallParams(chosen).toString()}`);
         expect(parseWallSettings(searchParams)).toEqual({ settings: chosen, problems: [] });
@@ -137,8 +137,8 @@ describe('wall settings', () => {
     expect(read('at=2026-11-20T03:12:07Z&scale=2').problems).toEqual([]);
   });
 
-  it('are valid for any input', () => {
-    fc.assert(
+  it('are valid for any input', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom('theme', 'zone', 'rotate', 'scale', 'show', 'night'),
         fc.string(),

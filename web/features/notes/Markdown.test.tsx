@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { Markdown } from './Markdown.tsx';
@@ -49,8 +49,8 @@ const SCRAPS = [
 const scrappy = fc.array(fc.constantFrom(...SCRAPS), { maxLength: 60 }).map((scraps) => scraps.join(''));
 const ELEMENTS = /^(?:div|p|h4|pre|blockquote|ul|ol|li|hr|br|code|strong|em|a|span)$/;
 
-test('renders only allowed elements and HTTP(S) links for any input', () => {
-  fc.assert(
+test('renders only allowed elements and HTTP(S) links for any input', async () => {
+  await fc.assert(
     fc.property(fc.oneof(scrappy, fc.string(), fc.webUrl()), (text) => {
       const html = drawn(text);
       for (const [, name = ''] of html.matchAll(/<\/?([^\s/>]+)/g)) expect(name).toMatch(ELEMENTS);

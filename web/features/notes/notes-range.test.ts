@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Note } from '~wire/history.ts';
 import { notesRangeOf, notesWithin } from './notes-range.ts';
@@ -6,8 +6,8 @@ import { notesRangeOf, notesWithin } from './notes-range.ts';
 const DAY_MS = 86_400_000;
 const moments = fc.integer({ min: 0, max: Date.UTC(2100, 0) });
 
-test('notesRangeOf covers the range in whole hours, up to the API limit', () => {
-  fc.assert(
+test('notesRangeOf covers the range in whole hours, up to the API limit', async () => {
+  await fc.assert(
     fc.property(moments, fc.integer({ min: 10_000, max: 500 * DAY_MS }), (fromMs, lengthMs) => {
       const toMs = fromMs + lengthMs;
       const asked = notesRangeOf({ fromMs, toMs });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { instanceEvents } from '~domain/testing/instance-events.ts';
 import { MINUTE, NOW_MS, SECOND, lifecycle } from '~domain/testing/snapshots.ts';
@@ -98,8 +98,8 @@ describe('for arbitrary changes and events', () => {
     );
   const changes = fc.array(times).map((ages) => ages.map((ageMs, index) => change(index, NOW_MS - ageMs)));
 
-  it('each appears once, in order, and no line spans more than a minute', () => {
-    fc.assert(
+  it('each appears once, in order, and no line spans more than a minute', async () => {
+    await fc.assert(
       fc.property(changes, events, (seen, told) => {
         const lines = mergeActivity(seen, told);
         const atMs = lines.map((line) => line.atMs);
@@ -119,8 +119,8 @@ describe('for arbitrary changes and events', () => {
     );
   });
 
-  it('a new event does not change lines outside the fold window', () => {
-    fc.assert(
+  it('a new event does not change lines outside the fold window', async () => {
+    await fc.assert(
       fc.property(events, (told) => {
         const [newest, ...older] = told.toSorted((a, b) => b.atMs - a.atMs || b.id - a.id);
         if (newest === undefined) return;

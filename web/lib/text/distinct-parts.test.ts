@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { distinctParts } from './distinct-parts.ts';
 
@@ -10,9 +10,9 @@ it.each([
   ['only-one', 'only-one'],
 ])('labels %s as %s', (names, labels) => expect(distinctParts(names.split(' '))).toEqual(labels.split(' ')));
 
-it('gives different names different labels that are not empty', () => {
+it('gives different names different labels that are not empty', async () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'b', '1', '-', '.'), minLength: 1, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(name, { maxLength: 5 }), (names) => {
       const labels = distinctParts(names);
       expect(new Set(labels).size).toBe(names.length);

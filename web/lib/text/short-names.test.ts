@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { shortenNames } from './short-names.ts';
 
@@ -19,8 +19,8 @@ it.each([
   expect(shown(names.split(' '), maxRem).join(' ')).toBe(expected);
 });
 
-it('keeps the whole text of a shortened name', () => {
-  fc.assert(
+it('keeps the whole text of a shortened name', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit: 'grapheme' })), fc.nat(10), (names, maxRem) => {
       for (const [name, parts] of shortenNames(names, maxRem))
         expect(parts.map(({ text }) => text).join('')).toBe(name);

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatDay, formatInstant } from '../time/instant.ts';
 import { compareNatural } from './natural.ts';
 import { clip, splitAtNames } from './untrusted-text.ts';
 
 describe('clip', () => {
-  it('never exceeds the limit and never leaves half a character', () => {
-    fc.assert(
+  it('never exceeds the limit and never leaves half a character', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.integer({ min: 1, max: 20 }), (text, max) => {
         const clipped = clip(text, max);
         expect(clipped.length).toBeLessThanOrEqual(max);
@@ -31,9 +31,9 @@ describe('splitAtNames', () => {
     expect(namesIn('my-node-1 left.', ['node-1'])).toEqual([]);
   });
 
-  it('preserves all text of the sentence', () => {
+  it('preserves all text of the sentence', async () => {
     const text = fc.string({ unit: 'grapheme' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(text), fc.array(text), (words, names) => {
         const sentence = [...words, ...names].join(' ');
         const pieces = splitAtNames(sentence, names);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   formatBytes,
@@ -41,8 +41,8 @@ describe('formatBytes', () => {
 
   const amounts = fc.oneof(fc.nat(), fc.maxSafeNat(), fc.double({ min: 0, max: 1e24, noNaN: true }));
 
-  it('is accurate to half a percent', () => {
-    fc.assert(
+  it('is accurate to half a percent', async () => {
+    await fc.assert(
       fc.property(amounts, (bytes) => {
         const read = readBytes(formatBytes(bytes));
         expect(Math.abs(read - bytes)).toBeLessThanOrEqual(Math.max(0.5, bytes * 0.00512));
@@ -50,8 +50,8 @@ describe('formatBytes', () => {
     );
   });
 
-  it('is monotonic', () => {
-    fc.assert(
+  it('is monotonic', async () => {
+    await fc.assert(
       fc.property(amounts, amounts, (a, b) => {
         const [less, more] = a < b ? [a, b] : [b, a];
         expect(readBytes(formatBytes(less))).toBeLessThanOrEqual(readBytes(formatBytes(more)));
@@ -59,8 +59,8 @@ describe('formatBytes', () => {
     );
   });
 
-  it('is never wider than five characters and a unit', () => {
-    fc.assert(
+  it('is never wider than five characters and a unit', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 1e26, noNaN: true }), (bytes) => {
         expect(formatBytes(bytes)).toMatch(/^[\d.]{1,5}\u00a0(?:B|[KMGTPEZY]iB)$/);
       }),
@@ -83,8 +83,8 @@ describe('formatShare', () => {
     expect(formatShare(share)).toBe(words);
   });
 
-  it('never rounds a partial share to empty or full', () => {
-    fc.assert(
+  it('never rounds a partial share to empty or full', async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 0, max: 1, minExcluded: true, maxExcluded: true, noNaN: true }),
         (share) => {

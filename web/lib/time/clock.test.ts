@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ClockReading, createProxyClock, estimateMs } from './clock.ts';
 
@@ -16,9 +16,9 @@ describe('estimateMs', () => {
     expect(estimateMs(mark, { monotonicMs, wallMs })).toBe(START + elapsed);
   });
 
-  it('advances by the larger of the two elapsed times, and never goes back', () => {
+  it('advances by the larger of the two elapsed times, and never goes back', async () => {
     const ms = fc.integer({ min: -1e9, max: 1e9 });
-    fc.assert(
+    await fc.assert(
       fc.property(ms, ms, (monotonic, wall) => {
         const estimate = estimateMs(mark, { monotonicMs: 500 + monotonic, wallMs: 9000 + wall });
         expect(estimate - START).toBe(Math.max(monotonic, wall, 0));

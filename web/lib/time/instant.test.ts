@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   formatBetween,
@@ -24,8 +24,8 @@ function wallMs(atMs: number, timeZone: string): number {
 }
 
 describe('a time zone', () => {
-  it('has a UTC offset that matches its local time', () => {
-    fc.assert(
+  it('has a UTC offset that matches its local time', async () => {
+    await fc.assert(
       fc.property(moments, zones, (atMs, zone) => {
         expect(zoneOffsetMs(atMs, zone)).toBe(wallMs(atMs, zone) - atMs);
       }),
@@ -33,8 +33,8 @@ describe('a time zone', () => {
     );
   });
 
-  it('determines the formatted time and date', () => {
-    fc.assert(
+  it('determines the formatted time and date', async () => {
+    await fc.assert(
       fc.property(moments, zones, (atMs, zone) => {
         const shown = new Date(wallMs(atMs, zone));
         expect(formatClock(atMs, zone)).toBe(shown.toISOString().slice(11, 19));
@@ -45,8 +45,8 @@ describe('a time zone', () => {
     );
   });
 
-  it('has a different name for each UTC offset', () => {
-    fc.assert(
+  it('has a different name for each UTC offset', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2020, max: 2036 }), zones, (year, zone) => {
         const days = Array.from({ length: 365 }, (_, day) => Date.UTC(year, 0, day));
         const names = Map.groupBy(days, (atMs) => zoneName(atMs, zone));

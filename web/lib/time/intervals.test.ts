@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type ValueInterval,
@@ -50,8 +50,8 @@ describe('intervals', () => {
     ]);
   });
 
-  it('run from the first item to now without gaps or overlaps', () => {
-    fc.assert(
+  it('run from the first item to now without gaps or overlaps', async () => {
+    await fc.assert(
       fc.property(begun, (items) => {
         const stretches = allOf(items);
         expect(stretches[0]?.fromMs).toBe(items[0]?.fromMs);
@@ -79,8 +79,8 @@ describe('intervals', () => {
     ]);
   });
 
-  it('can be looked up by time', () => {
-    fc.assert(
+  it('can be looked up by time', async () => {
+    await fc.assert(
       fc.property(begun, fc.integer({ min: -10, max: NOW_MS + 10 }), (items, atMs) => {
         const stretches = allOf(items);
         const expected = stretches.findLastIndex(({ fromMs, toMs: end }) => fromMs <= atMs && atMs < end);
@@ -95,8 +95,8 @@ describe('segments', () => {
   const leastPx = (word: Word): number => (word === 'up' ? 0 : 3);
   const lines = fc.tuple(begun, fc.integer({ min: 3, max: 400 }));
 
-  it('of one kind are disjoint, ordered and within the width', () => {
-    fc.assert(
+  it('of one kind are disjoint, ordered and within the width', async () => {
+    await fc.assert(
       fc.property(lines, ([items, widthPx]) => {
         for (const pieces of toSegments(allOf(items), (word) => word, leastPx, bounds, widthPx).values()) {
           let last = -1;
@@ -111,8 +111,8 @@ describe('segments', () => {
     );
   });
 
-  it('show every outage at its position, however short', () => {
-    fc.assert(
+  it('show every outage at its position, however short', async () => {
+    await fc.assert(
       fc.property(lines, ([items, widthPx]) => {
         const stretches = allOf(items);
         const down = toSegments(stretches, (word) => word, leastPx, bounds, widthPx).get('down') ?? [];

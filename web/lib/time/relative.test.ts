@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatDuration } from '~domain/text/duration.ts';
 import { formatRelative } from './relative.ts';
@@ -15,8 +15,8 @@ it.each([
   expect(formatRelative(5000, 5000 + agoMs)).toBe(words);
 });
 
-it('formats past and future durations symmetrically', () => {
-  fc.assert(
+it('formats past and future durations symmetrically', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1000, max: 1e12 }), fc.nat(1e12), (farMs, nowMs) => {
       const far = formatDuration(farMs);
       expect([formatRelative(nowMs - farMs, nowMs), formatRelative(nowMs + farMs, nowMs)]).toEqual([

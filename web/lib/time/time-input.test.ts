@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createParagraphClock, formatMessageTime } from '~domain/text/local-time.ts';
 import { zoneOffsetMs } from './instant.ts';
@@ -15,8 +15,8 @@ const HOUR = 3_600_000;
 const iso = (atMs: number): string => new Date(atMs).toISOString();
 
 describe('instantsOf', () => {
-  it('returns the instant of a local time, and at most one other', () => {
-    fc.assert(
+  it('returns the instant of a local time, and at most one other', async () => {
+    await fc.assert(
       fc.property(moments, zones, (atMs, zone) => {
         const clockMs = atMs + zoneOffsetMs(atMs, zone);
         const found = instantsOf(clockMs, zone);
@@ -39,8 +39,8 @@ describe('instantsOf', () => {
 });
 
 describe('parseTimeInput', () => {
-  it('round-trips with formatTimeInput', () => {
-    fc.assert(
+  it('round-trips with formatTimeInput', async () => {
+    await fc.assert(
       fc.property(moments, zones, (atMs, zone) => {
         const read = parseTimeInput(formatTimeInput(atMs, zone), zone, NOW_MS);
         expect(read.kind === 'twice' ? read.atMs : 'atMs' in read && [read.atMs]).toContain(atMs);
@@ -138,8 +138,8 @@ describe('parseTimeInput', () => {
     expect(parseTimeInput(typed, 'utc', NOW_MS)).toEqual({ kind: 'senseless' });
   });
 
-  it('never throws', () => {
-    fc.assert(
+  it('never throws', async () => {
+    await fc.assert(
       fc.property(fc.string(), zones, (typed, zone) => {
         expect(['at', 'twice', 'never', 'future', 'senseless']).toContain(
           parseTimeInput(typed, zone, HOUR).kind,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { zoneOffsetMs } from './instant.ts';
 import { timeTicks } from './time-ticks.ts';
@@ -31,8 +31,8 @@ describe('ticks', () => {
     ]);
   });
 
-  it('are ordered, within the bounds and limited to the maximum count', () => {
-    fc.assert(
+  it('are ordered, within the bounds and limited to the maximum count', async () => {
+    await fc.assert(
       fc.property(bounds, fc.integer({ min: 2, max: 30 }), (within, most) => {
         const { ticks } = timeTicks(within, most, 'utc');
         expect(ticks.length).toBeLessThanOrEqual(most);
@@ -45,8 +45,8 @@ describe('ticks', () => {
     );
   });
 
-  it('are never empty', () => {
-    fc.assert(
+  it('are never empty', async () => {
+    await fc.assert(
       fc.property(bounds, (within) => {
         expect(timeTicks(within, 10, 'utc').ticks.length).toBeGreaterThanOrEqual(1);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pollDelayMs, alignDelay, probeDelayMs } from './backoff.ts';
 
@@ -18,16 +18,16 @@ describe('the backoff delay', () => {
     expect(pollDelayMs(2000, silent, MIDDLE)).toBe(pauseMs);
   });
 
-  it('equals the interval, within jitter, while any member responds', () => {
-    fc.assert(
+  it('equals the interval, within jitter, while any member responds', async () => {
+    await fc.assert(
       fc.property(intervalMs, random, (interval, chance) => {
         expect(Math.abs(pollDelayMs(interval, 0, chance) - interval)).toBeLessThanOrEqual(0.0501 * interval);
       }),
     );
   });
 
-  it('never decreases during an outage, and is capped', () => {
-    fc.assert(
+  it('never decreases during an outage, and is capped', async () => {
+    await fc.assert(
       fc.property(intervalMs, silentCalls, (interval, silent) => {
         const [pause, next] = [silent, silent + 1].map((calls) => pollDelayMs(interval, calls, MIDDLE));
         expect(next).toBeGreaterThanOrEqual(pause ?? Infinity);
@@ -46,8 +46,8 @@ it('aligns delays that would end at nearly the same time', () => {
   expect(ends).toEqual([12_000, 12_000, 12_100]);
 });
 
-it('standalone probes never precede a poll with the same interval', () => {
-  fc.assert(
+it('standalone probes never precede a poll with the same interval', async () => {
+  await fc.assert(
     fc.property(intervalMs, random, fc.nat(), (interval, chance, nowMs) => {
       expect(alignDelay(pollDelayMs(interval, 0, chance), interval, nowMs)).toBeLessThan(
         probeDelayMs(interval, 0),

@@ -372,7 +372,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     'pool-unreadable': createPoolSensor(details),
     'ceph-health': createCephSensor({
       read: (config) => readCeph(config, signal),
-      onState: (state) => void (signal.aborted || deps.onCeph?.(state)),
+      onState: (state) => {
+        if (!signal.aborted) deps.onCeph?.(state);
+      },
       instances: details.instances.list,
       published: deps.published ?? snapshot,
       now,

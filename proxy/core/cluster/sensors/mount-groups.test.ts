@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { instance } from '#core/domain/testing/snapshots.ts';
 import { type Group, mergeAlike } from './mount-groups.ts';
@@ -32,8 +32,8 @@ const attachments = fc
 const areDistinct = (a: Numbered, b: Numbered): boolean => (a.id + b.id) % 5 === 0;
 const idsOf = (groups: Group<Numbered>[]): number[][] => groups.map((group) => group.map(({ id }) => id));
 
-test('finds the same groups as a comparison of all pairs', () => {
-  fc.assert(
+test('finds the same groups as a comparison of all pairs', async () => {
+  await fc.assert(
     fc.property(attachments, (all) => {
       const expected: Group<Numbered>[] = [];
       for (const each of all) {

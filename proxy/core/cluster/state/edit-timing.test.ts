@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { actorOf } from '#core/domain/activity/operator.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
@@ -149,8 +149,8 @@ const contentsOf = (events: readonly LifecycleEvent[]): string[] =>
 const scenario = fc.array(step, { minLength: 1, maxLength: 12, size: 'max' });
 const RUNS = { seed: 152, numRuns: 300 };
 
-it('shows every difference of every instance once', () => {
-  fc.assert(
+it('shows every difference of every instance once', async () => {
+  await fc.assert(
     fc.property(scenario, (steps) => {
       const { shown, values } = play(steps);
       for (const name of NAMES)
@@ -217,8 +217,8 @@ const RARE_OVERLAPS = [
 it.each([
   ['name the user', true],
   ['name no user', false],
-])('names no wrong author if the echoes %s', (_title, namesUser) => {
-  fc.assert(
+])('names no wrong author if the echoes %s', async (_title, namesUser) => {
+  await fc.assert(
     fc.property(scenario, (steps) => {
       const { shown, authors, edits } = play(steps, namesUser);
       for (const subject of NAMES) {
@@ -240,8 +240,8 @@ it.each([
 
 it.each([true, false])(
   'names every author if the edits do not overlap and no event is lost (echoes name the user: %s)',
-  (namesUser) => {
-    fc.assert(
+  async (namesUser) => {
+    await fc.assert(
       fc.property(scenario, (all) => {
         const steps = all
           .filter(({ kind }) => kind !== 'gap' && kind !== 'restart')
@@ -258,8 +258,8 @@ it.each([true, false])(
   },
 );
 
-it('does not depend on the order of the records', () => {
-  fc.assert(
+it('does not depend on the order of the records', async () => {
+  await fc.assert(
     fc.property(scenario, (steps) => {
       const { records, shown } = play(steps);
       expect(contentsOf(shownOf(records.toReversed()))).toEqual(contentsOf(shown));

@@ -42,9 +42,9 @@ describe('operations', () => {
     expect(operations.list(NOW_MS)).toMatchObject([{ progress: '50%' }]);
   });
 
-  it('stay finished regardless of event order', () => {
+  it('stay finished regardless of event order', async () => {
     const events = [running('a', { status: 'Pending', status_code: 105 }), running('a'), ended('a')];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(events, { minLength: 3 }), (order) => {
         const operations = createOperations();
         for (const event of order) operations.update(event, NOW_MS);

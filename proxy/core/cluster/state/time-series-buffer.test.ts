@@ -58,9 +58,9 @@ describe('createTimeSeriesBuffer', () => {
     expect(track.read('free', at(6))).toEqual([null, null, null, null, null]);
   });
 
-  it('behaves like a map from each step to its last value', () => {
+  it('behaves like a map from each step to its last value', async () => {
     const puts = fc.array(fc.record({ step: fc.nat(30), value: fc.integer({ min: 0, max: 1000 }) }));
-    fc.assert(
+    await fc.assert(
       fc.property(puts, fc.nat(40), (list, nowStep) => {
         const track = createTimeSeriesBuffer(STEP_MS, LENGTH);
         const model = new Map<number, number>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MINUTE, NOW_MS, SECOND, instance, operation } from '#core/domain/testing/snapshots.ts';
 import { type Requestor, createScenario } from './testing/problem-scenario.ts';
@@ -38,10 +38,10 @@ it.each<[string, Evidence[], string[]]>([
   ],
   ['an evacuation', [event('shutdown', 10), mark, evacuated, list], []],
   ['a short restart of the host', [event('shutdown', 10), mark, newDaemon, list], ['db not-restarted']],
-])('reaches the same result for %s in any order of arrival', (_, evidence, reported) => {
+])('reaches the same result for %s in any order of arrival', async (_, evidence, reported) => {
   const order = fc.shuffledSubarray(evidence, { minLength: evidence.length });
   const type = fc.constantFrom('container', 'virtual-machine');
-  fc.assert(
+  await fc.assert(
     fc.property(order, type, fc.constantFrom(0, 100, 300), (shuffled, kind, pauseMs) => {
       const s = createScenario([instance('db', 'node-2', { autostart: true, type: kind, lastUsedAtMs: 1 })]);
       s.set('db', 'Stopped');

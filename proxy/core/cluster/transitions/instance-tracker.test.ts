@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_UNWATCHED_PROBLEMS, problemId } from '#core/domain/instances/instance-problems.ts';
 import { DAY, MINUTE, SECOND, answering, instance, operation } from '#core/domain/testing/snapshots.ts';
@@ -450,12 +450,12 @@ it('keeps every watched problem of a burst, and a limited number of notices for 
   expect(s.problems.map(({ watched }) => watched)).toEqual(Array.from({ length: 150 }, () => true));
 });
 
-it('has a problem after any sequence of steps exactly if the last stop was not requested', () => {
+it('has a problem after any sequence of steps exactly if the last stop was not requested', async () => {
   const step = fc.record({
     kind: fc.constantFrom('start', 'stop', 'exit', 'list', 'restart', 'daemon'),
     pauseMs: fc.constantFrom(100, 2500, 12_000),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 10 }), (steps) => {
       const s = begin();
       let last = 'start';

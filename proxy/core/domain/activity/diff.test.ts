@@ -253,16 +253,16 @@ describe('for any two snapshots', () => {
       return { ...snapshot, members: [...taken.values()] };
     });
 
-  it('a snapshot compared with itself has no changes', () => {
-    fc.assert(
+  it('a snapshot compared with itself has no changes', async () => {
+    await fc.assert(
       fc.property(snapshots, (snapshot) => {
         expect(diff(snapshot, structuredClone(snapshot))).toEqual([]);
       }),
     );
   });
 
-  it('additions, removals and renames turn the old names into the new ones', () => {
-    fc.assert(
+  it('additions, removals and renames turn the old names into the new ones', async () => {
+    await fc.assert(
       fc.property(snapshots, shuffled, (before, after) => {
         fc.pre(before.parts.members.observedAtMs !== null);
         const left = new Set(names(before));
@@ -280,10 +280,10 @@ describe('for any two snapshots', () => {
     );
   });
 
-  it('reversing the order swaps additions and removals', () => {
+  it('reversing the order swaps additions and removals', async () => {
     const count = (changes: Change[], wanted: ChangeKind) =>
       changes.filter(({ kind }) => kind === wanted).length;
-    fc.assert(
+    await fc.assert(
       fc.property(snapshots, shuffled, (before, after) => {
         fc.pre(before.parts.members.observedAtMs !== null && after.parts.members.observedAtMs !== null);
         const [there, back] = [diff(before, after), diff(after, before)];
@@ -294,8 +294,8 @@ describe('for any two snapshots', () => {
     );
   });
 
-  it('changes have the later timestamp and, except for config, differing values', () => {
-    fc.assert(
+  it('changes have the later timestamp and, except for config, differing values', async () => {
+    await fc.assert(
       fc.property(snapshots, shuffled, (before, after) => {
         for (const each of diff(before, after)) {
           expect(each.atMs).toBe(after.observedAtMs);

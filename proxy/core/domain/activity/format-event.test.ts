@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LifecycleEvent } from '#core/wire/event.ts';
 import { lifecycle } from '../testing/snapshots.ts';
@@ -61,9 +61,9 @@ describe('describeEvents', () => {
     expect(say(odd, odd)).toBe('gizmo a turned 2 times');
   });
 
-  it('returns text for arbitrary events', () => {
+  it('returns text for arbitrary events', async () => {
     const events = fc.record({ action: fc.string(), source: fc.string(), subject: fc.string() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(events, { minLength: 1, maxLength: 3 }), ([first, ...rest]) => {
         const words = describeEvents([
           lifecycle(1, first),

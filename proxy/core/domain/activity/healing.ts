@@ -17,13 +17,11 @@ export type MemberInSnapshot = [snapshot: ClusterSnapshot, member: Member];
 
 function restartedElsewhere([snapshot, { server_name, disruption }]: MemberInSnapshot): string[] {
   if (!disruption?.healed) return [];
-  return (
-    (snapshot.problems ?? [])
-      .filter(({ code, subject }) => code === 'workload-down' && subject.member === server_name)
-      // The record of an earlier outage can still be listed.
-      .filter(({ seenAtMs }) => seenAtMs >= disruption.since.atMs)
-      .flatMap((problem) => namesIn(problem, 'healed'))
-  );
+  return (snapshot.problems ?? [])
+    .filter(({ code, subject }) => code === 'workload-down' && subject.member === server_name)
+    // The record of an earlier outage can still be listed.
+    .filter(({ seenAtMs }) => seenAtMs >= disruption.since.atMs)
+    .flatMap((problem) => namesIn(problem, 'healed'));
 }
 
 export function healingChanges(

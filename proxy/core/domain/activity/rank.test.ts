@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rankOf, toRankTarget } from './rank.ts';
 
@@ -42,8 +42,8 @@ describe('rankOf', () => {
 
   const text = fc.string({ unit: 'grapheme' });
 
-  it('gives the top rank for a blank query or an exact name', () => {
-    fc.assert(
+  it('gives the top rank for a blank query or an exact name', async () => {
+    await fc.assert(
       fc.property(text, text, (name, around) => {
         expect(rankOf(' ', toRankTarget(name, around))).toBe(0);
         expect(rankOf(name, toRankTarget(name.trim(), around))).toBe(0);
@@ -51,8 +51,8 @@ describe('rankOf', () => {
     );
   });
 
-  it('matches any prefix, but not a query with characters that the name lacks', () => {
-    fc.assert(
+  it('matches any prefix, but not a query with characters that the name lacks', async () => {
+    await fc.assert(
       fc.property(
         fc.stringMatching(/^[a-z]{1,12}$/),
         fc.nat(),

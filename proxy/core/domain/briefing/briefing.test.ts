@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import { snapshots } from '../testing/arbitraries.ts';
@@ -108,8 +108,8 @@ it('names the instances that depend on an unavailable pool', () => {
   expect(headline?.instances).toMatchObject([{ state: 'dependent', instances: instances.names }]);
 });
 
-it('has a fault of the same level as the verdict, and covers every member with a fault', () => {
-  fc.assert(
+it('has a fault of the same level as the verdict, and covers every member with a fault', async () => {
+  await fc.assert(
     fc.property(snapshots, (snapshot) => {
       const { verdict, briefing } = assessmentOf(snapshot);
       const faults = briefing.filter(isFaultItem);

@@ -206,8 +206,8 @@ const undoubted = fc
   );
 
 describe('for every mix of voters, statuses, probes and lists', () => {
-  it('the needed votes and headroom follow the majority rule', () => {
-    fc.assert(
+  it('the needed votes and headroom follow the majority rule', async () => {
+    await fc.assert(
       fc.property(snapshots, (snapshot) => {
         const quorum = at(snapshot);
         const names = ['database', 'database-voter', 'database-leader'];
@@ -221,8 +221,8 @@ describe('for every mix of voters, statuses, probes and lists', () => {
     );
   });
 
-  it('a voter with a fresh failed probe is never counted as present', () => {
-    fc.assert(
+  it('a voter with a fresh failed probe is never counted as present', async () => {
+    await fc.assert(
       fc.property(snapshots, (snapshot) => {
         const fresh = snapshot.members.filter(({ probe }) => isFresh(probe, snapshot, NOW_MS));
         const missing = fresh.filter(({ probe }) => probe.state === 'silent' || probe.state === 'wrong');
@@ -235,8 +235,8 @@ describe('for every mix of voters, statuses, probes and lists', () => {
     );
   });
 
-  it('quorum holds on a fresh, successful list and never on a stale one', () => {
-    fc.assert(
+  it('quorum holds on a fresh, successful list and never on a stale one', async () => {
+    await fc.assert(
       fc.property(snapshots, (snapshot) => {
         const { state, voters } = at(snapshot);
         const list = snapshot.parts.members;
@@ -246,8 +246,8 @@ describe('for every mix of voters, statuses, probes and lists', () => {
     );
   });
 
-  it('quorum is lost only if the list fails and too few voters can be up', () => {
-    fc.assert(
+  it('quorum is lost only if the list fails and too few voters can be up', async () => {
+    await fc.assert(
       fc.property(snapshots, (snapshot) => {
         const quorum = at(snapshot);
         if (quorum.state !== 'lost') return;
@@ -264,8 +264,8 @@ describe('for every mix of voters, statuses, probes and lists', () => {
     );
   });
 
-  it('the sentence matches the counts', () => {
-    fc.assert(
+  it('the sentence matches the counts', async () => {
+    await fc.assert(
       fc.property(snapshots, (snapshot) => {
         const { state, voters, present, needed, headroom, sentence } = at(snapshot);
         expect(sentence).toMatch(/^[A-Z].*[^.]\.$/);
@@ -278,12 +278,12 @@ describe('for every mix of voters, statuses, probes and lists', () => {
     );
   });
 
-  it('losing as many voters as the headroom keeps quorum, and one more loses it', () => {
-    fc.assert(
-      fc.property(undoubted, fc.infiniteStream(fc.nat()), (members, random) => {
+  it('losing as many voters as the headroom keeps quorum, and one more loses it', async () => {
+    await fc.assert(
+      fc.property(undoubted, fc.iterator(fc.nat(), { minLength: Infinity }), (members, random) => {
         const { headroom } = at(snapshotOf({ members }));
         const order = members
-          .map((each) => ({ name: each.server_name, key: random.next().value }))
+          .map((each) => ({ name: each.server_name, key: random.next().value ?? 0 }))
           .toSorted((a, b) => a.key - b.key);
         const without = (count: number): ClusterSnapshot => {
           const lost = new Set(order.slice(0, count).map(({ name }) => name));

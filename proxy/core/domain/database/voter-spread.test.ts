@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { snapshots } from '../testing/arbitraries.ts';
@@ -108,8 +108,8 @@ describe('voter spread', () => {
 });
 
 describe('for any cluster', () => {
-  it("each member is in one failure domain, and the verdict's warnings match", () => {
-    fc.assert(
+  it("each member is in one failure domain, and the verdict's warnings match", async () => {
+    await fc.assert(
       fc.property(snapshots, (snapshot) => {
         const { reasons, quorum } = assess(snapshot, NOW_MS);
         const { domains, sound, sentence } = spreadOf(snapshot);
@@ -127,8 +127,8 @@ describe('for any cluster', () => {
     );
   });
 
-  it('a sound spread survives the loss of any one failure domain', () => {
-    fc.assert(
+  it('a sound spread survives the loss of any one failure domain', async () => {
+    await fc.assert(
       fc.property(snapshots, (snapshot) => {
         const { domains, sound } = spreadOf(snapshot);
         if (!sound) return;

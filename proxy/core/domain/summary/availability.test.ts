@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { StatusHistory } from '#core/wire/series.ts';
 import { CLUSTER } from '../problems/kind.ts';
@@ -206,8 +206,8 @@ describe('availability by day', () => {
     ]);
   });
 
-  it('sums to the whole range and matches each day computed alone', () => {
-    fc.assert(
+  it('sums to the whole range and matches each day computed alone', async () => {
+    await fc.assert(
       fc.property(
         statusHistories,
         fc.uniqueArray(fc.integer({ min: -20, max: 160 }), { minLength: 2, maxLength: 9 }),
@@ -240,8 +240,8 @@ const isRecorded = ({ blind: dataGaps, firstMs }: StatusHistory, atMs: number): 
     ({ fromMs, toMs, cause }) => cause !== 'unanswered' && fromMs <= atMs && atMs < (toMs ?? Infinity),
   );
 
-it('matches a brute-force count of every millisecond', () => {
-  fc.assert(
+it('matches a brute-force count of every millisecond', async () => {
+  await fc.assert(
     fc.property(
       statusHistories,
       fc.integer({ min: -10, max: 100 }),

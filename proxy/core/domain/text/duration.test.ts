@@ -33,8 +33,8 @@ describe('formatDuration', () => {
       0,
     );
 
-  it('rounds down by less than its smallest displayed unit', () => {
-    fc.assert(
+  it('rounds down by less than its smallest displayed unit', async () => {
+    await fc.assert(
       fc.property(fc.nat(1000 * D), (ms) => {
         const said = read(formatDuration(ms));
         const unit = ms < MIN ? S : ms < D ? MIN : H;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatRfc3339, parseRfc3339 } from './rfc3339.ts';
 
@@ -47,8 +47,8 @@ describe('parseRfc3339', () => {
     expect(parseRfc3339(text)).toBeNull();
   });
 
-  it('round-trips with formatRfc3339', () => {
-    fc.assert(
+  it('round-trips with formatRfc3339', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: Date.UTC(1000, 0), max: Date.UTC(9999, 11) }), (atMs) => {
         expect(parseRfc3339(formatRfc3339(atMs))).toBe(atMs);
       }),

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatUtcTimestamp, reformatTimestamps } from './utc.ts';
 
 const second = fc.integer({ min: 0, max: 300_000 }).map((seconds) => Date.UTC(2027, 0, 1) + seconds * 1000);
 
-it('recovers every time that was written into a sentence', () => {
-  fc.assert(
+it('recovers every time that was written into a sentence', async () => {
+  await fc.assert(
     fc.property(second, second, (atMs, nowMs) => {
       const text = `db stopped at ${formatUtcTimestamp(atMs, { nowMs })}.`;
       expect(reformatTimestamps(text, nowMs, String)).toBe(`db stopped at ${atMs}.`);

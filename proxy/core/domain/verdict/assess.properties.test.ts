@@ -74,8 +74,8 @@ const nearlyHealthy = fc
 const scenes = fc.oneof(snapshots, nearlyHealthy);
 
 describe('for any cluster in any state', () => {
-  it('older data never improves the verdict', () => {
-    fc.assert(
+  it('older data never improves the verdict', async () => {
+    await fc.assert(
       fc.property(scenes, agings, (snapshot, ageing) => {
         const [now, later] = [verdictOf(snapshot), verdictOf(aged(snapshot, ageing))];
         expect(EASE[later.level]).toBeLessThanOrEqual(EASE[now.level]);
@@ -84,8 +84,8 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('waiting never improves the verdict, which is unknown after a minute without data', () => {
-    fc.assert(
+  it('waiting never improves the verdict, which is unknown after a minute without data', async () => {
+    await fc.assert(
       fc.property(scenes, fc.nat(2 * MINUTE), (snapshot, ms) => {
         expect(EASE[assess(snapshot, NOW_MS + ms).level]).toBeLessThanOrEqual(
           EASE[verdictOf(snapshot).level],
@@ -95,8 +95,8 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('the verdict is never ok with a stale or missing list or a stale probe', () => {
-    fc.assert(
+  it('the verdict is never ok with a stale or missing list or a stale probe', async () => {
+    await fc.assert(
       fc.property(scenes, (snapshot) => {
         if (verdictOf(snapshot).level !== 'ok') return;
         expect(isFresh(snapshot.parts.members, snapshot, NOW_MS)).toBe(true);
@@ -117,9 +117,9 @@ describe('for any cluster in any state', () => {
     }
   });
 
-  it('reasons are sorted worst first, and the first sets the level', () => {
+  it('reasons are sorted worst first, and the first sets the level', async () => {
     const rank = ['notice', 'degraded', 'unknown', 'critical'];
-    fc.assert(
+    await fc.assert(
       fc.property(scenes, (snapshot) => {
         const { level, reasons } = verdictOf(snapshot);
         const ranks = reasons.map((reason) => rank.indexOf(reason.level));
@@ -130,8 +130,8 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('every reason is a well-formed sentence about listed members', () => {
-    fc.assert(
+  it('every reason is a well-formed sentence about listed members', async () => {
+    await fc.assert(
       fc.property(scenes, (snapshot) => {
         const { sentence, reasons } = verdictOf(snapshot);
         const names = snapshot.members.map((member) => member.server_name);
@@ -148,9 +148,9 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('an Online, responding member has no problem other than capacity', () => {
+  it('an Online, responding member has no problem other than capacity', async () => {
     const ofRoom: readonly string[] = ['pool-full', 'memory-full'];
-    fc.assert(
+    await fc.assert(
       fc.property(scenes, (snapshot) => {
         const complaints = verdictOf(snapshot).reasons.filter(
           ({ level, code }) => level !== 'notice' && !ofRoom.includes(code),
@@ -165,8 +165,8 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('the verdict is critical and reports lost quorum when the voter count does', () => {
-    fc.assert(
+  it('the verdict is critical and reports lost quorum when the voter count does', async () => {
+    await fc.assert(
       fc.property(scenes, (snapshot) => {
         const { level, quorum, reasons } = verdictOf(snapshot);
         expect(reasons.some(({ code }) => code === 'quorum-lost')).toBe(quorum.state === 'lost');
@@ -177,8 +177,8 @@ describe('for any cluster in any state', () => {
     );
   });
 
-  it('stale lists alone never make the verdict critical', () => {
-    fc.assert(
+  it('stale lists alone never make the verdict critical', async () => {
+    await fc.assert(
       fc.property(memberLists, fc.nat(10 * MINUTE), (members, forMs) => {
         const everyone = members.map((member) => ({ ...member, status: 'Offline' }));
         const lists = [ok(), failed('stale-view', SECOND, forMs)];

@@ -183,9 +183,9 @@ describe('status history', () => {
   });
 });
 
-it('intervals masked by data gaps match a naive model', () => {
+it('intervals masked by data gaps match a naive model', async () => {
   const times = fc.uniqueArray(fc.integer({ min: -5, max: 40 }), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(times, times, (starts, edges) => {
       const stretches = starts
         .toSorted((a, b) => a - b)

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DAY_MS } from '#core/domain/time.ts';
 import type { Fact } from '../store.ts';
@@ -23,7 +23,7 @@ it('yields each record of the range once, also at the boundaries of weeks', asyn
     value: fc.option(fc.nat()),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(fact), time, time, async (facts, fromMs, lengthMs) => {
+    fc.property(fc.array(fact), time, time, async (facts, fromMs, lengthMs) => {
       const [store, toMs] = [await storeWith(facts), fromMs + lengthMs];
       const weeks = await Array.fromAsync(weeklyFacts(store, 'prod', ['lane'], { fromMs, toMs }));
       expect(weeks.flat().toSorted((a, b) => a.name.localeCompare(b.name))).toEqual(

@@ -95,7 +95,7 @@ const heard = (history: readonly ClusterSnapshot[]): ClusterSnapshot[] =>
 
 it('reads back each snapshot with its original verdict', { tags: 'slow' }, async () => {
   await fc.assert(
-    fc.asyncProperty(histories, fc.nat(8), async (observed, restartAt) => {
+    fc.property(histories, fc.nat(8), async (observed, restartAt) => {
       // The recorder only ever receives snapshots whose problems are tracked.
       const history: ClusterSnapshot[] = [];
       for (const each of observed) history.push(trackProblems(history.at(-1) ?? each, each));
@@ -118,7 +118,7 @@ it('reads back each snapshot with its original verdict', { tags: 'slow' }, async
 
 it('returns the earlier snapshot for a time between two', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, async (history) => {
+    fc.property(histories, async (history) => {
       const { past } = await recorded(history, -1);
       const seen = heard(history);
       for (const [index, snapshot] of seen.entries()) {

@@ -47,7 +47,7 @@ export async function* streamPage(
   const [content, end] = splitBefore(DATA_PLACEHOLDER, body.replace(FALLBACK_PLACEHOLDER, ''));
   yield (
     `<style id="first-styles" nonce="${nonce}">${css}</style>` +
-      content.replace('<div id="root">', (root) => root + html)
+    content.replace('<div id="root">', (root) => root + html)
   );
   await nextTurn();
   const data = JSON.stringify(page).replaceAll('<', '\\u003c');

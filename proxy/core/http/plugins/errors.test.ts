@@ -91,7 +91,7 @@ it('does not write a response to a malformed request into an open stream', async
   const app = await makeApp({ beatMs: 20 });
   const client = openStream(await listen(app));
   const raw: Buffer[] = [];
-  client.socket.on('data', (bytes) => raw.push(bytes));
+  client.socket.on('data', (bytes: Buffer) => raw.push(bytes));
   await expect.poll(() => client.events().length).toBeGreaterThan(2);
   client.socket.write('nonsense\r\n\r\n');
   await expect.poll(() => client.ended()).toBe(true);

@@ -55,7 +55,7 @@ describe.each([
       sim.endpoints.map((url, index) => [`node-${index + 1}`, url, 'Online']),
     );
     const leader = listed.find(({ server_name }) => server_name === 'node-1');
-    expect(leader?.roles.toSorted()).toEqual(leaderRoles.toSorted());
+    expect(leader?.roles.toSorted()).toEqual(leaderRoles.toSorted((a, b) => a.localeCompare(b)));
     expect(groups).toMatchObject({
       ok: true,
       value: { value: [{ name: 'default', members: ['node-1', 'node-2', 'node-3'] }] },

@@ -26,10 +26,10 @@ describe('progressOf', () => {
     expect(progressOf(metadata)).toBeNull();
   });
 
-  it('never returns a token secret, under any key', () => {
+  it('never returns a token secret, under any key', async () => {
     const secrets = fc.constant(null).map(() => randomBytes(32).toString('hex'));
     const keys = fc.oneof(fc.constant('download_progress'), fc.string());
-    fc.assert(
+    await fc.assert(
       fc.property(keys, secrets, (key, secret) => {
         expect(progressOf({ [key]: secret })).toBeNull();
       }),

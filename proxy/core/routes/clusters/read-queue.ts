@@ -43,7 +43,9 @@ export function createReadQueue<T>({
     const job = jobs.get(key) ?? { result: run(() => read(controller.signal)), controller, readers: 0 };
     jobs.set(key, job);
     job.readers += 1;
-    const forget = (): void => void (jobs.get(key) === job && jobs.delete(key));
+    const forget = (): void => {
+      if (jobs.get(key) === job) jobs.delete(key);
+    };
     const leave = (): void => {
       job.readers -= 1;
       if (job.readers > 0) return;

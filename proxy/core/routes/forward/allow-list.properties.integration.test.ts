@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseForward } from './allow-list.ts';
 import { FORWARDED, hostileUrl } from './testing/hostile-urls.ts';
 
 const EVENT_TYPES = ['lifecycle', 'operation', 'lifecycle,operation'];
 
-it('forwards only allowlisted, canonical paths for any URL', () => {
+it('forwards only allowlisted, canonical paths for any URL', async () => {
   let accepted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(hostileUrl, (url) => {
       const parsed = parseForward(url);
       if (!parsed.ok) return;

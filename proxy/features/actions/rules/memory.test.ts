@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { memoryNeededBy } from '#core/domain/placement/memory.ts';
 import { GIB, instance, member, members, stateOf } from '#core/domain/placement/testing/state.ts';
@@ -69,7 +69,7 @@ it('reports what the check had to leave out', () => {
   expect(plan.limits.map(({ kind }) => kind)).toEqual(['free-memory', 'memory-usage']);
 });
 
-it('covers every way in which a server can break ties', () => {
+it('covers every way in which a server can break ties', async () => {
   const names = ['node-1', 'node-2', 'node-4'];
   const mover = fc.record({
     gib: fc.integer({ min: 1, max: 9 }),
@@ -77,7 +77,7 @@ it('covers every way in which a server can break ties', () => {
     project: fc.constantFrom('default', 'a', 'b'),
     tieBreak: fc.nat(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.nat(4), { minLength: 3, maxLength: 3 }),
       fc.array(mover, { maxLength: 10 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatPreciseDuration } from '#core/domain/text/duration.ts';
 import type { Problem } from '#core/wire/incident.ts';
@@ -135,6 +135,6 @@ function check(script: { action: Action; seconds: number }[]): void {
   }
 }
 
-it('reports every lasting problem with its recorded duration and resolves none early', () => {
-  fc.assert(fc.property(scripts, check), { seed: 44, numRuns: 30 });
+it('reports every lasting problem with its recorded duration and resolves none early', async () => {
+  await fc.assert(fc.property(scripts, check), { seed: 44, numRuns: 30 });
 });

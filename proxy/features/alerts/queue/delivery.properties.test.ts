@@ -177,7 +177,9 @@ async function check(
   const finished = run.left.length > 0 ? run.requests.slice(0, lastRound) : run.requests;
   const isOutage = fault === 'clear' || fault === 'ambiguous';
   const broken = new Set<string>();
-  const require = (holds: boolean, invariant: string): void => void (holds || broken.add(invariant));
+  const require = (holds: boolean, invariant: string): void => {
+    if (!holds) broken.add(invariant);
+  };
 
   for (const recipient of recipientsOf(channel)) {
     const requests = finished.filter((each) => each.recipient === recipient);

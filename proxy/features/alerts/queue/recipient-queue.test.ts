@@ -23,7 +23,9 @@ function setUp(ids: string[], isReadByPeople = true) {
     recipient: '',
     isReadByPeople,
     retryDelayMs: 1000,
-    onRepeat: ({ id }, change) => void (change === 'released' && finished.push(`${id} delivered`)),
+    onRepeat: ({ id }, change) => {
+      if (change === 'released') finished.push(`${id} delivered`);
+    },
   });
   const add = (id: string, progress?: Progress) =>
     queue.add(

@@ -148,8 +148,9 @@ export async function play({ channel, receiver, messages, restartsMs, untilMs, r
       buffer,
       statuses,
       deliveries: {
-        record: ({ message, failures }) =>
-          void (failures?.some(({ state }) => state === 'failed') && run.discarded.add(message.id)),
+        record: ({ message, failures }) => {
+          if (failures?.some(({ state }) => state === 'failed')) run.discarded.add(message.id);
+        },
         remove: () => {},
         redirect: () => {},
       },

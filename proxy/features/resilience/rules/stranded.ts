@@ -44,14 +44,12 @@ function findStranded(cluster: IndexedCluster): Stranded[] {
         ? []
         : [{ instance, exclusion: 'placement-group', reason: `Placement group ${group} is strict.` }];
     };
-    return (
-      cluster
-        .instancesOn(server_name)
-        .filter(isRunning)
-        .flatMap(strandedOf)
-        // An instance that is stopped in place needs no target.
-        .filter(({ instance }) => methodOf(instance, 'auto', cluster, cluster.rules).kind !== 'stop')
-    );
+    return cluster
+      .instancesOn(server_name)
+      .filter(isRunning)
+      .flatMap(strandedOf)
+      // An instance that is stopped in place needs no target.
+      .filter(({ instance }) => methodOf(instance, 'auto', cluster, cluster.rules).kind !== 'stop');
   });
 }
 

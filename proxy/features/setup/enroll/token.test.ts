@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { parseToken } from './token.ts';
 
@@ -101,8 +101,8 @@ it('does not advise a read-only token for actions', () => {
   });
 });
 
-test('never includes the input in an error', () => {
-  fc.assert(
+test('never includes the input in an error', async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json().map(encoded), fc.base64String()), (text) => {
       const token = parseToken(text, NOW_MS);
       if (token.ok || text.length < 12) return;

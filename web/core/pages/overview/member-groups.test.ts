@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { voterSpread } from '~domain/database/voter-spread.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
@@ -65,8 +65,8 @@ describe('lanes', () => {
     ]);
   });
 
-  it('include every member and have unique keys', () => {
-    fc.assert(
+  it('include every member and have unique keys', async () => {
+    await fc.assert(
       fc.property(snapshots, (some) => {
         for (const lanes of [domains(some), membersByGroup(some, some.members)]) {
           const names = new Set(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
 import {
@@ -84,9 +84,9 @@ describe('sorting', () => {
     ]);
   });
 
-  it('by any column shows every member once', () => {
+  it('by any column shows every member once', async () => {
     const sorts = fc.record({ column: fc.constantFrom(...COLUMNS, null), descending: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(sorts, fc.shuffledSubarray(members), (sort, some) => {
         const sorted = sortMembers(some, sort, snapshotOf(), NOW_MS);
         expect(names(sorted).toSorted()).toEqual(names(some).toSorted());

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { snapshots } from '~domain/testing/arbitraries.ts';
 import {
@@ -65,8 +65,8 @@ it('excludes the recent load and memory of an unreachable member', () => {
   expect(totalsOf(snapshotOf({ members }), NOW_MS)).toMatchObject({ load: { of: 1 }, memory: { of: 1 } });
 });
 
-it('no total counts more members than the cluster has', () => {
-  fc.assert(
+it('no total counts more members than the cluster has', async () => {
+  await fc.assert(
     fc.property(snapshots, (snapshot) => {
       for (const total of Object.values(totalsOf(snapshot, NOW_MS))) {
         if (total === null) continue;

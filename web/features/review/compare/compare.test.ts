@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { snapshots } from '~domain/testing/arbitraries.ts';
 import {
@@ -38,8 +38,8 @@ const told = (a: ClusterSnapshot, b: ClusterSnapshot): string[] =>
 const oneOf = (differs: Parameters<typeof member>[1] = {}): ClusterSnapshot =>
   snapshotOf({ members: [member('node-1', differs)] });
 
-it('finds no differences between equal snapshots', () => {
-  fc.assert(
+it('finds no differences between equal snapshots', async () => {
+  await fc.assert(
     fc.property(snapshots, (snapshot) => {
       expect(compare(snapshot, snapshot)).toEqual([]);
       expect(compare(snapshot, structuredClone(snapshot))).toEqual([]);
@@ -62,10 +62,10 @@ const lxdMembers: fc.Arbitrary<LxdMember> = fc.record({
   groups: fc.uniqueArray(fc.constantFrom('c', 'd', 'c, d')),
 });
 
-it('reports exactly the LXD member fields that differ', () => {
+it('reports exactly the LXD member fields that differ', async () => {
   const canonical = (value: unknown): string =>
     JSON.stringify(Array.isArray(value) ? value.map(String).toSorted() : value);
-  fc.assert(
+  await fc.assert(
     fc.property(lxdMembers, lxdMembers, (a, b) => {
       const of = (lxd: LxdMember): ClusterSnapshot =>
         snapshotOf({ members: [{ ...member('x'), ...lxd }], leadership: null });
@@ -274,8 +274,8 @@ describe('cluster comparison', () => {
     expect(lines(snapshotOf(), a)).toEqual([]);
   });
 
-  it('omits a verdict that reads the same at both times', () => {
-    fc.assert(
+  it('omits a verdict that reads the same at both times', async () => {
+    await fc.assert(
       fc.property(snapshots, snapshots, (a, b) => {
         expect(
           compare(a, b).filter(({ path, before, after }) => path[0] === 'verdict' && before === after),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DAY_MS } from '~domain/time.ts';
 import type { Period } from '../url/period.ts';
@@ -40,8 +40,8 @@ describe('a preset', () => {
 describe('range navigation', () => {
   const moments = fc.integer({ min: -MINUTE, max: 601 * MINUTE });
 
-  it('keeps any dragged range within the history', () => {
-    fc.assert(
+  it('keeps any dragged range within the history', async () => {
+    await fc.assert(
       fc.property(moments, moments, (a, b) => {
         const period = periodBetween(a, b, memory);
         const { fromMs, toMs } = boundsOf(period, memory);
@@ -98,8 +98,8 @@ describe('pointer navigation', () => {
   const lengths = fc.integer({ min: 10_000, max: 300 * MINUTE });
   const starts = fc.integer({ min: 0, max: 300 * MINUTE });
 
-  it('pans within the history without changing the length', () => {
-    fc.assert(
+  it('pans within the history without changing the length', async () => {
+    await fc.assert(
       fc.property(starts, lengths, fc.integer({ min: -1e9, max: 1e9 }), (fromMs, lengthMs, byMs) => {
         const { fromMs: begin, toMs } = panBounds({ fromMs, toMs: fromMs + lengthMs }, byMs, memory);
         expect(toMs - begin).toBe(lengthMs);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { boundsOf } from './bounds.ts';
 import { fetchRangeOf } from './fetch-range.ts';
@@ -8,10 +8,10 @@ const NOW_MS = Date.UTC(2026, 10, 23, 3, 12, 7);
 const memory = { firstMs: NOW_MS - 90 * 24 * HOUR, nowMs: NOW_MS };
 
 describe('fetchRangeOf', () => {
-  it('covers the visible range with two contiguous parts', () => {
+  it('covers the visible range with two contiguous parts', async () => {
     const lengths = fc.integer({ min: 10_000, max: 40 * 24 * HOUR });
     const ends = fc.integer({ min: 0, max: 40 * 24 * HOUR });
-    fc.assert(
+    await fc.assert(
       fc.property(lengths, ends, (lengthMs, agoMs) => {
         const bounds = { fromMs: NOW_MS - agoMs - lengthMs, toMs: NOW_MS - agoMs };
         const { closed, tail } = fetchRangeOf(bounds, memory);

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withParam } from '#web/core/url/param.ts';
 import { COMPARED } from './compare.ts';
 
 const moments = fc.integer({ min: 0, max: Date.UTC(2100, 0) });
 
-test('round-trips the compared times through the URL, in chronological order', () => {
-  fc.assert(
+test('round-trips the compared times through the URL, in chronological order', async () => {
+  await fc.assert(
     fc.property(moments, fc.oneof(moments, fc.constant('live' as const)), (before, after) => {
       const params = withParam(new URLSearchParams('zone=local'), COMPARED, { before, after });
       const [first, last] = after === 'live' ? [before, after] : [before, after].toSorted((a, b) => a - b);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withParam } from '#web/core/url/param.ts';
 import { FORM, LANES, type Period, RANGES, SELECTION, periodParam } from './period.ts';
@@ -22,8 +22,8 @@ const DEFAULT: Period = { kind: 'last', range: '1h' };
 const period = (query: string): Period => PERIOD.read(throughAddressBar(new URLSearchParams(query)));
 
 describe('a period in the URL', () => {
-  it('round-trips and preserves other parameters', () => {
-    fc.assert(
+  it('round-trips and preserves other parameters', async () => {
+    await fc.assert(
       fc.property(someParams, periods, (params, wanted) => {
         const through = throughAddressBar(withParam(params, PERIOD, wanted));
         expect(PERIOD.read(through)).toEqual(wanted);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withParam } from '#web/core/url/param.ts';
 import { AVAILABILITY_COLUMNS, AVAILABILITY_FORM, AVAILABILITY_FORMS, AVAILABILITY_SORT } from './review.ts';
@@ -9,8 +9,8 @@ const orders = fc.oneof(
   fc.record({ column: columns, descending: fc.boolean() }),
 );
 
-test('round-trips the availability form and sort through the URL', () => {
-  fc.assert(
+test('round-trips the availability form and sort through the URL', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...AVAILABILITY_FORMS), orders, (form, order) => {
       const formed = withParam(new URLSearchParams('zone=local'), AVAILABILITY_FORM, form);
       const params = withParam(formed, AVAILABILITY_SORT, order);
@@ -27,8 +27,8 @@ test('falls back to the defaults for invalid values', () => {
   expect(AVAILABILITY_SORT.read(params)).toEqual({ column: null, descending: false });
 });
 
-test('three clicks on a column header restore the default sort', () => {
-  fc.assert(
+test('three clicks on a column header restore the default sort', async () => {
+  await fc.assert(
     fc.property(columns, (column) => {
       const start = { column: null, descending: false };
       const first = AVAILABILITY_SORT.next(start, column);

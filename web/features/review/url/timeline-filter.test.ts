@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withParam } from '#web/core/url/param.ts';
 import {
@@ -15,8 +15,8 @@ const filters: fc.Arbitrary<TimelineFilter> = fc.record({
   kinds: fc.subarray([...TIMELINE_KINDS]),
 });
 
-it('round-trips a filter through the URL', () => {
-  fc.assert(
+it('round-trips a filter through the URL', async () => {
+  await fc.assert(
     fc.property(filters, (filter) => {
       const written = withParam(new URLSearchParams('range=6h'), TIMELINE_FILTER, filter).toString();
       const params = new URL(`https://rollcall.example/?${written}`).searchParams;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clustersByAttention } from '~domain/verdict/attention.ts';
 import type { Standing } from '~wire/briefing.ts';
@@ -33,8 +33,8 @@ describe('rotation', () => {
     expect(rotatingClusters(all).map(({ name }) => name)).toEqual(['c-10', 'c-9', 'c-1']);
   });
 
-  it('includes only the worst clusters, equally often', () => {
-    fc.assert(
+  it('includes only the worst clusters, equally often', async () => {
+    await fc.assert(
       fc.property(clusters, moments, (all, nowMs) => {
         const takers = rotatingClusters(all);
         const shown = takers.map(
@@ -67,8 +67,8 @@ describe('rotation', () => {
     expect(namesOf(known, cluster('c', 'ok'))).toEqual(['a', 'c']);
   });
 
-  it('shows the same cluster on every screen for a full period', () => {
-    fc.assert(
+  it('shows the same cluster on every screen for a full period', async () => {
+    await fc.assert(
       fc.property(clusters, moments, fc.integer({ min: 0, max: PERIOD_MS - 1 }), (all, nowMs, laterMs) => {
         const start = Math.floor(nowMs / PERIOD_MS) * PERIOD_MS;
         const at = slotAt(all, PERIOD_MS, start, null);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { REPLICAS_NOTE } from '#core/domain/resources/pools.ts';
@@ -146,8 +146,8 @@ it('a notice leaves the cluster level at ok', () => {
 describe('for any usage and number of members', () => {
   const uses = fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 1, maxLength: 12 });
 
-  it('exactly the members at or above the limit are reported, once each', () => {
-    fc.assert(
+  it('exactly the members at or above the limit are reported, once each', async () => {
+    await fc.assert(
       fc.property(uses, (gib) => {
         const members = memberRow(gib.length, (name, number) =>
           // The sizes differ so that the pools are not detected as one shared pool.
@@ -162,7 +162,7 @@ describe('for any usage and number of members', () => {
     );
   });
 
-  it('higher usage never lowers the severity', () => {
+  it('higher usage never lowers the severity', async () => {
     const rank = ['none', 'notice', 'degraded'];
     const loudness = (gib: readonly number[]): number =>
       Math.max(
@@ -172,7 +172,7 @@ describe('for any usage and number of members', () => {
           .map(({ level }) => rank.indexOf(level)),
       );
     const shares = fc.tuple(fc.nat(100), fc.nat(100), fc.nat(100));
-    fc.assert(
+    await fc.assert(
       fc.property(shares, fc.nat(2), fc.nat(100), (gib, which, more) => {
         const raised = gib.map((used, index) => (index === which ? Math.min(100, used + more) : used));
         expect(loudness(raised)).toBeGreaterThanOrEqual(loudness(gib));

@@ -88,18 +88,16 @@ export const shuttingDown: ProblemKind = {
 export const offline: ProblemKind = {
   ...phase(),
   detect(situation) {
-    return (
-      listedOffline(situation, false)
-        // An upgraded member has no heartbeat at first, as after any restart.
-        .filter(({ upgrade }) => upgrade !== 'waiting')
-        .map((member) =>
-          outageOf(member, {
-            since: offlineSince(member),
-            state: member.probe.failure?.kind === 'untrusted' ? 'unobserved' : 'present',
-          }),
-        )
-        .map(withBound(situation))
-    );
+    return listedOffline(situation, false)
+      // An upgraded member has no heartbeat at first, as after any restart.
+      .filter(({ upgrade }) => upgrade !== 'waiting')
+      .map((member) =>
+        outageOf(member, {
+          since: offlineSince(member),
+          state: member.probe.failure?.kind === 'untrusted' ? 'unobserved' : 'present',
+        }),
+      )
+      .map(withBound(situation));
   },
   label: 'offline',
   sentence({ members }, { snapshot, nowMs }) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { redactFrame } from '../event.ts';
 import { redactOperation } from '../operation.ts';
@@ -84,35 +84,35 @@ export function testRedaction(numRuns: number): void {
   /** Most inputs must be accepted, or the test would pass vacuously. */
   const shownAtLeast = (2 * numRuns) / 3;
 
-  it('a redacted operation contains no secret', () => {
+  it('a redacted operation contains no secret', async () => {
     let shown = 0;
     const property = fc.property(operation, (raw) => {
       const forwarded = redactOperation(raw);
       if (forwarded !== null) shown += 1;
       expect(JSON.stringify(forwarded)).not.toContain(SECRET);
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
     expect(shown).toBeGreaterThan(shownAtLeast);
   });
 
-  it('a redacted event contains no secret', () => {
+  it('a redacted event contains no secret', async () => {
     let shown = 0;
     const property = fc.property(frame, (raw) => {
       const forwarded = redactFrame(raw);
       if (forwarded !== null) shown += 1;
       expect(JSON.stringify(forwarded)).not.toContain(SECRET);
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
     expect(shown).toBeGreaterThan(shownAtLeast);
   });
 
-  it('redaction accepts any input and is idempotent', () => {
+  it('redaction accepts any input and is idempotent', async () => {
     const anything = fc.oneof(fc.jsonValue(), fc.anything(), tree, operation, frame);
     const property = fc.property(anything, (raw) => {
       const [redacted, event] = [redactOperation(raw), redactFrame(raw)];
       if (redacted !== null) expect(redactOperation(redacted)).toEqual(redacted);
       if (event !== null) expect(redactFrame(event)).toEqual(event);
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
   });
 }

@@ -1,6 +1,6 @@
 /** Generates raw malicious HTTP requests by corrupting the request line, headers or framing of valid ones. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { GOOD, hostileUrl } from './hostile-urls.ts';
 
 export type HostileRequest = {

@@ -1,6 +1,6 @@
 /** Generates malicious URLs, and defines which upstream paths are acceptable. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A name that URL normalization cannot change. */
 const NAME = String.raw`(?!\.{1,2}(?:$|[/?]))(?:[A-Za-z0-9_.!~*'()-]|%(?!2[Ff]|5[Cc]|25|[01]|7[Ff])[0-9A-F]{2})+`;

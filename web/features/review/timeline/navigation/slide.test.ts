@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toPx } from '#web/lib/time/intervals.ts';
 import { type RenderedScale, withoutOverscan, withOverscan, needsRerender, slideOf } from './slide.ts';
@@ -17,9 +17,9 @@ describe('the rendered timeline', () => {
     expect(slideOf(withOverscan(line), line)).toEqual({ movePx: 0, scale: 1 });
   });
 
-  it('positions each time correctly after any pan or zoom', () => {
+  it('positions each time correctly after any pan or zoom', async () => {
     const moments = fc.integer({ min: 0, max: 3000 });
-    fc.assert(
+    await fc.assert(
       fc.property(moments, moments, fc.integer({ min: 10, max: 4000 }), (atMs, fromMs, lengthMs) => {
         const visible = { bounds: { fromMs, toMs: fromMs + lengthMs }, widthPx: 500 };
         expect(seenAt(atMs, withOverscan(line), visible)).toBeCloseTo(toPx(atMs, visible.bounds, 500));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import { formatCalendarDay, lastDays, lastMonth, monthsOf } from './days.ts';
@@ -35,7 +35,7 @@ test.each([
   expect(lengthsH(lastDays(3, at(to), zone))).toEqual(hours);
 });
 
-test('days are consecutive, and the last contains the given time', () => {
+test('days are consecutive, and the last contains the given time', async () => {
   const zones = fc.constantFrom(
     'utc',
     'Europe/London',
@@ -45,7 +45,7 @@ test('days are consecutive, and the last contains the given time', () => {
     'Pacific/Apia',
   );
   const moments = fc.integer({ min: at('2015-01-01'), max: at('2030-01-01') });
-  fc.assert(
+  await fc.assert(
     fc.property(zones, moments, fc.integer({ min: 1, max: 20 }), (zone, atMs, count) => {
       const midnights = lastDays(count, atMs, zone);
       expect(midnights).toHaveLength(count + 1);

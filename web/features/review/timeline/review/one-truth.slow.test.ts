@@ -3,7 +3,7 @@
  * returns for each time.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isFresh } from '~domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
@@ -290,7 +290,7 @@ it.each(SEEDS)(
   'the timeline, availability, export and comparison agree for any range, seed %i',
   async (seed) => {
     await fc.assert(
-      fc.asyncProperty(histories, fc.nat(8), shares, shares, async (history, restartAt, start, end) => {
+      fc.property(histories, fc.nat(8), shares, shares, async (history, restartAt, start, end) => {
         const runs = inTwoRuns(history, restartAt);
         const viewsMs = runs.flat().map(({ observedAtMs }) => observedAtMs);
         const [firstMs, lastMs] = [(viewsMs[0] ?? 0) - 1000, (viewsMs.at(-1) ?? 0) + 1];
