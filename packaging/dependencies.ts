@@ -5,7 +5,14 @@ import { join } from 'node:path';
 import { ROOT } from './files.ts';
 
 type Ranges = Record<string, string>;
-type Locked = { version: string; license?: string; dependencies?: Ranges; optionalDependencies?: Ranges };
+type Locked = {
+  version: string;
+  license?: string;
+  dependencies?: Ranges;
+  optionalDependencies?: Ranges;
+  peerDependencies?: Ranges;
+  peerDependenciesMeta?: Record<string, { optional?: boolean }>;
+};
 type Lock = { packages: Record<string, Locked> };
 
 /** `path` is relative to the checkout, and `id` is `name@version`. */
@@ -19,8 +26,16 @@ export function runtimeDependencies(workspace: '' | 'web'): Dependency[] {
   const { packages }: Lock = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));
   const paths = new Set<string>([workspace]);
   for (const path of paths) {
-    const { dependencies, optionalDependencies } = packages[path] ?? {};
-    for (const name of Object.keys({ ...dependencies, ...optionalDependencies })) {
+    const {
+      dependencies,
+      optionalDependencies,
+      peerDependencies = {},
+      peerDependenciesMeta,
+    } = packages[path] ?? {};
+    const requiredPeers = Object.keys(peerDependencies).filter(
+      (name) => peerDependenciesMeta?.[name]?.optional !== true,
+    );
+    for (const name of [...Object.keys({ ...dependencies, ...optionalDependencies }), ...requiredPeers]) {
       const found = searchPaths(path, name).find((each) => each in packages);
       // An optional package for another platform is not installed.
       if (found !== undefined && !BUILD_TOOLS.has(name) && existsSync(join(ROOT, found))) paths.add(found);

@@ -62,7 +62,7 @@ test('the package is small, includes the manual and excludes tests and images', 
     expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']),
   );
   expect(names.filter((name) => /test|\.png$|\.ts$/.test(name))).toEqual([]);
-  expect((await stat(file)).size).toBeLessThan(3_450_000);
+  expect((await stat(file)).size).toBeLessThan(3_600_000);
 });
 
 test('a global installation from a Git URL serves the demo', { timeout: INSTALL_TIMEOUT_MS }, async () => {
