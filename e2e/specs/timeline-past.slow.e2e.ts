@@ -114,6 +114,8 @@ test.describe('recorded history', () => {
 
     await checkedStep(page, 'reports the number of unreadable records', async () => {
       storeUnreadableEvent(dataDir);
+      // The browser keeps the lists of past ranges, and the earlier steps may have loaded this event.
+      await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
       await openTimeline(page, '?range=7d');
       await expect(
         page.getByText('cannot read 1 record in this time range, so the timeline is incomplete'),

@@ -66,7 +66,9 @@ export const otherChangesEntry = ({ toMs, label, detail }: OtherChanges, path: s
   ...entryOf(
     toMs - 1,
     <>
-      <TextLink to={path}>{capitalize(label)}</TextLink>
+      <TextLink to={path} look="inline">
+        {capitalize(label)}
+      </TextLink>
       <span className="text-faint">
         <UntrustedText prefix=" · " text={detail} />
       </span>
