@@ -295,6 +295,7 @@ export function registerFieldDescriptions(): void {
     memoryMaxBytes: 'The highest reading of each step. Null where only the mean is recorded.',
     memoryLimitBytes: 'The lowest `limits.memory` of each step. Null without a limit or a reading.',
     processLimit: 'The lowest `limits.processes` of each step. Omitted if the range has none.',
+    sizeMeasure: 'The highest `sizeMeasure` of the readings in the range.',
     totals: 'The bytes behind each rate, in the part of the range in which it was measured.',
     measuredMs: 'The length of that part.',
   });

@@ -76,6 +76,7 @@ export const InstanceSeries = z.object({
   memoryLimitBytes: Column,
   processLimit: z.exactOptional(Column),
   ...figureSeriesSchema(Column).shape,
+  sizeMeasure: z.exactOptional(z.number()),
   totals: Figures,
   /** For how long each of the totals was measured. */
   measuredMs: Figures,

@@ -8,6 +8,8 @@ export const MEASURES = { withSnapshots: 1, unshared: 2 } as const;
 export const isUnshared = ({ sizeMeasure = 0 }: { sizeMeasure?: number }): boolean =>
   sizeMeasure >= MEASURES.unshared;
 
+/** For one size, and `UNSHARED_NOTE` for a table of them. */
+export const UNSHARED_LABEL = 'Only the data that no snapshot, copy or image shares';
 export const UNSHARED_NOTE = 'On btrfs, a size is only the data that no snapshot, copy or image shares.';
 
 /** The other figures of a reading that has only a size. */

@@ -49,3 +49,12 @@ test('past usage says whether it is a mean', () => {
   const meanOverMs = (minutes: number) => usageResponseOf([point(0, minutes, 1)]).value?.[0]?.meanOverMs;
   expect([meanOverMs(1), meanOverMs(5)]).toEqual([undefined, 5 * MINUTE]);
 });
+
+test('a chart of sizes says what they count, also after the instance has left btrfs', () => {
+  const [onBtrfs, moved] = [
+    { ...point(0, 1, 1), sizeBytes: MIB, sizeMeasure: 7 },
+    { ...point(1, 1, 1), sizeBytes: MIB },
+  ];
+  expect(instanceSeriesOf('hour', DAY_0 + MINUTE, [onBtrfs, moved]).sizeMeasure).toBe(7);
+  expect(instanceSeriesOf('hour', DAY_0 + MINUTE, [moved])).not.toHaveProperty('sizeMeasure');
+});

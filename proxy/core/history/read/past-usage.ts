@@ -114,6 +114,7 @@ export function instanceSeriesOf(
   const isMeasured = (name: FigureSeriesName): boolean => shown.some((point) => point[name] !== undefined);
   const hasTotal = (name: FigureSeriesName): boolean =>
     USAGE_SERIES[name].kind === 'rate' && isMeasured(name);
+  const sizeMeasure = shown.reduce((max, point) => Math.max(max, point.sizeMeasure ?? 0), 0);
   return {
     nowMs: atMs,
     stepMs,
@@ -129,6 +130,7 @@ export function instanceSeriesOf(
     ...byFigureSeries((name) =>
       isMeasured(name) ? meansOf(steps, points, (point) => point[name] ?? null, digitsOf(name)) : undefined,
     ),
+    ...(sizeMeasure > 0 && { sizeMeasure }),
     totals: byFigureSeries((name) => (hasTotal(name) ? totalOf(name, shown) : undefined)),
     measuredMs: byFigureSeries((name) => (hasTotal(name) ? measuredMsOf(name, shown) : undefined)),
   };

@@ -1,4 +1,4 @@
-import { isUnshared } from '~domain/resources/sizes.ts';
+import { UNSHARED_LABEL, isUnshared } from '~domain/resources/sizes.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
@@ -53,9 +53,7 @@ export function UsageFacts({ instance, usage, stopped, nowMs }: UsageFactsProps)
           </DatedUsage>
         )}
         {meanOverMs !== undefined && <Note>Mean over {formatDuration(meanOverMs)}</Note>}
-        {isSize(name) && isUnshared(reading) && (
-          <Note>Only the data that no snapshot, copy or image shares</Note>
-        )}
+        {isSize(name) && isUnshared(reading) && <Note>{UNSHARED_LABEL}</Note>}
         {isSize(name) && sizeAtMs !== undefined && <ReadAt atMs={sizeAtMs} nowMs={nowMs} />}
       </Fact>
     );

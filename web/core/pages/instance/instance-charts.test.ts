@@ -71,3 +71,11 @@ it.each([
     note,
   );
 });
+
+it.each([
+  [2, expect.stringContaining('no snapshot')],
+  [1, null],
+])('the size chart of measure %d says whether it omits shared data', (sizeMeasure, note) => {
+  const { charts } = instanceCharts({ ...SERIES, sizeBytes: [5], sizeMeasure }, []);
+  expect(charts.find(({ figure }) => figure === 'size')?.note).toEqual(note);
+});

@@ -1,6 +1,7 @@
 /** Builds the usage charts of an instance. */
 
 import { outagesOf } from '~domain/instances/spans.ts';
+import { UNSHARED_LABEL, isUnshared } from '~domain/resources/sizes.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpan } from '~wire/instance-history.ts';
@@ -84,6 +85,10 @@ export function instanceCharts(
   ];
   const limit = (values: readonly (number | null)[]): ChartLine[] =>
     optional({ label: 'limit', values: lineOf(values, MINUTE_MS), ...LIMIT });
+  const noteOf = (figure: FigureName): string | null => {
+    if (figure === 'size' && isUnshared(series)) return UNSHARED_LABEL;
+    return figure === 'network' && hasProxy ? 'incomplete' : describeTotals(figure, series, spans);
+  };
   const chartOf = (figure: FigureName): InstanceChart => {
     const names = seriesOfFigure(figure);
     const [unit = 'count'] = names.map((name) => FIGURE_SERIES[name].unit);
@@ -95,7 +100,7 @@ export function instanceCharts(
         return optional({ ...line, ...LINE_STYLES[index % LINE_STYLES.length], filled: index === 0 });
       }),
       ...axisOf(unit),
-      note: figure === 'network' && hasProxy ? 'incomplete' : describeTotals(figure, series, spans),
+      note: noteOf(figure),
     };
   };
   const processes: InstanceChart = {
