@@ -5,7 +5,9 @@ import { Popover } from '#web/ui/Popover.tsx';
 import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 
 type InstanceColumnsMenuProps = {
-  available: readonly InstanceColumn[];
+  /** Includes those whose values can still arrive, so that no entry moves when they do. */
+  offered: readonly InstanceColumn[];
+  filled: readonly InstanceColumn[];
   chosen: readonly InstanceColumn[];
   /** The column that orders the rows is shown even if it is not chosen. */
   sorted: InstanceColumn | null;
@@ -13,28 +15,31 @@ type InstanceColumnsMenuProps = {
   onChange(columns: readonly InstanceColumn[] | null): void;
 };
 
-export function InstanceColumnsMenu({ available, chosen, sorted, onChange }: InstanceColumnsMenuProps) {
+export function InstanceColumnsMenu({ offered, filled, chosen, sorted, onChange }: InstanceColumnsMenuProps) {
   return (
     <div className="max-md:hidden">
       <Button look="ghost" popoverTarget="instance-columns" className="h-7">
         Columns
       </Button>
-      <Popover id="instance-columns" label="Columns" align="end">
-        {available
-          .filter((column) => column !== 'name')
-          .map((column) => (
-            <Checkbox
-              key={column}
-              checked={chosen.includes(column) || column === sorted}
-              disabled={column === sorted && !chosen.includes(column)}
-              onChange={({ target }) =>
-                onChange(target.checked ? [...chosen, column] : chosen.filter((each) => each !== column))
-              }
-              className="rounded-sm px-2.5 py-1 hover:bg-hover"
-            >
-              {INSTANCE_COLUMN_DEFS[column].label}
-            </Checkbox>
-          ))}
+      <Popover id="instance-columns" label="Columns" align="end" className="w-96">
+        <div className="columns-2 gap-0">
+          {offered
+            .filter((column) => column !== 'name')
+            .map((column) => (
+              <Checkbox
+                key={column}
+                checked={chosen.includes(column) || column === sorted}
+                disabled={column === sorted && !chosen.includes(column)}
+                onChange={({ target }) =>
+                  onChange(target.checked ? [...chosen, column] : chosen.filter((each) => each !== column))
+                }
+                className="rounded-sm px-2.5 py-1 hover:bg-hover"
+              >
+                {INSTANCE_COLUMN_DEFS[column].label}
+                {!filled.includes(column) && <span className="text-sm text-faint"> no data</span>}
+              </Checkbox>
+            ))}
+        </div>
         <div className="mt-1 border-t border-line px-2.5 pt-2 pb-1">
           <Button look="link" onClick={() => onChange(null)}>
             Reset columns

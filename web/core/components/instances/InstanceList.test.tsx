@@ -417,6 +417,26 @@ it.each(['?sort=-network', '?columns=name,network'])('keeps a column without val
   expect(render({ instances: three, usage: [], search }).head).toContain('Network');
 });
 
+it('keeps a chosen Size column until sizes are read, unless the pool has none', () => {
+  const scene = { instances: three, usage, search: '?columns=name,size' };
+  const unsizedPools = [{ name: 'local', driver: 'dir' }];
+  expect(render(scene).head).toBe('NameSize');
+  expect(render({ ...scene, sizes: { unsizedPools } }).head).toBe('Name');
+});
+
+it('offers the same columns before and after their values arrive', () => {
+  const [before, after] = [[], measured].map((readings) =>
+    [...render({ instances: three, usage: readings }).html.matchAll(/<label.*?<\/label>/g)].map(([label]) =>
+      label.replaceAll(/<[^>]+>/g, ''),
+    ),
+  );
+  expect(before).toContain('Network no data');
+  expect(after).toContain('Network');
+  expect(before?.map((label) => label.replace(' no data', ''))).toEqual(
+    after?.map((label) => label.replace(' no data', '')),
+  );
+});
+
 it('omits a chosen column without values while nothing runs', () => {
   const instances = [instance('a', 'node-1', { status: 'Stopped' })];
   expect(render({ instances, usage: [], search: '?columns=name,network' }).head).not.toContain('Network');

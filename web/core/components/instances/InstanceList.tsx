@@ -59,7 +59,7 @@ import { UnmeasuredNotes } from './UnmeasuredNotes.tsx';
 import { UsageNote } from './UsageNote.tsx';
 import { useAffectedRows } from './useAffectedRows.ts';
 import { EXPENDABLE, useDefaultColumns } from './useDefaultColumns.ts';
-import { useFilledColumns } from './useFilledColumns.ts';
+import { arrivesLater, isAwaited, useFilledColumns } from './useFilledColumns.ts';
 import { useInstanceFilter } from './useInstanceFilter.ts';
 import { WatchMenu } from './WatchMenu.tsx';
 
@@ -135,15 +135,12 @@ export function InstanceList({
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
   const [choice, setChoice] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
   const withValues = useFilledColumns(columns, all);
-  // After a restart, rates are missing until the second reading.
-  const awaitsRates =
-    usage.data?.value?.every(({ cpuCores }) => cpuCores === null) &&
-    all.some(({ status }) => status === 'Running');
-  const awaited = awaitsRates ? choice?.filter((column) => METRICS_COLUMNS.has(column)) : undefined;
-  const kept = [sort.column, ...(awaited ?? NONE)];
-  const filled = columns.filter((column) => withValues.includes(column) || kept.includes(column));
-  const available = metricsOnly ? filled.filter((column) => METRICS_COLUMNS.has(column)) : filled;
   const maySelect = at === 'live' && !metricsOnly;
+  const awaited = at === 'live' ? choice?.filter((column) => isAwaited(column, all, usage.data)) : undefined;
+  const kept = [sort.column, ...(awaited ?? NONE)];
+  const readable = metricsOnly ? columns.filter((column) => METRICS_COLUMNS.has(column)) : columns;
+  const available = readable.filter((column) => withValues.includes(column) || kept.includes(column));
+  const offered = readable.filter((column) => available.includes(column) || arrivesLater(column));
   const ruler = useRef<HTMLDivElement>(null);
   const widthRem = useWidthRem(ruler, USUAL_WIDTH_REM);
   const defaults = useDefaultColumns(available, all, {
@@ -216,7 +213,13 @@ export function InstanceList({
         )}
       </div>
       <InstanceSortMenu available={available} sort={sort} onChange={setSort} />
-      <InstanceColumnsMenu available={available} chosen={chosen} sorted={sort.column} onChange={setChoice} />
+      <InstanceColumnsMenu
+        offered={offered}
+        filled={withValues}
+        chosen={chosen}
+        sorted={sort.column}
+        onChange={setChoice}
+      />
     </>
   );
   const headline = useMemo(() => headlineOf(all), [all]);
