@@ -1,3 +1,4 @@
+import type { Member } from './member.ts';
 import type { SimulatedVersion } from './versions.ts';
 
 /** The API's response envelope, with the fields in the same order as on real servers. */
@@ -20,6 +21,8 @@ export type SimResponse = {
   /** The value that is hashed for the ETag. For a member this is its editable fields, never its status. */
   etagOf?: unknown;
   location?: string;
+  /** Set if the request was forwarded. The response then has the headers of that member. */
+  forwardedTo?: Member;
 };
 
 export const success = (metadata: unknown, etagOf?: unknown): SimResponse => ({

@@ -25,7 +25,7 @@ export async function forwardTo(
   if (timesOut || !(subject.frozen || subject.hasEventConnection || (await reconnects(subject, cluster))))
     return failure(world.version.forwardErrorStatus, 'Missing event connection with target cluster member');
   await whenServingMembers(subject, cluster);
-  return respond(subject);
+  return { ...(await respond(subject)), forwardedTo: subject };
 }
 
 /** See `Connect` in lxd/cluster/connect.go. */

@@ -103,10 +103,11 @@ export class SharedServer {
           }));
     if (node.daemon.slowMs > 0) await sleep(cluster.clock, node.daemon.slowMs);
     await node.daemon.whenRunning();
-    const { clockAheadMs, pendingResponses } = node.daemon;
+    const author = (reply.forwardedTo && options.fleet.nodeOf(reply.forwardedTo)) ?? node;
+    const { clockAheadMs } = author.daemon;
     if (clockAheadMs !== 0)
       response.setHeader('Date', new Date(cluster.clock.nowMs() + clockAheadMs).toUTCString());
-    pendingResponses.delete(response);
+    node.daemon.pendingResponses.delete(response);
     respond(response, reply, node.garbage);
   }
 

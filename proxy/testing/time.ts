@@ -5,6 +5,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import type { LxdClient } from '../core/lxd/client.ts';
+import { isRelayed, resolveRelay } from '../core/lxd/relay.ts';
 import type { Clock } from '../core/util/clock.ts';
 import { err, ok } from '../core/util/result.ts';
 import type { Sim } from '../sim/sim.ts';
@@ -67,7 +68,7 @@ export function startTime(): TestTime {
         const late = new AbortController();
         const startedMs = clock.nowMs();
         const cancel = clock.setTimeout(() => late.abort(), deadlineMs);
-        const answered = trackRequest(origin);
+        const answered = trackRequest(isRelayed(origin) ? resolveRelay(origin, path).origin : origin);
         const signals = signal === undefined ? [late.signal] : [late.signal, signal];
         const answer = await client.get(origin, path, {
           ...options,

@@ -63,7 +63,7 @@ export type WatchOptions = {
   /** Transforms a response body before it is parsed. */
   alter?: (path: string, body: string, origin: string) => string;
   /** Makes the server respond to a request with status 500. */
-  fails?: (path: string) => boolean;
+  fails?: (path: string, origin: string) => boolean;
   /** Returns the time to add to the measured duration of a request. */
   slowMs?: (path: string) => number;
 };
@@ -127,7 +127,7 @@ function watch(
       },
       async get(origin, path, options) {
         asked.push({ origin, path, atMs: clock.nowMs() });
-        if (fails(path)) return err({ kind: 'lxd-error', message: `GET ${path}: 500 broken` });
+        if (fails(path, origin)) return err({ kind: 'lxd-error', message: `GET ${path}: 500 broken` });
         const answer = await timed.get(origin, path, options);
         if (!answer.ok) return answer;
         const body = Buffer.from(alter(path, answer.value.body.toString('utf8'), origin));

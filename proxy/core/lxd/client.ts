@@ -24,6 +24,7 @@ import {
   type PresentedCertificate,
   pinnedConnector,
 } from './pinned-connector.ts';
+import { isRelayed, resolveRelay } from './relay.ts';
 import { createRequestQueue } from './request-queue.ts';
 
 /**
@@ -147,6 +148,10 @@ export function createLxdClient(
     return response;
   };
   const get = async (origin: string, path: string, options: GetOptions): ReturnType<LxdClient['get']> => {
+    if (isRelayed(origin)) {
+      const relay = resolveRelay(origin, path);
+      return get(relay.origin, relay.path, options);
+    }
     const [wasPaused, startedMs] = [watchForPause(), performance.now()];
     let result = await request(origin, { method: 'GET', path }, options);
     const leftMs = options.deadlineMs - (performance.now() - startedMs);

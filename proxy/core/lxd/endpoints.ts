@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { boundedMap } from '../domain/bounded-map.ts';
 import type { Member } from '../wire/snapshot.ts';
+import { relayedOrigin } from './relay.ts';
 
 /** This limit exceeds any cluster's size, and bounds memory use when members are replaced often. */
 const MAX_LEARNED = 4096;
@@ -47,6 +48,11 @@ export type Endpoints = {
    * the member list, in that order. Null if the listed address is unusable.
    */
   originFor(member: ListedMember): string | null;
+  /** Returns the origin at which to read a member's own figures. Null if neither a route nor a relay leads to it. */
+  readingOriginFor(member: ListedMember): string | null;
+  /** Returns the relayed origin at which a member without a route currently responds. */
+  relayOf(member: ListedMember): string | undefined;
+  setRelay(member: ListedMember, origin: string | undefined): void;
   /** Returns true if the configuration sets the member's address. */
   hasConfiguredOrigin(member: ListedMember): boolean;
   /** Records that a member responds at `origin` instead of its listed address. */
@@ -127,6 +133,12 @@ export function createEndpoints(
     else routes.set(url, route);
     save();
   };
+  const relays = new Map<string, string>();
+  const originFor = (member: ListedMember): string | null => {
+    const route = routeOf(member);
+    const found = route === undefined || route.via === 'none' ? originOf(member.url) : route.origin;
+    return members.get(member.server_name) ?? found;
+  };
   return {
     learn(urls) {
       const anyNew = learn(urls);
@@ -138,11 +150,16 @@ export function createEndpoints(
     markResponding(origin) {
       best = origin;
     },
-    originFor(member) {
-      const route = routeOf(member);
-      const found = route === undefined || route.via === 'none' ? originOf(member.url) : route.origin;
-      return members.get(member.server_name) ?? found;
+    originFor,
+    readingOriginFor(member) {
+      const route = members.has(member.server_name) ? undefined : routeOf(member);
+      // The endpoint can be a load balancer that has kept the probe's connection, and sends the next one elsewhere.
+      if (route?.via === 'endpoint' && [...routes.values()].some(({ via }) => via === 'none'))
+        return relayedOrigin(route.origin, member.server_name);
+      return relays.get(member.url) ?? (route?.via === 'none' ? null : originFor(member));
     },
+    relayOf: ({ url }) => relays.get(url),
+    setRelay: ({ url }, origin) => void (origin === undefined ? relays.delete(url) : relays.set(url, origin)),
     hasConfiguredOrigin: ({ server_name }) => members.has(server_name),
     setOrigin(member, origin) {
       const via = configured.includes(origin) ? 'endpoint' : 'advertised';

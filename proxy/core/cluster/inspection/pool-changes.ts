@@ -1,5 +1,6 @@
 /** Notices when the sizes in a pool have become outdated. */
 
+import { isReadable } from '#core/domain/members/member-status.ts';
 import { openWithCode } from '#core/domain/problems/record.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import { SECOND_MS } from '#core/domain/time.ts';
@@ -34,12 +35,12 @@ export function createPoolChanges(): (snapshot: ClusterSnapshot, nowMs: number) 
     );
     const [previous, changed] = [marks, new Set<string>()];
     marks = new Map();
-    for (const { server_name, vitals, probe } of snapshot.members)
+    for (const { server_name, vitals, probe, status } of snapshot.members)
       for (const { name, usedBytes, totalBytes } of poolSpacesOf(vitals)) {
         const place = placeOf(snapshot, name, server_name);
         const key = placeKey(place);
         // A member that is down keeps an old reading of a shared pool.
-        if (marks.has(key) || (place.member === '' && probe.state !== 'answering')) continue;
+        if (marks.has(key) || (place.member === '' && !isReadable({ probe, status }))) continue;
         const current = { ...place, usedBytes, state: states.get(key) ?? '', repeatAtMs: null };
         const mark = previous.get(key) ?? current;
         const hasChanged =

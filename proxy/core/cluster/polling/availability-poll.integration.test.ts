@@ -3,6 +3,7 @@ import { diff } from '#core/domain/activity/diff.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import { NOW_MS, answering, member, silent, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { assess } from '#core/domain/verdict/assess.ts';
+import { createEndpoints } from '#core/lxd/endpoints.ts';
 import { systemClock } from '#core/util/clock.ts';
 import type { Member } from '#core/wire/snapshot.ts';
 import { serverFacts } from '#testing/server-facts.ts';
@@ -93,7 +94,7 @@ it.each([
   details.updateServer(back.url, serverFacts(), NOW_MS);
   const poll = createAvailabilityPoll({
     client: { get: vi.fn<AvailabilityPollDeps['client']['get']>() },
-    endpoints: { originFor: ({ url }) => url },
+    endpoints: createEndpoints([]),
     details,
     poolNames: () => ['local'],
     onResult: () => {},

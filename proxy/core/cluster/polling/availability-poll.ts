@@ -21,6 +21,7 @@ import type { ClusterSnapshot, Failure, Member } from '#core/wire/snapshot.ts';
 import type { AvailabilityResult } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import type { PollFailures } from './poll-failures.ts';
+import { isResponding } from './relay-probes.ts';
 
 const DEADLINE_MS = 10_000;
 /** The interval while a resource is unavailable, and of the second check after a return. */
@@ -40,7 +41,7 @@ const KINDS: readonly Kind[] = ['pool', 'network'];
 
 export type AvailabilityPollDeps = {
   client: Pick<LxdClient, 'get'>;
-  endpoints: Pick<Endpoints, 'originFor'>;
+  endpoints: Pick<Endpoints, 'originFor' | 'readingOriginFor' | 'relayOf'>;
   details: Pick<MemberDetails, 'instances' | 'poolNames' | 'serverOf'>;
   /** The names from the cluster's pool list. */
   poolNames(): readonly string[];
@@ -79,8 +80,10 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
   const stateOf = (member: Member): string =>
     `${member.probe.since.atMs} ${details.serverOf(member.url).value?.server_pid} ${areNetworksStarted(member)}`;
 
+  const isAnswering = (member: Member): boolean => isResponding(member, endpoints);
+
   const isCheckable = (member: Member, kind: Kind): boolean => {
-    if (member.probe.state !== 'answering' || details.serverOf(member.url).value === null) return false;
+    if (!isAnswering(member) || details.serverOf(member.url).value === null) return false;
     if (member.unavailable?.some((resource) => resource.kind === kind) === true) return true;
     return kind === 'pool' ? poolNames.length > 0 : latest.rings.instances.status === 'ok';
   };
@@ -153,8 +156,8 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     return [...refs.values()];
   };
 
-  const isAnswering = ({ url }: Member): boolean =>
-    latest.members.some((member) => member.url === url && member.probe.state === 'answering');
+  const isStillAnswering = ({ url }: Member): boolean =>
+    latest.members.some((member) => member.url === url && isAnswering(member));
 
   /** Resolves to the duration of the requests. */
   const run = async (check: Check): Promise<number> => {
@@ -167,7 +170,7 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
       failures,
     };
     lastChecks[kind].set(member.url, last);
-    const origin = endpoints.originFor(member);
+    const origin = endpoints.readingOriginFor(member);
     if (origin === null) return 0;
     const target = latest.cluster.clustered === false ? null : member.server_name;
     const unavailable: ResourceRef[] = [];
@@ -176,7 +179,7 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     let outcome: Result<null, Failure> = ok(null);
     for (const resource of await resourcesOf(check, origin)) {
       // A frozen member must not delay the other members by one timeout per resource.
-      if (unchecked.length > 0 && !isAnswering(member)) {
+      if (unchecked.length > 0 && !isStillAnswering(member)) {
         unchecked.push(resource);
         continue;
       }

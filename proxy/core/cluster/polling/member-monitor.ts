@@ -15,8 +15,10 @@ import { createAddressFinder } from './address-finder.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
 import type { MemberListPoll } from './member-list-poll.ts';
 import type { PollEach } from './poll-each.ts';
+import type { PollFailures } from './poll-failures.ts';
 import type { PollScheduler } from './poll-scheduler.ts';
 import { type RespondingServer, type Prober, createProber } from './prober.ts';
+import { createRelayProbes } from './relay-probes.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
 import type { Spacing } from './spacing.ts';
 import type { TrustWatch } from './trust-watch.ts';
@@ -33,6 +35,7 @@ export type MemberMonitorDeps = {
   clusterPolls: ClusterPolls;
   memberPolls: PollEach<ListedMember>;
   trustWatch: TrustWatch;
+  failures: PollFailures;
   onProbeFailure(origin: string): void;
   /** Called when a member or the cluster database responds again. */
   onRecovery(): void;
@@ -59,9 +62,15 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
   const clocks = new Map<string, DateHeader>();
   let hasListFailed = false;
 
-  const recordServer = ({ url }: ListedMember, { origin, info, date, ms }: RespondingServer): void => {
+  /** Returns the origins under which the member's costly requests are counted. */
+  const costlyOrigins = (member: ListedMember, probed: string): Set<string> =>
+    new Set([probed, endpoints.readingOriginFor(member) ?? probed]);
+
+  const recordServer = (member: ListedMember, { origin, info, date, ms }: RespondingServer): void => {
+    const { url } = member;
     listPoll.recordServer(origin, info);
-    deps.costly.onProbeResponse(origin, info.facts.server_pid, ms);
+    for (const each of costlyOrigins(member, origin))
+      deps.costly.onProbeResponse(each, info.facts.server_pid, ms);
     extensions.set(url, info.apiExtensions);
     if (date) clocks.set(url, { date, receivedAtMs: clock.nowMs() });
     details.updateServer(url, info.facts, clock.nowMs());
@@ -93,10 +102,12 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     server: RespondingServer | null,
   ): void => {
     if (server !== null) recordServer(member, server);
-    if ('latencyMs' in finding) {
-      scheduler.onResponse();
+    if ('outOfReach' in finding) relayProbes.probeIfDue(member);
+    else relayProbes.forget(member);
+    if ('latencyMs' in finding) scheduler.onResponse();
+    if ('latencyMs' in finding || endpoints.relayOf(member) !== undefined)
       memberPolls.onProbeResponse(member);
-    } else memberPolls.forget(member.url);
+    else memberPolls.forget(member.url);
 
     const before = current.member(member)?.probe;
     current.probed(member.url, finding, clock.nowMs());
@@ -107,9 +118,25 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     if (finding.failure.kind === 'pin-mismatch') trustWatch.onMismatch();
     const origin = endpoints.originFor(member);
     if (origin === null) return;
-    deps.costly.onProbeFailure(origin, finding.failure);
+    for (const each of costlyOrigins(member, origin)) deps.costly.onProbeFailure(each, finding.failure);
     deps.onProbeFailure(origin);
   };
+
+  const relayProbes = createRelayProbes({
+    ...deps,
+    candidates: listPoll.candidates,
+    onResponse(member, server) {
+      const pid = details.serverOf(member.url).value?.server_pid;
+      recordServer(member, server);
+      // A restart between two probes changes nothing else that would cause a reading.
+      if (pid !== undefined && pid !== server.info.facts.server_pid) {
+        memberPolls.forget(member.url);
+        deps.onRecovery();
+      }
+      memberPolls.onProbeResponse(member);
+    },
+    onLost: ({ url }) => memberPolls.forget(url),
+  });
 
   const addressFinder = createAddressFinder({
     client,
@@ -151,6 +178,8 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
       const previousStatus = new Map(before.map(({ url, status }) => [url, status]));
       const currentUrls = new Set(members().map(({ url }) => url));
       for (const { url } of before) if (!currentUrls.has(url)) memberPolls.forget(url);
+      // A relay names its member, so it also ends with a rename.
+      for (const member of before) if (current.member(member) === undefined) relayProbes.forget(member);
 
       // Instances and warnings refer to their member by name.
       const previousNames = new Set(before.map(({ server_name }) => server_name));

@@ -1,14 +1,14 @@
-/** Polls each member directly, at low frequency, for its state, resources and pools. */
+/** Polls each member, at low frequency, for its state, resources and pools. */
 
-import { hasNoRoute } from '#core/domain/members/member-status.ts';
 import { NO_LOCATION, isStandalone } from '#core/domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '#core/lxd/client.ts';
 import type { CostlyKind, CostlyRequests } from '#core/lxd/costly-requests.ts';
 import type { Endpoints, ListedMember } from '#core/lxd/endpoints.ts';
-import { fetchCluster } from '#core/lxd/read/cluster.ts';
+import { fetchCluster, fetchServer } from '#core/lxd/read/cluster.ts';
 import { type PoolUsage, fetchPoolUsage } from '#core/lxd/read/pools.ts';
 import { fetchResources } from '#core/lxd/read/resources.ts';
 import { fetchMemberState } from '#core/lxd/read/state.ts';
+import { isRelayed } from '#core/lxd/relay.ts';
 import type { Clock } from '#core/util/clock.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import type { ClusterSnapshot, Failure, SlowPollState } from '#core/wire/snapshot.ts';
@@ -25,6 +25,7 @@ import {
 import type { UnreadPool } from '../state/unread-pools.ts';
 import { type MemberQuery, type PollEach, createPollEach, intervalAfter } from './poll-each.ts';
 import type { PollFailures } from './poll-failures.ts';
+import { isResponding } from './relay-probes.ts';
 
 /** A healthy member responds in 5 to 20 ms, or in about a second with Ceph. */
 const DEADLINE_MS = 4000;
@@ -45,7 +46,7 @@ type SlowPollName = keyof typeof SCHEDULES;
 export type MemberPollsDeps = {
   client: LxdClient;
   costly: Pick<CostlyRequests, 'pauseMs' | 'onStall'>;
-  endpoints: Pick<Endpoints, 'originFor'>;
+  endpoints: Pick<Endpoints, 'readingOriginFor' | 'relayOf'>;
   details: MemberDetails;
   snapshot(): ClusterSnapshot;
   probeIntervalMs: number;
@@ -102,7 +103,7 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember>
   ): MemberQuery<ListedMember> => ({
     isSupported,
     async run(member) {
-      const origin = endpoints.originFor(member);
+      const origin = endpoints.readingOriginFor(member);
       if (origin === null) return false;
       const reading = fetch(member, origin);
       // A pool that cannot be read has a problem of its own.
@@ -150,7 +151,9 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember>
       else if (response.error.kind !== 'not-found') failures.set(name, { failure: response.error, sinceMs });
     }
     // Every request fails on a member that is cut off from the database, which says nothing about its pools.
-    const control = failures.size === 0 ? null : await fetchCluster(client, origin, optionsFor(url));
+    // A relay would respond to the request for the cluster itself.
+    const fetchControl = isRelayed(origin) ? fetchServer : fetchCluster;
+    const control = failures.size === 0 ? null : await fetchControl(client, origin, optionsFor(url));
     if (control?.ok === false) {
       deps.costly.onStall(origin);
       details.updatePools(url, control, now());
@@ -207,7 +210,7 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember>
   ];
 
   const answering = (): ListedMember[] =>
-    deps.snapshot().members.filter(({ probe }) => probe.state === 'answering');
+    deps.snapshot().members.filter((member) => isResponding(member, endpoints));
   const polls = createPollEach({ ...deps, queries, answering });
   return polls;
 }
@@ -229,12 +232,6 @@ export function withUnsupportedPolls(
   nowMs: number,
 ): ClusterSnapshot {
   const { members, rings: slowPolls } = snapshot;
-  // These polls need a route to a member. Without any, their last results would only grow stale.
-  if (members.length > 0 && members.every(({ probe }) => hasNoRoute(probe))) {
-    const idle = (poll: SlowPollName): SlowPollState => ({ ...PENDING, everyMs: slowPolls[poll].everyMs });
-    const rings = { ...slowPolls, state: idle('state'), resources: idle('resources'), pools: idle('pools') };
-    return { ...snapshot, rings };
-  }
   if (members.every(({ url }) => extensionsOf(url) === undefined)) return snapshot;
   const missing = (extension: string): boolean =>
     !members.some(({ url }) => extensionsOf(url)?.has(extension) === true);

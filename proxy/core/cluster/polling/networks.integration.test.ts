@@ -184,7 +184,7 @@ describe('a running member with no route from Rollcall', () => {
     expect(verdictOf(watching).reasons.find(({ code }) => code === 'out-of-reach')).toMatchObject({
       level: 'notice',
       members: ['node-3'],
-      text: 'No route from here to node-3: only LXD reports its status. Load, memory and storage are not monitored there.',
+      text: 'No route from here to node-3: only LXD reports its status, so a failure is noticed later.',
     });
   });
 
@@ -196,6 +196,42 @@ describe('a running member with no route from Rollcall', () => {
     const seen = watching.snapshots.flatMap(({ members }) => members.map(({ probe }) => probe.state));
     expect(new Set(seen)).toEqual(new Set(['pending', 'answering']));
     expect(verdictOf(watching).level).toBe('ok');
+  });
+
+  it('has its own figures, which are read through another member, also after a rename', async () => {
+    const { sim, watch, until } = await begin({ unreachable: ['node-3'] });
+    const watching = watch();
+    await until(() => expect(watching.member('node-3').vitals.memory).not.toBeNull());
+    await sim.control.rename('node-3', 'third');
+    await until(() => expect(watching.member('third').probe.state).toBe('pending'));
+    const renamedAtMs = watching.latest().observedAtMs;
+    await until(() => expect(watching.member('third').vitals.stateAtMs).toBeGreaterThan(renamedAtMs));
+    const pids = ['node-1', 'third'].map((name) => watching.member(name).host?.pid);
+    expect(new Set(pids).size).toBe(2);
+  });
+
+  it('gets few requests while it is frozen, because the server never gives them up', async () => {
+    const { sim, watch, until, pass } = await begin({ unreachable: ['node-3'] });
+    const watching = watch({ alter: (_path, body) => body.replaceAll('"Offline"', '"Evacuated"') });
+    await until(() => expect(watching.member('node-3').vitals.memory).not.toBeNull());
+    await sim.control.freeze('node-3');
+    await pass(40_000);
+    const before = watching.asked.length;
+    await pass(120_000);
+    const relayed = watching.asked.slice(before).filter(({ origin }) => origin.endsWith('node-3'));
+    expect(new Set(relayed.map(({ path }) => path))).toEqual(new Set(['/1.0']));
+    expect(relayed.length).toBeLessThanOrEqual(12);
+  });
+
+  it('is named as not monitored if no request can be forwarded to it', async () => {
+    const { watch, until, pass } = await begin({ unreachable: ['node-3'] });
+    const watching = watch({ fails: (_path, origin) => origin.endsWith('node-3') });
+    await pass(130_000);
+    await until(() =>
+      expect(verdictOf(watching).reasons.find(({ code }) => code === 'not-monitored')?.members).toEqual([
+        'node-3',
+      ]),
+    );
   });
 
   it('is offline when LXD reports it Offline', async () => {

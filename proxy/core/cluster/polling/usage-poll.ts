@@ -18,6 +18,7 @@ import { hungPoolOf } from '../state/unread-pools.ts';
 import { coversAllProjects } from './metrics-coverage.ts';
 import { type PollEach, createPollEach, intervalAfter } from './poll-each.ts';
 import type { PollFailures } from './poll-failures.ts';
+import { isResponding } from './relay-probes.ts';
 
 const INTERVAL_MS = 60_000;
 /** A rate limit across all clusters. It lengthens the interval above 600 members. */
@@ -47,7 +48,7 @@ export type UsagePollDeps = {
   costly: Pick<CostlyRequests, 'pauseMs'>;
   /** Returns the client of the metrics certificate, or null if none is configured. */
   metricsClient(): Pick<LxdClient, 'get' | 'clientFingerprint'> | null;
-  endpoints: Pick<Endpoints, 'originFor'>;
+  endpoints: Pick<Endpoints, 'readingOriginFor' | 'relayOf'>;
   details: Pick<MemberDetails, 'usage' | 'instances' | 'unreadPools'>;
   snapshot(): ClusterSnapshot;
   probeIntervalMs: number;
@@ -70,7 +71,9 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
     Math.max(
       INTERVAL_MS,
       (1000 * deps.countMembers()) / MAX_PER_SECOND,
-      intervalAfter(deps.costly.pauseMs((member && deps.endpoints.originFor(member)) ?? '', 'metrics')),
+      intervalAfter(
+        deps.costly.pauseMs((member && deps.endpoints.readingOriginFor(member)) ?? '', 'metrics'),
+      ),
     );
   const listStatus = () => snapshot().rings.instances.status;
   /** When a certificate that cannot list instances was last tried. Null if it could read their metrics. */
@@ -110,7 +113,7 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
 
   const run = async (member: ListedMember): Promise<boolean> => {
     const { server_name: name, url } = member;
-    const origin = deps.endpoints.originFor(member);
+    const origin = deps.endpoints.readingOriginFor(member);
     if (origin === null) return false;
     const hungPool = metricsMeasurePools(snapshot().cluster)
       ? hungPoolOf(details.unreadPools(url))
@@ -166,7 +169,7 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
   const own = createPollEach<ListedMember>({
     ...deps,
     queries: [{ isSupported, run, everyMs }],
-    answering: () => snapshot().members.filter(({ probe }) => probe.state === 'answering'),
+    answering: () => snapshot().members.filter((member) => isResponding(member, deps.endpoints)),
   });
   let polledWith = deps.metricsClient();
 

@@ -1,5 +1,6 @@
 /** Compares the members' clocks with each other, using the `Date` header of the probe responses. */
 
+import { isReadable } from '#core/domain/members/member-status.ts';
 import { subjectOf } from '#core/domain/problems/kind.ts';
 import { RECOVERED } from '#core/domain/problems/recovery.ts';
 import type { SensorReading, Symptom } from '#core/domain/problems/sensor-reading.ts';
@@ -32,7 +33,7 @@ export function createClockSensor(sampleOf: (url: string) => DateHeader | undefi
     const maxAgeMs = MINUTE_MS + probeIntervalMs;
     const clocks = members.flatMap((member) => {
       const sample = sampleOf(member.url);
-      if (!sample || member.probe.state !== 'answering' || nowMs - sample.receivedAtMs > maxAgeMs) return [];
+      if (!sample || !isReadable(member) || nowMs - sample.receivedAtMs > maxAgeMs) return [];
       const offsetMs = Date.parse(sample.date) - sample.receivedAtMs;
       return Number.isNaN(offsetMs) ? [] : { member, offsetMs };
     });

@@ -1,5 +1,5 @@
 import { isDatabaseFailing, isMemberListCurrent } from '#core/domain/database/reachability.ts';
-import { isInService } from '#core/domain/members/member-status.ts';
+import { isInService, isReadable } from '#core/domain/members/member-status.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /** The time since which requests should have worked, by member. The empty name stands for the whole cluster. */
@@ -13,9 +13,7 @@ export function trackReadable(): (snapshot: ClusterSnapshot) => ReadableSince {
   let since: ReadableSince = new Map();
   return (snapshot) => {
     const { observedAtMs: nowMs, members } = snapshot;
-    const serving = members.filter(
-      ({ probe, status }) => probe.state === 'answering' && status !== 'Offline',
-    );
+    const serving = members.filter((member) => isReadable(member) && member.status !== 'Offline');
     // Cluster-wide lists wait for every member that has not been given up yet.
     const isWhole = members.every(({ probe, status }) => probe.state !== 'silent' || !isInService(status));
     const names =

@@ -3,6 +3,7 @@
  * so these fields appear at `?at=` and survive a restart.
  */
 
+import { isReadable } from '#core/domain/members/member-status.ts';
 import { jsonEqual } from '#core/domain/members/same-listing.ts';
 import { resourceKey } from '#core/domain/resources/unavailable.ts';
 import type { ResourceRef } from '#core/lxd/read/availability.ts';
@@ -66,7 +67,7 @@ export function createMemberConditions(
 
   const refresh = (resource: UnavailableResource, member: Member, { rings: slowPolls }: ClusterSnapshot) => {
     // The server lists the instances of an unreachable member without their devices.
-    if (member.probe.state !== 'answering') return markStale(resource);
+    if (!isReadable(member)) return markStale(resource);
     if (slowPolls.instances.status === 'refused') return { ...resource, instances: null };
     if (details.instances.list() === null) return resource;
     return { ...resource, instances: dependentsOf(resource, details.instances.on(member.server_name)) };

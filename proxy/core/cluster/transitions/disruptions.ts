@@ -6,7 +6,7 @@ import { type HostReading, compareHosts } from '#core/domain/disruptions/host-id
 import type { Crash } from '#core/domain/disruptions/observation.ts';
 import { failsProbe } from '#core/domain/disruptions/outage.ts';
 import { disruptionId } from '#core/domain/maintenance/maintenance.ts';
-import { isInService } from '#core/domain/members/member-status.ts';
+import { hasNoRoute, isInService } from '#core/domain/members/member-status.ts';
 import { jsonEqual } from '#core/domain/members/same-listing.ts';
 import type { Outage } from '#core/wire/disruption.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
@@ -112,7 +112,8 @@ export function trackDisruptions(
     const previous = entry?.output;
     const before = previous?.disruption;
     const isProbed = (probe.observedAtMs ?? Infinity) >= watchedSinceMs;
-    const seenAtMs = (isProbed && !failsProbe(probe) ? probe.observedAtMs : entry?.seenAtMs) ?? nowMs;
+    const respondedAtMs = hasNoRoute(probe) ? deps.serverOf(url).part.observedAtMs : probe.observedAtMs;
+    const seenAtMs = (isProbed && !failsProbe(probe) ? respondedAtMs : null) ?? entry?.seenAtMs ?? nowMs;
     const read = isProbed ? readHost(member, snapshot) : undefined;
     const { known, restart } = read
       ? compareHosts(entry?.known, read, watchedSinceMs)

@@ -2,7 +2,7 @@
 
 import type { Disruption, Outage } from '#core/wire/disruption.ts';
 import type { Member, Probe, Since } from '#core/wire/snapshot.ts';
-import { isPartitioned, isSilence, shapeOf } from '../members/member-status.ts';
+import { hasNoRoute, isPartitioned, isSilence, shapeOf } from '../members/member-status.ts';
 import { DETECTION_MS } from '../members/reboot.ts';
 import { MINUTE_MS } from '../time.ts';
 import { GRACE_MS } from './grace.ts';
@@ -172,12 +172,17 @@ function follow(
 
 /** A restart that no known outage covers was too short to observe, or fell into a data gap. */
 function withRestart(
-  outage: Outage | undefined,
+  last: Outage | undefined,
   observed: MemberObservation,
   planned: boolean,
 ): Outage | undefined {
-  const { restart, nowMs } = observed;
-  if (restart === null) return outage;
+  const { member, restart, nowMs } = observed;
+  if (restart === null) return last;
+  // Without a route, the outage was dated by the status, and the daemon stopped responding at some time before that.
+  const isUnprobed = last?.contact === 'responding' && last.backAtMs !== null && hasNoRoute(member.probe);
+  const outage: Outage | undefined = isUnprobed
+    ? { ...last, contact: 'unknown', since: { ...last.since, witnessed: false } }
+    : last;
   const { afterMs, bootAtMs } = restart;
   const earliestMs = bootAtMs === null ? afterMs : Math.max(afterMs, bootAtMs - DETECTION_MS);
   const isCovered = outage && outage.contact !== 'responding' && earliestMs < (outage.backAtMs ?? Infinity);

@@ -94,6 +94,10 @@ export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
  */
 export const hasNoRoute = ({ state, failure }: Probe): boolean => state === 'pending' && failure !== null;
 
+/** Whether requests for the member's own figures should succeed, directly or through another member. */
+export const isReadable = ({ probe, status }: Pick<Member, 'probe' | 'status'>): boolean =>
+  probe.state === 'answering' || (hasNoRoute(probe) && isInService(status));
+
 /** Whether the member was seen to appear in the member list, and has not accepted a probe yet. */
 export const isJoining = ({ state, failure, since }: Probe): boolean =>
   state === 'pending' && failure === null && since.witnessed;

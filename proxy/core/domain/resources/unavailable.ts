@@ -3,7 +3,7 @@
 import type { Member, SnapshotFrame } from '#core/wire/snapshot.ts';
 import type { UnavailableResource } from '#core/wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
-import { probeStatusOf } from '../members/member-status.ts';
+import { isReadable, probeStatusOf } from '../members/member-status.ts';
 import { nameList } from '../problems/phrases.ts';
 
 export const RESOURCE_LABELS = { pool: 'Storage pool', network: 'Network' } as const;
@@ -17,7 +17,9 @@ export const currentUnavailable = (
   frame: SnapshotFrame,
   nowMs: number,
 ): UnavailableResource[] =>
-  member.unavailable !== undefined && probeStatusOf(member.probe, frame, nowMs).state === 'answering'
+  member.unavailable !== undefined &&
+  isReadable(member) &&
+  probeStatusOf(member.probe, frame, nowMs).state !== 'unknown'
     ? member.unavailable
     : [];
 

@@ -5,8 +5,7 @@ import { NOW_MS, SECOND, notProbed, offline, online } from '#core/domain/testing
 const failure = { kind: 'timeout', message: 'no connection' } as const;
 const probe = { ...notProbed(90 * SECOND), failure, observedAtMs: NOW_MS - SECOND };
 const apart = third(online('node-3', undefined, { probe }));
-const told =
-  'No route from here to node-3: only LXD reports its status. Load, memory and storage are not monitored there.';
+const told = 'No route from here to node-3: only LXD reports its status, so a failure is noticed later.';
 
 testReasons(
   { 'out-of-reach': [['a member that Rollcall cannot probe', apart, 'notice', told, ['node-3']]] },

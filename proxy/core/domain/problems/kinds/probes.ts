@@ -87,6 +87,6 @@ export const outOfReach: ProblemKind = {
     resolved: is('probed directly'),
   },
   sentence: ({ members }, { product }) =>
-    `No route from here to ${namesOf(members)}: only ${product} reports ${singularOrPlural(members, 'its', 'their')} status. Load, memory and storage are not monitored there.`,
+    `No route from here to ${namesOf(members)}: only ${product} reports ${singularOrPlural(members, 'its', 'their')} status, so a failure is noticed later.`,
   nextStep: null,
 };
