@@ -18,7 +18,7 @@ export const HEARTBEAT_INTERVAL_MS = 10 * SECOND_MS;
  * The cluster reports a dead member as Offline within this time. Measured: 7 to 13 s on LXD 5.0.2, and up to
  * 21 s after a shutdown began on 5.21.7 and 6.9.
  */
-export const OFFLINE_WITHIN_MS = 32 * SECOND_MS;
+const OFFLINE_WITHIN_MS = 32 * SECOND_MS;
 /**
  * How long a recovered member may still be reported as Offline, because the leader records heartbeats at the
  * end of a round. Measured: 4 to 15 s on LXD 6.9.
@@ -41,6 +41,10 @@ export const heartbeatLagMs = ({
   offlineThresholdMs = 0,
 }: Pick<ClusterIdentity, 'offlineThresholdMs'>): number =>
   Math.max(0, offlineThresholdMs - DEFAULT_OFFLINE_THRESHOLD_S * SECOND_MS);
+
+/** A dead member becomes Offline within the cluster's threshold and one more round. */
+export const offlineWithinMs = (cluster: Pick<ClusterIdentity, 'offlineThresholdMs'>): number =>
+  OFFLINE_WITHIN_MS + 1.5 * heartbeatLagMs(cluster);
 
 // Elections
 

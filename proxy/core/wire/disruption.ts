@@ -18,7 +18,9 @@ export const Outage = z.object({
   contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
   /** Since when the host has given no sign of life. */
   silentSince: z.nullable(Since),
-  /** Set if the host has refused a connection since then: when it last fell silent. */
+  /** Set if the cluster still had its heartbeats long after it fell silent. The silence then does not date a failure of the host. */
+  wasHeard: z.exactOptional(z.literal(true)),
+  /** Set if the host has refused a connection since `silentSince`: when it last fell silent. */
   silentAgainAtMs: z.exactOptional(z.number()),
   /** Set until a second probe confirms that a host whose daemon hung accepts no connections: the time of the first. */
   unacceptedAtMs: z.exactOptional(z.number()),

@@ -6,7 +6,7 @@ import { type HostReading, compareHosts } from '#core/domain/disruptions/host-id
 import type { Crash } from '#core/domain/disruptions/observation.ts';
 import { failsProbe } from '#core/domain/disruptions/outage.ts';
 import { disruptionId } from '#core/domain/maintenance/maintenance.ts';
-import { hasNoRoute, isInService } from '#core/domain/members/member-status.ts';
+import { hasNoRoute, isHeardByCluster, isInService } from '#core/domain/members/member-status.ts';
 import { jsonEqual } from '#core/domain/members/same-listing.ts';
 import type { Outage } from '#core/wire/disruption.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
@@ -127,6 +127,7 @@ export function trackDisruptions(
       isProbed,
       followsGap: (previous?.probe.observedAtMs ?? Infinity) < watchedSinceMs,
       seenAtMs,
+      isHeard: isHeardByCluster(member, snapshot),
       restart,
       uptimeAtMs: known?.uptimeAtMs ?? null,
       crash: crashFor(url),

@@ -22,7 +22,7 @@ function pendingOf({ server_name, disruption }: Member, first: ClusterSnapshot):
   return {
     bootAtMs,
     lastSeenAtMs,
-    downAtMs: shutDownAtMs ?? (withRollcall || since.witnessed ? lastSeenAtMs : null),
+    downAtMs: shutDownAtMs ?? (withRollcall || (since.witnessed && !outage.wasHeard) ? lastSeenAtMs : null),
     backAtMs: Math.max(bootAtMs, outage.backAtMs ?? 0),
     isWithRollcall: withRollcall,
     voters: voters.map((voter) => voter.server_name),

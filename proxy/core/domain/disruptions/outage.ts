@@ -84,7 +84,7 @@ function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
   const { member, previous, followsGap, seenAtMs, nowMs } = observed;
   const { failure, since } = member.probe;
   const { acceptingAtMs, unacceptedAtMs, ...rest } = outage;
-  const next: Outage = { ...rest, backAtMs: null };
+  const next: Outage = { ...rest, backAtMs: null, ...(observed.isHeard && { wasHeard: true }) };
   // The host can have rebooted during the data gap.
   if (followsGap && outage.contact === 'refusing') next.contact = 'unknown';
   if (outage.contact === 'responding') {

@@ -124,7 +124,8 @@ function wentDown(record: InstanceRecord, outage: Outage, observed: InstanceObse
 
 /** Dates a stop that had no event. It followed the host's last response, unless the instance was seen down before. */
 function lostSince({ evidence: { seenDownAtMs }, lastRunningAtMs }: InstanceRecord, outage: Outage): Since {
-  const { silentSince, bootAtMs, backAtMs, lastSeenAtMs, since } = outage;
+  const { bootAtMs, backAtMs, lastSeenAtMs, since } = outage;
+  const silentSince = outage.wasHeard ? null : outage.silentSince;
   if (silentSince?.witnessed) return silentSince;
   const atMs = silentSince?.atMs ?? bootAtMs ?? seenDownAtMs ?? backAtMs ?? since.atMs;
   const afterMs = (seenDownAtMs ?? Infinity) <= lastSeenAtMs ? (lastRunningAtMs ?? 0) : lastSeenAtMs;

@@ -11,7 +11,7 @@ import type {
   SnapshotFrame,
 } from '#core/wire/snapshot.ts';
 import { isFresh, isProbeFresh } from '../freshness.ts';
-import { NEXT_HEARTBEAT_MS, heartbeatLagMs } from '../server-timings.ts';
+import { NEXT_HEARTBEAT_MS, heartbeatLagMs, offlineWithinMs } from '../server-timings.ts';
 import { isStandalone, isStandaloneMember } from './standalone.ts';
 
 /** Defaults to LXD while the product is unknown. */
@@ -85,6 +85,18 @@ const FAILURE_LABELS: Readonly<Record<FailureKind, string>> = {
 /** Whether the host gave no sign of life, as opposed to refusing or breaking the connection. */
 export const isSilence = (failure: Probe['failure']): boolean =>
   failure?.kind === 'timeout' || failure?.kind === 'tls-timeout' || failure?.kind === 'unreachable';
+
+/** Whether the last member list had a heartbeat from after the member fell silent. Only the route to it had failed then. */
+export const isHeardByCluster = (
+  { probe, status, upgrade }: Member,
+  { parts, cluster }: Pick<ClusterSnapshot, 'parts' | 'cluster'>,
+): boolean =>
+  probe.state === 'silent' &&
+  isSilence(probe.failure) &&
+  status === 'Online' &&
+  // Incus lists an upgraded member as Online while it waits for the others.
+  upgrade !== 'waiting' &&
+  (parts.members.observedAtMs ?? 0) - probe.since.atMs > offlineWithinMs(cluster);
 
 export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
 

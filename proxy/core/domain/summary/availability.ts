@@ -20,7 +20,7 @@ import {
   atWorst,
   isMemberOutage,
 } from '../problems/record.ts';
-import { OFFLINE_WITHIN_MS, heartbeatLagMs } from '../server-timings.ts';
+import { offlineWithinMs } from '../server-timings.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { formatShare } from '../text/share.ts';
 import { bisect } from '../time-index.ts';
@@ -205,7 +205,8 @@ function reachability(
   const outagesIn = indexProblems(own.filter(isMemberOutage));
   // Incus lists an upgraded member as Online while it waits for the others.
   const restartsIn = indexProblems([
-    ...own.filter(isRetrospective),
+    // A reboot at an unknown time does not explain the whole silence.
+    ...own.filter((each) => isRetrospective(each) && each.since.witnessed),
     ...problems.filter(({ key }) => key === UPGRADE_KEY),
   ]);
   const runs: TimeInterval<StatusSpan>[][] = [];
@@ -223,15 +224,14 @@ function reachability(
         ({ params }) => params.offlineThresholdMs ?? 0,
       ),
     );
-    // The status changes within the threshold and one more round.
-    const limitMs = OFFLINE_WITHIN_MS + 1.5 * heartbeatLagMs({ offlineThresholdMs });
     // The cluster kept receiving heartbeats, so Rollcall's own route may have failed.
     const isContradicted =
       run.reduce(
         (ms, { value, fromMs, toMs }) =>
           ms + (value?.status === 'Online' && value.ours === 'silent' ? toMs - fromMs : 0),
         0,
-      ) > limitMs && !run.some(({ fromMs, toMs }) => restartsIn(fromMs, toMs).length > 0);
+      ) > offlineWithinMs({ offlineThresholdMs }) &&
+      !run.some(({ fromMs, toMs }) => restartsIn(fromMs, toMs).length > 0);
     return run.map(({ fromMs, toMs, value }): TimeInterval<ProbeClass> => {
       const as = (result: ProbeClass | null): TimeInterval<ProbeClass> => ({ fromMs, toMs, value: result });
       const middleMs = (fromMs + toMs) / 2;

@@ -30,6 +30,7 @@ export const StoredDisruption = z.object({
       lastSeenAtMs: time,
       contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
       silentSince: z.nullable(StoredSince),
+      wasHeard: z.exactOptional(z.literal(true)),
       silentAgainAtMs: z.exactOptional(time),
       unacceptedAtMs: z.exactOptional(time),
       bootingAtMs: z.exactOptional(time),
