@@ -108,7 +108,7 @@ export async function leadsOnlyTo(
  * Accepts only a response from the named member. The forwarding server or a new owner of the address could
  * respond instead.
  */
-async function fromMember(
+export async function fromMember(
   member: string,
   response: Promise<Result<Fetched<ServerInfo>, Failure>>,
 ): Promise<Result<Fetched<ServerInfo>, Failure>> {

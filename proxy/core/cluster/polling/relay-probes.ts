@@ -6,7 +6,7 @@
 import type { LxdClient } from '#core/lxd/client.ts';
 import type { CostlyRequests } from '#core/lxd/costly-requests.ts';
 import type { Endpoints, ListedMember } from '#core/lxd/endpoints.ts';
-import { FORWARDED_TIMEOUT_MS } from '#core/lxd/find-member.ts';
+import { FORWARDED_TIMEOUT_MS, fromMember } from '#core/lxd/find-member.ts';
 import { fetchServer } from '#core/lxd/read/cluster.ts';
 import { relayedOrigin } from '#core/lxd/relay.ts';
 import { type Clock, isWithin } from '#core/util/clock.ts';
@@ -62,18 +62,19 @@ export function createRelayProbes(deps: RelayProbesDeps): RelayProbes {
   const probe = async (member: ListedMember, origin: string): Promise<void> => {
     const inFlight = { fromMs: clock.nowMs(), ms: Infinity };
     pauses.set(member.url, inFlight);
-    const response = await fetchServer(deps.client, origin, { deadlineMs: FORWARDED_TIMEOUT_MS, signal });
+    const options = { deadlineMs: FORWARDED_TIMEOUT_MS, signal };
+    const response = await fromMember(member.server_name, fetchServer(deps.client, origin, options));
     if (signal.aborted || pauses.get(member.url) !== inFlight) return;
     const hasTimedOut = !response.ok && response.error.kind === 'timeout';
     pauses.set(member.url, { fromMs: clock.nowMs(), ms: PAUSE_MS[hasTimedOut ? 'afterTimeout' : 'usual'] });
-    if (response.ok && response.value.value.serverName === member.server_name) {
+    if (response.ok) {
       endpoints.setRelay(member, origin);
       const { value: info, date, ms } = response.value;
       return deps.onResponse(member, { origin, info, date, ms });
     }
     dropRelay(member);
     // Every server has this poll, and it runs as soon as the member responds again.
-    if (!response.ok) deps.failures.record('hardware', member.server_name, response);
+    deps.failures.record('hardware', member.server_name, response);
   };
 
   return {
