@@ -87,6 +87,17 @@ describe('the simulated API', () => {
   });
 
   it.each([
+    ['lxd-5.0', 'node-1'],
+    ['lxd-5.21', 'first'],
+    ['lxd-6', 'first'],
+  ] as const)('on %s calls itself %s after its rename', async (version, name) => {
+    await start({ version });
+    await sim.control.rename('node-1', 'first');
+    const { json } = await sendRequest(at('/1.0'), { client: sim.admin });
+    expect(json).toMatchObject({ metadata: { environment: { server_name: name } } });
+  });
+
+  it.each([
     ['lxd-5.0', 'h%25C3%25B6st%25201', 'r%25C3%25A4ck%25253%253F%2523'],
     ['lxd-5.21', 'h%C3%B6st%201', 'r%C3%A4ck%253%3F%23'],
     ['incus-6', 'h%C3%B6st%201', 'r%C3%A4ck%253%3F%23'],
