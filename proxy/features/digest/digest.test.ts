@@ -444,6 +444,16 @@ it('tells a reboot once, and joins the members of an upgrade', async () => {
   ]);
 });
 
+it('lists all reboots of a power cut, whose incident names only the instances of a member', async () => {
+  const failure = incident('The cluster failed', ago(DAY));
+  const problems = failure.problems.map((each) => ({ ...each, cause: 'workload-down' }));
+  const lines = await past({
+    incidents: [{ ...failure, problems }],
+    changes: MEMBERS.map((member, index) => change(index + 1, ago(DAY - MINUTE), { kind: 'reboot', member })),
+  });
+  expect(lines).toEqual(['All 3 members rebooted.', 'The cluster failed.']);
+});
+
 it('keeps the latest and the worst incidents beside other kinds, and counts the rest', async () => {
   const small = Array.from({ length: 8 }, (_, index) => incident(`small-${index}`, ago((index + 1) * HOUR)));
   const lines = await past({

@@ -156,7 +156,10 @@ async function readMemberChanges(
     const problems =
       during.length === 0 ? [] : ((await unwrap(readIncident(store, id, parse)))?.problems ?? []);
     const members = new Set(
-      problems.flatMap(({ subject }) => (subject.kind === 'member' ? subject.name : [])),
+      // A problem about its instances does not say what happened to the member.
+      problems.flatMap(({ subject, cause }) =>
+        subject.kind === 'member' && cause !== 'workload-down' ? subject.name : [],
+      ),
     );
     for (const change of during) if (members.has(change.member)) told.add(change);
   }
