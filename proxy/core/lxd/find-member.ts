@@ -14,7 +14,7 @@ import { type ServerInfo, fetchServer } from './read/cluster.ts';
 import type { Fetched } from './read/read.ts';
 
 /** Forwarding through another member takes milliseconds. A frozen member never responds. */
-export const FORWARDED_TIMEOUT_MS = 3000;
+const FORWARDED_TIMEOUT_MS = 3000;
 const DIRECT_TIMEOUT_MS = 2000;
 /** Maximum number of addresses to try. They are tried in parallel. */
 const MAX_ADDRESSES = 16;

@@ -202,6 +202,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
         if (changed.some(({ status }) => status === 'Evacuated')) clusterPolls.refreshOperations();
       }
       // Probe new members and those with a new status now, instead of in the next round.
+      for (const member of changed) relayProbes.probeSoon(member);
       probe(changed);
     },
   };

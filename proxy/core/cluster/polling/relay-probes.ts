@@ -6,7 +6,7 @@
 import type { LxdClient } from '#core/lxd/client.ts';
 import type { CostlyRequests } from '#core/lxd/costly-requests.ts';
 import type { Endpoints, ListedMember } from '#core/lxd/endpoints.ts';
-import { FORWARDED_TIMEOUT_MS, fromMember } from '#core/lxd/find-member.ts';
+import { fromMember } from '#core/lxd/find-member.ts';
 import { fetchServer } from '#core/lxd/read/cluster.ts';
 import { relayedOrigin } from '#core/lxd/relay.ts';
 import { type Clock, isWithin } from '#core/util/clock.ts';
@@ -15,6 +15,8 @@ import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import type { PollFailures } from './poll-failures.ts';
 import type { RespondingServer } from './prober.ts';
 
+/** A server reports after 10 s that it cannot reach a member, so only a frozen one takes longer. */
+const DEADLINE_MS = 15_000;
 /** A server never gives up a request that it has forwarded to a frozen member, so few may follow a timeout. */
 const PAUSE_MS = { usual: 10_000, afterTimeout: 60_000 } as const;
 
@@ -40,6 +42,8 @@ export type RelayProbes = {
   probeIfDue(member: ListedMember): void;
   /** Call when the member has a route, or has left the cluster. */
   forget(member: ListedMember): void;
+  /** Call when the member's status has changed. A reboot must be known before the end of a restore. */
+  probeSoon(member: ListedMember): void;
 };
 
 export function createRelayProbes(deps: RelayProbesDeps): RelayProbes {
@@ -56,13 +60,15 @@ export function createRelayProbes(deps: RelayProbesDeps): RelayProbes {
   };
 
   const forget = (member: ListedMember): void => {
-    if (pauses.delete(member.url)) dropRelay(member);
+    pauses.delete(member.url);
+    dropRelay(member);
   };
 
   const probe = async (member: ListedMember, origin: string): Promise<void> => {
     const inFlight = { fromMs: clock.nowMs(), ms: Infinity };
     pauses.set(member.url, inFlight);
-    const options = { deadlineMs: FORWARDED_TIMEOUT_MS, signal };
+    // The probes of a failed rack must not take the connections that the member list needs.
+    const options = { deadlineMs: DEADLINE_MS, isCostly: true, signal };
     const response = await fromMember(member.server_name, fetchServer(deps.client, origin, options));
     if (signal.aborted || pauses.get(member.url) !== inFlight) return;
     const hasTimedOut = !response.ok && response.error.kind === 'timeout';
@@ -89,5 +95,6 @@ export function createRelayProbes(deps: RelayProbesDeps): RelayProbes {
         void probe(member, endpoints.relayOf(member) ?? relayedOrigin(via, member.server_name));
     },
     forget,
+    probeSoon: ({ url }) => void pauses.delete(url),
   };
 }
