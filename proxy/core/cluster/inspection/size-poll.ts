@@ -42,7 +42,7 @@ export function createSizePoll({ sources, countMembers, clock, signal }: SizePol
     readyAtMs[due] = Math.min(Math.max(readyAtMs[due], now() - BURST_MS), now() + PAUSE_AFTER_TIMEOUT_MS);
     if (readyAtMs[due] > now()) return undefined;
     let next: { due: typeof due; target: SizeState; read(): Promise<Result<unknown, Failure>> } | undefined;
-    let best = { urgency: -1, dueMs: 0 };
+    let best = { urgency: -Infinity, dueMs: 0 };
     for (const source of sources)
       for (const target of source.targets()) {
         const dueMs = target[due] ?? Infinity;

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { instance } from '#core/domain/testing/snapshots.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import { err, ok } from '#core/util/result.ts';
 import { createInstanceUsage } from './instance-usage.ts';
@@ -101,4 +102,18 @@ test("a change between QEMU's and the agent's counters causes no CPU spike and n
   ]);
   expect(read(2, { cpuSeconds: 1e6 + 60, oomKills: 3 })).toMatchObject([{ cpuCores: null }]);
   expect(usage.lastOomKillAtMs(DB)).toBeNull();
+});
+
+test('gives a container with a quota on btrfs no growth of its files, which are those of its pool', () => {
+  const db = instance('db-1', 'node-1', { limits: { disk: '5GiB' } });
+  const usage = createInstanceUsage(
+    () => [db],
+    () => null,
+    () => ({}),
+    () => null,
+  );
+  const counters = { ...DB, cpuSeconds: 0, memoryTotalBytes: 900, memoryAvailableBytes: 600, oomKills: 0 };
+  const rootDisk = { type: 'btrfs', size: 2 ** 32, free: 2 ** 31, avail: 2 ** 31 };
+  usage.update('node-1', ok([{ ...counters, rootDisk }]), MINUTE, START_MS);
+  expect(usage.fileGrowthOf(db)).toBe(0);
 });

@@ -254,8 +254,8 @@ export function createInstanceUsage(
     },
     fileGrowthOf(instance) {
       const counters = baselines.get(instance.location)?.counters.get(instanceId(instance));
-      const files = fileBytesOf(counters?.rootDisk) ?? 0;
-      return Math.floor((files - (counters?.leastFileBytes ?? files)) / 2 ** 30);
+      const files = fileBytesOf(counters?.rootDisk);
+      return files === undefined ? 0 : Math.floor((files - (counters?.leastFileBytes ?? files)) / 2 ** 30);
     },
     list(nowMs, member) {
       const all = [...byMember].filter(
