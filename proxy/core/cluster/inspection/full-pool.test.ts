@@ -202,10 +202,32 @@ it.each(seeds(12))('names the one writer in every view (seed %d)', async (seed) 
   const writer = pick(random, ['log', 'db', 'uploads']) ?? '';
   const watcher = await watch(pool);
   await watcher.run(12);
-  const ticks = 1 + Math.floor(30 * random());
+  // Beside shared data, a fill between two readings has the same figures as the bystander in the next test.
+  const isSharing = pool.disks.some((disk) => pool.sizeOf(disk) < disk.bytes);
+  const ticks = Math.max(isSharing ? 8 : 1, 1 + Math.floor(30 * random()));
   await watcher.run(ticks, filling(pool, writer, ticks));
   await watcher.run(7);
   expect(await watcher.names()).toEqual([writer, writer, writer]);
+});
+
+it.each([
+  [
+    'nobody if a copy stops sharing its data without an event, and the host fills the pool',
+    'the host',
+    undefined,
+  ],
+  ['a writer that fills a pool at once, if nothing is shared', 'log', 'log'],
+])('names %s', async (_title, writer, name) => {
+  const pool = new ModelPool('btrfs');
+  const createdAtMs = NOW_MS - DAY_MS;
+  const archive = pool.add({ name: 'archive', createdAtMs, bytes: 480 * GIB });
+  const other = pool.add({ name: 'log', createdAtMs, ...(writer === 'the host' && { origin: archive }) });
+  const watcher = await watch(pool);
+  await watcher.run(12);
+  delete other.origin;
+  await watcher.run(1, filling(pool, writer, 1));
+  await watcher.run(7);
+  expect(await watcher.names()).toEqual([name, name, name]);
 });
 
 it.each(seeds(40))(

@@ -106,11 +106,14 @@ export function createLiveRises({
         nowMs,
       );
       return rises.map(({ first, holders }) => {
-        const earlier = new Map(holders.map((each) => [instanceId(each), each.first]));
+        const earlier = new Map(holders.map((each) => [instanceId(each), each]));
         return {
           first,
           last: usedOf(reporter.vitals, subject) ?? first,
-          holders: current.map((each) => ({ ...each, first: earlier.get(instanceId(each)) ?? each.first })),
+          holders: current.map((each) => {
+            const { first: known = each.first, between } = earlier.get(instanceId(each)) ?? {};
+            return { ...each, first: known, between };
+          }),
         };
       });
     };

@@ -28,6 +28,7 @@ it.each([
     name: own,
     member: 'a',
     first: { amount: 0, atMs: 0, measure: 2 },
+    between: [(gib * GIB) / 3, (2 * gib * GIB) / 3],
     last: { amount: gib * GIB, atMs: 1, measure: 2 },
   });
   const holders = [holder('archive', unsharedGib), holder('writer', 3)];

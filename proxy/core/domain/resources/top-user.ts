@@ -59,7 +59,13 @@ export const growthBetween = (first: Figure | undefined, last: Figure): number |
     : undefined;
 
 /** An instance, or a volume as `volumeRefOf` names it. `first` is omitted if it is unknown. */
-export type Holder = InstanceRef & { member: string; first?: Figure | undefined; last: Figure };
+export type Holder = InstanceRef & {
+  member: string;
+  first?: Figure | undefined;
+  /** The amounts that were read between the two, oldest first. */
+  between?: readonly number[] | undefined;
+  last: Figure;
+};
 
 /** The usage of a member or a pool where its rise in a period began and at the end, and what held it. */
 export type Rise = { first: number; last: number; holders: readonly Holder[] };
@@ -67,21 +73,42 @@ export type Rise = { first: number; last: number; holders: readonly Holder[] };
 /** `growth` is set if the holder is named for it. */
 export type TopHolder = Holder & { growth?: number };
 
+const isOnBtrfs = ({ last }: Holder): boolean => isUnshared({ sizeMeasure: last.measure ?? 0 });
+
+/**
+ * On btrfs, a size leaps without a write when a copy or an image stops sharing its data, and no event has to show that.
+ * Returns the growth that one such leap cannot explain. It cannot exceed `sharedBytes`.
+ */
+function writtenGrowthOf(holder: Holder, sharedBytes: number): number | undefined {
+  const { first, between = [], last } = holder;
+  const growth = growthBetween(first, last);
+  if (first === undefined || growth === undefined || growth <= 0 || !isOnBtrfs(holder)) return growth;
+  const amounts = [first.amount, ...between, last.amount];
+  const leap = Math.max(...amounts.map((amount, index) => amount - (amounts[index - 1] ?? amount)));
+  return growth - Math.min(growth, leap, sharedBytes);
+}
+
 /** `rises` are those of ever longer periods that end at the same time. */
 export function topHolder(rises: readonly Rise[]): TopHolder | undefined {
   const most = Math.max(...rises.map(({ first, last }) => last - first));
   const rise = rises.find(({ first, last }) => last - first >= RECENT_SHARE * most) ?? rises[0];
   if (rise === undefined) return undefined;
+  const whole = { amount: rise.last, growth: rise.last - rise.first };
+  // Data that is no longer shared adds to a size, but not to the pool.
+  const netGrowth = rise.holders
+    .filter(isOnBtrfs)
+    .reduce((sum, { first, last }) => sum + (growthBetween(first, last) ?? 0), 0);
+  if (netGrowth > MAX_LEAD * Math.max(0, whole.growth) + MIN_GROWTH_BYTES) return undefined;
+  const sharedBytes = Math.max(
+    0,
+    rise.holders.reduce((rest, { first }) => rest - (first?.amount ?? 0), rise.first),
+  );
   const users = rise.holders.map((holder) => ({
     holder,
     amount: holder.last.amount,
-    growth: growthBetween(holder.first, holder.last),
+    growth: writtenGrowthOf(holder, sharedBytes),
   }));
-  const whole = { amount: rise.last, growth: rise.last - rise.first };
-  // On btrfs, data that is no longer shared adds to a size, but not to the pool.
-  const unshared = users.filter(({ holder }) => isUnshared({ sizeMeasure: holder.last.measure ?? 0 }));
-  const netGrowth = unshared.reduce((sum, { growth = 0 }) => sum + growth, 0);
-  if (netGrowth > MAX_LEAD * Math.max(0, whole.growth) + MIN_GROWTH_BYTES) return undefined;
   const { grown, largest } = topUsers(users, whole);
-  return grown?.growth === undefined ? largest?.holder : { ...grown.holder, growth: grown.growth };
+  const growth = grown && growthBetween(grown.holder.first, grown.holder.last);
+  return grown && growth !== undefined ? { ...grown.holder, growth } : largest?.holder;
 }

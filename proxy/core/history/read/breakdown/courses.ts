@@ -135,11 +135,16 @@ export function riseOf(
   const baseline = baselineOf(sources, used, last);
   const holders = courses
     .filter((course) => course.last.toMs > sources.atMs)
-    .map((course): Holder => ({
-      ...course.ref,
-      member: course.last.member,
-      first: firstFigureOf(sources, course, baseline),
-      last: course.latest,
-    }));
+    .map((course): Holder => {
+      const first = firstFigureOf(sources, course, baseline);
+      const later = course.comparable.filter(({ step }) => timeOf(sources, step) >= (first?.atMs ?? 0));
+      return {
+        ...course.ref,
+        member: course.last.member,
+        first,
+        between: later.map(amountOf),
+        last: course.latest,
+      };
+    });
   return [{ first: baseline.amount, last, holders }];
 }
