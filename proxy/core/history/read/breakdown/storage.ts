@@ -13,6 +13,7 @@ import type { PoolsFact } from '#core/history/stored/member.ts';
 import { type Holding, MAX_NAMED, type PoolBreakdown, type StorageBreakdown } from '#core/wire/breakdown.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { InstanceUsage } from '#core/wire/instance-usage.ts';
+import { FIGURE_SERIES } from '#core/wire/usage-series.ts';
 import { type Column, addAt, durationsOf, filled, rounded } from './axis.ts';
 import { type Course, amountOf, coursesOf, firstFigureOf, riseOf } from './courses.ts';
 import { type BreakdownDeps, type BreakdownQuery, type BreakdownSources, readSources } from './sources.ts';
@@ -27,6 +28,7 @@ const STEPS_MS = { hour: MINUTE_MS, day: 30 * MINUTE_MS, week: 2 * HOUR_MS, mont
 const MAX_VOLUMES = 20;
 /** Sizes are read less often than their pool, so they can exceed it for a moment after files are deleted. */
 const MAX_EXCEEDING_SHARE = 0.05;
+const SIZE_RESOLUTION = FIGURE_SERIES.sizeBytes.stored.resolution;
 
 /** `live` are the current readings, which are newer than the history. */
 export type StorageQuery = BreakdownQuery & {
@@ -63,7 +65,9 @@ function holderOf(sources: BreakdownSources, course: Course): Holder {
     watchedMs.findIndex((ms) => ms > 0),
   );
   const first = firstFigureOf(sources, course, { first: firstStep, last: firstStep });
-  const growth = growthBetween(first, { ...latest, amount: sizeBytes });
+  const exact = growthBetween(first, { ...latest, amount: sizeBytes });
+  // The history has rounded the first size, but not a live one.
+  const growth = exact !== undefined && Math.abs(exact) <= SIZE_RESOLUTION / 2 ? 0 : exact;
   const isChangeKnown =
     growth !== undefined &&
     (growth !== 0 || (comparable.length > 1 && comparable.length === readings.length));
