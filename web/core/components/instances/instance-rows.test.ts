@@ -52,6 +52,16 @@ describe('filterInstances', () => {
   ])('filters by text %j and statuses %j', (text, statuses, expected) => {
     expect(names(filterInstances(all, { text, statuses }))).toEqual(expected);
   });
+
+  it.each([
+    ['04', ['db-04']],
+    ['db 04', ['db-04']],
+    ['22.04', ['db-07']],
+    ['ubuntu 22', ['db-07']],
+  ])('takes the number in %j as a version only beside a word of the image', (text, expected) => {
+    const rows = [instance('db-04', { image: 'Debian 12' }), instance('db-07', { image: 'Ubuntu 22.04' })];
+    expect(names(filterInstances(rows, { text, statuses: [] }))).toEqual(expected);
+  });
 });
 
 describe('sortInstances', () => {

@@ -12,7 +12,7 @@ import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { Since } from '~wire/snapshot.ts';
 import type { InstanceColumn } from '#web/core/url/instances.ts';
-import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '#web/lib/rows.ts';
+import { type Filter, type Sort, type SortKey, filterRows, hasWords, sortRows } from '#web/lib/rows.ts';
 import { compareNatural } from '#web/lib/text/natural.ts';
 import { formatCount } from '#web/lib/text/units.ts';
 import type { Findings } from './findings.ts';
@@ -172,16 +172,20 @@ export const kindOf = ({ type }: Pick<Instance, 'type'>): string =>
 export const isUp = ({ status, lastUsedAtMs }: Pick<Instance, 'status' | 'lastUsedAtMs'>): boolean =>
   (status === 'Running' || status === 'Frozen') && lastUsedAtMs !== null;
 
-/** A build date, such as `(20260101_05:24)`, would match the numbers in the names of other instances. */
+/** A build date, such as `(20260101_05:24)`, would match almost any number. */
 const IMAGE_SERIAL = /\(\d{8}[^)]*\)/;
 
-const searchableFields = (instance: InstanceRow): string[] => [
+/** A number alone is meant for a name, such as `web-04`, so an image counts only if another word matches it. */
+const namesImage = ({ image = '' }: InstanceRow, text: string): boolean =>
+  text.split(/\s+/).some((word) => /\D/.test(word) && hasWords(image, word));
+
+const searchableFields = (instance: InstanceRow, text: string): string[] => [
   qualifiedName(instance),
   instance.location,
   instance.project,
   kindOf(instance),
   instance.type === 'virtual-machine' ? 'VM' : '',
-  instance.image?.replace(IMAGE_SERIAL, '') ?? '',
+  namesImage(instance, text) ? (instance.image?.replace(IMAGE_SERIAL, '') ?? '') : '',
   shownStatus(instance),
   instance.lastKnown?.status ?? instance.status,
   instance.architecture,
@@ -200,7 +204,7 @@ export const statusesOf = (row: InstanceRow): string[] => [
 ];
 
 export const filterInstances = (instances: readonly InstanceRow[], filter: Filter): InstanceRow[] =>
-  filterRows(instances, filter, statusesOf, searchableFields);
+  filterRows(instances, filter, statusesOf, (row) => searchableFields(row, filter.text));
 
 const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>> = {
   name: qualifiedName,
