@@ -13,6 +13,7 @@ it('moves a preset to a selected time that it no longer covers', () => {
 it.each([
   ['2027-01-05T02:00:00Z..2027-01-05T03:00:00Z', { fromMs: at('05T02:00'), toMs: at('05T03:00') }],
   ['2027-01-05T03:00:00Z..2027-01-05T02:00:00Z', 'day'],
+  ['2026-01-01T00:00:00Z..2027-01-31T03:00:00Z', { fromMs: at('01T03:00'), toMs: at('31T03:00') }],
   ['night..', 'day'],
 ])('reads the range %s', (range, expected) => {
   expect(shown(`range=${range}`, '12T09:00')).toEqual(expected);

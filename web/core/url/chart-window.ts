@@ -1,7 +1,7 @@
 /** The range of usage charts: a preset that ends at the viewed time, or a fixed one as `?range=FROM..TO`. */
 
 import { useLocation } from 'react-router';
-import { MIN_RANGE_MS, RANGE_MS, lengthOfRange } from '~domain/chart-range.ts';
+import { MIN_RANGE_MS, RANGE_MS } from '~domain/chart-range.ts';
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { ChartRange, SeriesRange } from '~wire/series.ts';
@@ -16,7 +16,9 @@ export type ChosenRange = SeriesRange | Bounds;
 export const CHART_RANGE: Param<ChosenRange> = {
   read(params) {
     const [fromMs = null, toMs = null] = (params.get('range') ?? '').split('..').map(parseRfc3339);
-    return fromMs !== null && toMs !== null && fromMs < toMs ? { fromMs, toMs } : MEMBER_RANGE.read(params);
+    return fromMs !== null && toMs !== null && fromMs < toMs
+      ? { fromMs: Math.max(fromMs, toMs - RANGE_MS.month), toMs }
+      : MEMBER_RANGE.read(params);
   },
   write: (range) =>
     typeof range === 'string'
@@ -45,7 +47,7 @@ export type ChartWindow = { range: ChartRange; at: At; fixed: Bounds | null };
 export function useChartWindow(at: At, nowMs: number, firstMs: number | null = 0): ChartWindow {
   const range = shownRange(new URLSearchParams(useLocation().search), at === 'live' ? nowMs : at);
   if (typeof range === 'string') return { range: coveringRange(range, firstMs, nowMs), at, fixed: null };
-  const lengthMs = Math.min(Math.max(range.toMs - range.fromMs, MIN_RANGE_MS), lengthOfRange('month'));
+  const lengthMs = Math.max(range.toMs - range.fromMs, MIN_RANGE_MS);
   return { range: `${Math.ceil(lengthMs / MINUTE_MS)}m`, at: range.toMs - 1, fixed: range };
 }
 

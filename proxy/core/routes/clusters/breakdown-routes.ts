@@ -9,7 +9,7 @@ import { DAY_MS } from '#core/domain/time.ts';
 import type { BreakdownQuery } from '#core/history/read/breakdown/sources.ts';
 import type { StorageQuery } from '#core/history/read/breakdown/storage.ts';
 import type { StoreResult } from '#core/history/store.ts';
-import { unknownMember } from '#core/http/plugins/errors.ts';
+import { apiError, unknownMember } from '#core/http/plugins/errors.ts';
 import { ClusterParams } from '#core/http/request/cluster.ts';
 import { sendLiveOrHistorical } from '#core/http/request/live-or-historical.ts';
 import { rejectUnknownParams } from '#core/http/request/query.ts';
@@ -69,7 +69,14 @@ export function registerBreakdowns(app: FastifyInstance, deps: { clusters: Clust
       live: () => null,
       past: (cluster, atMs) =>
         queue(request.url, request.signal, (signal) => read(cluster, { member, range, atMs, signal })),
-      unknown: ({ key }) => unknownMember(member ?? '', key),
+      unknown: ({ key, members }) =>
+        members.detail(member ?? '') === undefined
+          ? unknownMember(member ?? '', key)
+          : apiError(
+              'unknown-member',
+              `The history has no record of ${member} at that time.`,
+              'Choose a later range.',
+            ),
     });
   }
   const sendUsage = (

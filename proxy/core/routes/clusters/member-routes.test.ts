@@ -9,6 +9,7 @@ import { HardwareResponse, InstancesResponse, MemberDetail } from '#core/wire/de
 import { Hardware } from '#core/wire/hardware.ts';
 import { Series } from '#core/wire/series.ts';
 import { makeApp } from '#testing/app.ts';
+import { makeHistory } from '#testing/history.ts';
 import { serverFacts } from '#testing/server-facts.ts';
 
 const ODD = 'rack 1/ü?';
@@ -87,6 +88,14 @@ it.each([
     message: 'There is no member "nobody" in prod.',
     remedy: 'Its members are at /api/clusters/prod.',
   });
+});
+
+it('does not call a member unknown whose usage the history lacks', async () => {
+  await app.close();
+  app = await makeApp({ snapshots: [scene], partsOf: () => ({ members }), history: await makeHistory() });
+  const answer = await app.inject(`${base}/usage`);
+  expect(answer.statusCode).toBe(404);
+  expect(ApiError.parse(answer.json()).message).toContain('no record of node-1');
 });
 
 it.each([`${base}/series?range=year`, '/api/clusters/prod/trails?member=a&member=b'])(
