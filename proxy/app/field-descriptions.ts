@@ -291,6 +291,8 @@ export function registerFieldDescriptions(): void {
     cpuLimitCores:
       "The lowest limit of each step, from `limits.cpu` and a container's hard `limits.cpu.allowance`. Null " +
       'without a limit or a reading, and for a container whose limits were not recorded.',
+    cpuMaxCores: 'The highest known value of each step. It can be a mean where no peak was kept.',
+    processesMax: 'The same for `processes`.',
     memoryBytes: 'The mean of each step.',
     memoryMaxBytes: 'The highest reading of each step. Null where only the mean is recorded.',
     memoryLimitBytes: 'The lowest `limits.memory` of each step. Null without a limit or a reading.',

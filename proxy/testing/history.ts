@@ -67,6 +67,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
         stepMs: 60_000,
         fromMs: atMs,
         cpuCores: [],
+        cpuMaxCores: [],
         cpuLimitCores: [],
         memoryBytes: [],
         memoryMaxBytes: [],

@@ -86,6 +86,8 @@ export type UsagePoint = UsageSample & {
   stepMs: number;
   /** Set if the instance ran for only a part of the step. The means are those of that part. */
   runningMs?: number;
+  /** The highest readings of a summarized step, where they are well above its means. */
+  peaks?: Partial<Record<'cpuCores' | 'processes', number>>;
 };
 
 export type UsageQuery = {
@@ -112,8 +114,10 @@ export type UsageMeans = InstanceRef & {
   runningMs: number[];
   /** For each series of the query, the means over the time in which it was measured. */
   means: (number | null)[][];
-  /** For each series in turn, the highest stored value and its step, or -1 twice. That of memory is a single reading. */
+  /** For each series in turn, the highest stored value and its step, or -1 twice. Only those of traffic and disk I/O are means. */
   peaks: number[];
+  /** The start of the stored step that has the peak of memory. */
+  memoryPeakAtMs?: number;
   firstSizeBytes?: number;
   lastSizeBytes?: number;
 };

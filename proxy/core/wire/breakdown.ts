@@ -66,8 +66,8 @@ export const UsageBreakdown = z.object({
     z.extend(UsingInstance, {
       usage: UsageShare,
       means: RangeMeans,
-      /** Its highest reading, and the index of the step that has it. */
-      memoryPeak: z.exactOptional(z.object({ value: z.number(), step: z.number() })),
+      /** Its highest reading, the index of the step that has it, and its time as exactly as it is stored. */
+      memoryPeak: z.exactOptional(z.object({ value: z.number(), step: z.number(), atMs: z.number() })),
     }),
   ),
   /** Every instance that ran during the range. Set only with `all=true`. */
@@ -84,6 +84,8 @@ export const UsageBreakdown = z.object({
   unaccountedMemoryBytes: Column,
   /** The instances that ran without any value in a chart. `onZfs` counts some of them. */
   unmeasured: z.array(z.extend(SomeInstances, { chart: z.enum(BREAKDOWN_CHARTS), onZfs: z.number() })),
+  /** The periods in which the sums lack the instances of a member, while those of others were measured. */
+  unread: z.array(z.object({ member: z.string(), fromMs: z.number(), toMs: z.number() })),
   /** The instances whose traffic is incomplete. */
   withProxy: SomeInstances,
 });

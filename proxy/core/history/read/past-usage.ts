@@ -59,11 +59,23 @@ function lowestLimitsOf(
   );
 }
 
+/** Returns the highest known value of each step. */
+function highestOf(
+  steps: Steps,
+  points: readonly UsagePoint[],
+  series: 'cpuCores' | 'processes',
+): (number | null)[] {
+  const valueOf = (point: UsagePoint): number | null => point.peaks?.[series] ?? point[series] ?? null;
+  const read = points.filter((point) => valueOf(point) !== null);
+  return peaksOf(steps, read, valueOf).map((point) => point && valueOf(point));
+}
+
 const readingOf = ({
   atMs,
   stepMs,
   memoryPeak: _peak,
   runningMs: _running,
+  peaks: _peaks,
   ...usage
 }: UsagePoint): InstanceUsage => ({
   ...usage,
@@ -120,10 +132,12 @@ export function instanceSeriesOf(
     stepMs,
     fromMs: steps.fromMs,
     cpuCores: meansOf(steps, points, ({ cpuCores }) => cpuCores, digitsOf('cpuCores')),
+    cpuMaxCores: highestOf(steps, points, 'cpuCores'),
     cpuLimitCores: lowestLimitsOf(steps, points, 'cpuCores'),
     memoryBytes: means,
     memoryMaxBytes: peaks.map((peak) => peak?.bytes ?? null),
     memoryLimitBytes: limits,
+    ...(isMeasured('processes') && { processesMax: highestOf(steps, points, 'processes') }),
     ...(shown.some((point) => point.processLimit) && {
       processLimit: lowestLimitsOf(steps, points, 'processes'),
     }),

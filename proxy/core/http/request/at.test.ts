@@ -53,6 +53,7 @@ beforeAll(async () => {
         unmeasured: [],
         load: { values: [], members: [] },
         unnamedLeaders: [],
+        unread: [],
         withProxy: { count: 0, instances: [] },
       }),
     storageBreakdown: async ({ atMs }) => ok({ nowMs: atMs, fromMs: atMs, stepMs: MINUTE, pools: [] }),

@@ -16,6 +16,7 @@ type StackedChartProps = {
   /** From the bottom up. A new array redraws the chart, as it does for `lines`. */
   areas: readonly ChartArea[];
   lines?: readonly ChartLine[];
+  marks?: readonly ChartMark[];
   /** The key of the area that stands out. */
   highlighted?: string | null;
   /** The y-axis extends at least to this value. */
@@ -30,7 +31,14 @@ const NO_LINES: readonly ChartLine[] = [];
 const NO_MARKS: readonly ChartMark[] = [];
 
 /** Stacked areas, lines or both, in which a time can be selected. The caller adds the caption and the legend. */
-export function StackedChart({ title, lines = NO_LINES, cursor, nowMs, ...chart }: StackedChartProps) {
+export function StackedChart({
+  title,
+  lines = NO_LINES,
+  marks = NO_MARKS,
+  cursor,
+  nowMs,
+  ...chart
+}: StackedChartProps) {
   const { timesMs, areas, format } = chart;
   const zone = useZone();
   // Browsers limit how often the URL may change, so a held key selects only when it is released.
@@ -68,7 +76,7 @@ export function StackedChart({ title, lines = NO_LINES, cursor, nowMs, ...chart 
         <LazyChart
           {...chart}
           lines={lines}
-          marks={NO_MARKS}
+          marks={marks}
           zone={zone}
           at={cursor.at}
           onMove={cursor.onMove}

@@ -12,7 +12,8 @@ export type TimeCursor = {
   /** Null if the URL selects no time, or one that is not on the axis. */
   selected: number | null;
   onMove(at: number | null): void;
-  onSelect(at: number | null): void;
+  /** `timeMs` is a more exact time within that step. */
+  onSelect(at: number | null, timeMs?: number): void;
   onZoom(range: Bounds): void;
 };
 
@@ -35,10 +36,10 @@ export function useTimeCursor(timesMs: readonly number[], stepMs: number, nowMs:
     selected,
     onZoom,
     onMove: (at) => setPointedMs(timeOf(at)),
-    onSelect(at) {
+    onSelect(at, timeMs) {
       // A range that followed from the selected time would otherwise move with it.
       if (fixed !== null) setRange(fixed);
-      setSelectedMs(timeOf(at));
+      setSelectedMs(timeMs ?? timeOf(at));
       setPointedMs(null);
     },
   };

@@ -8,6 +8,7 @@ const SERIES: InstanceSeries = {
   fromMs: 0,
   stepMs: 300_000,
   cpuCores: [1],
+  cpuMaxCores: [1],
   cpuLimitCores: [null],
   memoryBytes: [131],
   memoryMaxBytes: [850],
@@ -78,4 +79,13 @@ it.each([
 ])('the size chart of measure %d says whether it omits shared data', (sizeMeasure, note) => {
   const { charts } = instanceCharts({ ...SERIES, sizeBytes: [5], sizeMeasure }, []);
   expect(charts.find(({ figure }) => figure === 'size')?.note).toEqual(note);
+});
+
+it('draws the peaks of CPU and processes that a mean hides', () => {
+  const { charts } = instanceCharts({ ...SERIES, cpuMaxCores: [2], processes: [10], processesMax: [59] }, []);
+  const peaks = charts.map(({ title, lines }) => [
+    title,
+    lines.find(({ label }) => label === 'peak')?.values[0],
+  ]);
+  expect(Object.fromEntries(peaks)).toMatchObject({ CPU: 2, Processes: 59 });
 });

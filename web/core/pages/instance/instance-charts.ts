@@ -59,6 +59,9 @@ function describeTotals(
 const optional = (line: ChartLine): ChartLine[] =>
   line.values.some((value) => typeof value === 'number') ? [line] : [];
 
+/** A peak within this factor of its mean would only double the line. */
+const NOTABLE_PEAK = 1.1;
+
 export function instanceCharts(
   series: InstanceSeries,
   spans: readonly InstanceSpan[],
@@ -85,6 +88,10 @@ export function instanceCharts(
   ];
   const limit = (values: readonly (number | null)[]): ChartLine[] =>
     optional({ label: 'limit', values: lineOf(values, MINUTE_MS), ...LIMIT });
+  const peak = (peaks: readonly (number | null)[], means: readonly (number | null)[]): ChartLine[] =>
+    peaks.some((value, step) => (value ?? 0) > NOTABLE_PEAK * (means[step] ?? 0))
+      ? [{ label: 'peak', values: lineOf(peaks, MINUTE_MS), color: '--color-chart-2' }]
+      : [];
   const noteOf = (figure: FigureName): string | null => {
     if (figure === 'size' && isUnshared(series)) return UNSHARED_LABEL;
     return figure === 'network' && hasProxy ? 'incomplete' : describeTotals(figure, series, spans);
@@ -107,6 +114,7 @@ export function instanceCharts(
     ...chartOf('processes'),
     lines: [
       ...optional(filled(isSummarized ? 'mean' : 'count', series.processes ?? [])),
+      ...peak(series.processesMax ?? [], series.processes ?? []),
       ...limit(series.processLimit ?? []),
     ],
   };
@@ -115,7 +123,11 @@ export function instanceCharts(
     charts: [
       {
         title: 'CPU',
-        lines: [filled(isSummarized ? 'mean' : 'used', cpuCores), ...limit(cpuLimitCores)],
+        lines: [
+          filled(isSummarized ? 'mean' : 'used', cpuCores),
+          ...peak(series.cpuMaxCores, cpuCores),
+          ...limit(cpuLimitCores),
+        ],
         ...axisOf('cores'),
         note: '100% is one core',
       },

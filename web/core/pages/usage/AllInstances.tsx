@@ -28,7 +28,7 @@ function figureColumn(name: (typeof FIGURES)[number], statistic: 'mean' | 'peak'
   const other = statistic === 'mean' ? 'peak' : 'mean';
   return {
     label: capitalize(label),
-    track: `minmax(6rem,${USAGE_SERIES[name].unit === 'bytesPerSecond' ? 1 : 1.5}fr)`,
+    track: `minmax(6rem,${unit === 'cores' || unit === 'bytes' ? 1.5 : 1}fr)`,
     narrow: 'max-md:col-span-3',
     keyOf: ({ figures }) => figures[name]?.[statistic] ?? null,
     cell(row) {
@@ -61,12 +61,12 @@ const describeLimits = ({ atLimit }: InstanceStatistics): string =>
 
 const NAME: Column = {
   label: 'Instance',
-  track: 'minmax(9rem,2fr)',
+  track: 'minmax(9rem,3.4fr)',
   narrow: 'max-md:col-span-6',
   keyOf: qualifiedName,
   cell: (row) => (
     <>
-      <InstanceName instance={row} />
+      <InstanceName instance={row} memberClass="md:block md:text-sm" />
       {row.atLimit.length > 0 && (
         <span className="block text-sm font-medium text-attention">{describeLimits(row)}</span>
       )}

@@ -9,8 +9,17 @@ import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { sumColumns } from '#web/lib/stack.ts';
 import { formatBytes, formatCount } from '#web/lib/text/units.ts';
+import type { ChartMark } from '#web/ui/Chart.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
-import { type UsageRows, areasOf, largestIn, peakOf, withGaps } from './usage-rows.ts';
+import {
+  type Peak,
+  type UsageRow,
+  type UsageRows,
+  areasOf,
+  largestIn,
+  peakOf,
+  withGaps,
+} from './usage-rows.ts';
 import { useUsageScope } from './usage-scope.ts';
 
 const titleOf = (chart: BreakdownChart): string =>
@@ -31,6 +40,17 @@ function noteOf(chart: BreakdownChart, member: Member | null): string {
     .join(' and ');
 }
 
+/** Shortens the project before the name, whose end tells an instance from its siblings. */
+function ShortenedName({ label }: { label: string }) {
+  const start = label.indexOf('/') + 1;
+  return (
+    <span className="flex min-w-0 font-semibold">
+      {start > 0 && <UntrustedText text={label.slice(0, start)} className="one-line min-w-4 shrink-[1000]" />}
+      <UntrustedText text={label.slice(start)} className="one-line" />
+    </span>
+  );
+}
+
 type UsageChartProps = {
   chart: BreakdownChart;
   usage: UsageRows;
@@ -40,6 +60,7 @@ type UsageChartProps = {
   hasSingleReadings: boolean;
   /** The largest user at the cursor, if it has no area of its own. */
   unnamed: { name: string; value: number } | undefined;
+  marks: readonly ChartMark[];
   highlighted: string | null;
   cursor: TimeCursor;
 };
@@ -50,6 +71,7 @@ export function UsageChart({
   lacking,
   hasSingleReadings,
   unnamed,
+  marks,
   highlighted,
   cursor,
 }: UsageChartProps) {
@@ -65,7 +87,7 @@ export function UsageChart({
     };
   }, [rows, chart, hasSingleReadings]);
   const capacity = chart === 'memory' ? (member?.vitals.memory?.totalBytes ?? 0) : 0;
-  const largest =
+  const largest: (Peak & { row: Pick<UsageRow, 'label' | 'color'> }) | undefined =
     unnamed && cursor.at !== null
       ? { row: { label: unnamed.name, color: OTHERS_COLOR }, value: unnamed.value, at: cursor.at }
       : largestIn(rows, chart, cursor.at);
@@ -91,10 +113,10 @@ export function UsageChart({
             ) : (
               <>
                 <Swatch color={largest.row.color} />
-                <UntrustedText text={largest.row.label} className="one-line font-semibold" />
+                <ShortenedName label={largest.row.label} />
                 {axis.format(largest.value)}
                 <span className="text-faint">
-                  {formatStepTime(timesMs[largest.at] ?? nowMs, zone, nowMs)}
+                  {formatStepTime(largest.atMs ?? timesMs[largest.at] ?? nowMs, zone, nowMs)}
                 </span>
               </>
             )}
@@ -105,6 +127,7 @@ export function UsageChart({
             title={title}
             timesMs={timesMs}
             areas={areas}
+            marks={marks}
             highlighted={highlighted}
             cursor={cursor}
             nowMs={nowMs}

@@ -11,9 +11,13 @@ import { SHOWN, useUsageScope } from './usage-scope.ts';
 
 type UsageRowNameProps = { row: UsageRow; timesMs: readonly number[]; selected: number | null };
 
-type InstanceNameProps = { instance: Omit<NamedUsage, 'usage' | 'means'>; atMs?: number | undefined };
+type InstanceNameProps = {
+  instance: Omit<NamedUsage, 'usage' | 'means'>;
+  atMs?: number | undefined;
+  memberClass?: string;
+};
 
-export function InstanceName({ instance, atMs }: InstanceNameProps) {
+export function InstanceName({ instance, atMs, memberClass = '' }: InstanceNameProps) {
   const { cluster, member } = useUsageScope();
   const [paths, withRange] = [usePaths(atMs ?? instance.existedAtMs), useChartLink()];
   return (
@@ -28,7 +32,9 @@ export function InstanceName({ instance, atMs }: InstanceNameProps) {
       <span className="text-faint">
         {instance.type === 'virtual-machine' && ' VM'}
         {instance.gone !== undefined && ` (${instance.gone})`}
-        {member === null && <UntrustedText prefix=" on " text={instance.member ?? null} />}
+        {member === null && (
+          <UntrustedText prefix=" on " text={instance.member ?? null} className={memberClass} />
+        )}
       </span>
     </span>
   );

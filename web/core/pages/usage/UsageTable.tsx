@@ -121,12 +121,12 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
                   {burst && (
                     <Button
                       look="link"
-                      onClick={() => cursor.onSelect(burst.at)}
+                      onClick={() => cursor.onSelect(burst.at, burst.atMs)}
                       className="text-left text-sm whitespace-normal!"
                     >
                       <span>
                         peak {emphasize(burst.value, highest, at === null ? 'text-ink' : '')}{' '}
-                        {formatStepTime(timesMs[burst.at] ?? nowMs, zone, nowMs)}
+                        {formatStepTime(burst.atMs ?? timesMs[burst.at] ?? nowMs, zone, nowMs)}
                       </span>
                     </Button>
                   )}

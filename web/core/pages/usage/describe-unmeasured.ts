@@ -1,4 +1,5 @@
 import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { nameList } from '~domain/problems/phrases.ts';
 import type { UsageBreakdown } from '~wire/breakdown.ts';
 import type { BreakdownChart } from '~wire/usage-series.ts';
 import { formatCount } from '#web/lib/text/units.ts';
@@ -22,3 +23,6 @@ export const describeLacking = ({ unmeasured, withProxy }: UsageBreakdown, chart
       ? [`Incomplete, because the traffic of a proxy device is not counted: ${namesOf(withProxy)}.`]
       : []),
   ].join(' ');
+
+export const namesOfUnread = (unread: UsageBreakdown['unread']): string =>
+  nameList([...new Set(unread.map(({ member }) => member))].toSorted());

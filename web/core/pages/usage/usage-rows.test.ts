@@ -33,6 +33,7 @@ function rowsOf(instances: NamedUsage[], rest: Partial<UsageBreakdown> = {}): Us
     unmeasured: [],
     load: { values: [], members: [] },
     unnamedLeaders: [],
+    unread: [],
     withProxy: { count: 0, instances: [] },
     ...rest,
   };

@@ -26,7 +26,8 @@ export type UsageRow = { key: string; label: string; color: string; usage: Usage
 /** The columns of the rows have one value for each of `timesMs`, which is null unless it is `recorded`. */
 export type UsageRows = { timesMs: number[]; recorded: boolean[]; rows: UsageRow[] };
 
-export type Peak = { value: number; at: number };
+/** `atMs` is set if the time is known more exactly than by its step. */
+export type Peak = { value: number; at: number; atMs?: number };
 
 /** A burst is at least this many times the instance's mean. A daily cycle doubles a rate, but memory is steadier. */
 const BURST_FACTOR = { rate: 2.5, gauge: 1.5 };
@@ -72,13 +73,17 @@ export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | n
     return {
       kind: 'instance',
       key,
-      label: qualifiedName(instance),
+      label: qualifiedName(instance) + (instance.gone === 'deleted' ? ' (deleted)' : ''),
       color,
       usage: onAxis(instance.usage),
       means: instance.means,
       instance,
       ...(instance.memoryPeak && {
-        memoryPeak: { value: instance.memoryPeak.value, at: instance.memoryPeak.step - first },
+        memoryPeak: {
+          value: instance.memoryPeak.value,
+          at: instance.memoryPeak.step - first,
+          atMs: instance.memoryPeak.atMs,
+        },
       }),
     };
   });

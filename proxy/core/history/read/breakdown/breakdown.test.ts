@@ -514,6 +514,35 @@ describe("a cluster's usage", () => {
     ]);
   });
 
+  it('has a CPU limit that was reached for two minutes, and the time of a memory peak, after they were summarized', async () => {
+    const { reader, age } = await historyWith({
+      facts: [...facts, placed('slow', START_MS, { limits: { cpu: '1' }, hasAllLimits: true })],
+      usage: [...usage, ...ran('slow', 0, 2), ...ran('slow', 2, 60, { cpuCores: 0.01 })],
+    });
+    await age(3 * DAY);
+    const query = { member: null, range: 'month', atMs: END_MS, all: true } as const;
+    const { all, instances } = UsageBreakdown.parse(await unwrap(reader.usageBreakdown(query)));
+    expect(all?.find(({ name }) => name === 'slow')).toMatchObject({
+      atLimit: ['cpu'],
+      figures: { cpuCores: { peak: 1 } },
+    });
+    expect(instances.find(({ name }) => name === 'spiky')?.memoryPeak?.atMs).toBe(at(30));
+    const series = await unwrap(reader.instanceSeries({ project: 'default', name: 'slow' }, 'day', END_MS));
+    expect(Math.max(...(series?.cpuMaxCores ?? []).map(Number))).toBe(1);
+  });
+
+  it('names the member whose instances its sums lack, and leaves out the memory of its host', async () => {
+    const samples = measured('memoryUsed', 1000 * MIB);
+    const { reader } = await historyWith({
+      facts,
+      usage: usage.filter(({ name, atMs }) => name === 'steady' || atMs < at(40) || atMs >= at(45)),
+      samples: [...samples, ...samples.map((each) => ({ ...each, member: 'node-2' }))],
+    });
+    const found = await unwrap(reader.usageBreakdown({ member: null, range: 'hour', atMs: END_MS }));
+    expect(found?.unread).toEqual([{ member: 'node-1', fromMs: at(40), toMs: at(45) }]);
+    expect(found?.unaccountedMemoryBytes.slice(39, 41)).toEqual([1890 * MIB, 900 * MIB]);
+  });
+
   it('covers any number of minutes', async () => {
     const { reader } = await historyWith({ facts, usage });
     const found = await unwrap(reader.usageBreakdown({ member: null, range: '15m', atMs: at(40) - 1 }));

@@ -32,6 +32,7 @@ import {
   readSources,
 } from './sources.ts';
 import { goneOf, isRunning, rootPoolOf } from './stays.ts';
+import { unreadPeriods, unreadSteps } from './unread-members.ts';
 
 /** Longer steps would flatten a nightly job. */
 const STEPS_MS = { hour: MINUTE_MS, day: 10 * MINUTE_MS, week: 30 * MINUTE_MS, month: 2 * HOUR_MS };
@@ -58,12 +59,13 @@ const meanOf = ({ slice, index }: Reading, series: number): number | null =>
   slice.means[series]?.[index] ?? null;
 
 /** Returns the highest stored value, which the mean of a step can hide. */
-function peakOf({ readings }: User, name: Series): { value: number; step: number } | undefined {
+function peakOf({ readings }: User, name: Series): (Reading & { value: number }) | undefined {
   const series = SERIES.indexOf(name);
-  let highest: { value: number; step: number } | undefined;
-  for (const { slice, index, step } of readings) {
+  let highest: (Reading & { value: number }) | undefined;
+  for (const reading of readings) {
+    const { slice, index } = reading;
     const value = slice.peaks[2 * series + 1] === index ? (slice.peaks[2 * series] ?? -1) : -1;
-    if (value > (highest?.value ?? -1)) highest = { value, step };
+    if (value > (highest?.value ?? -1)) highest = { ...reading, value };
   }
   return highest;
 }
@@ -336,6 +338,12 @@ export async function readUsageBreakdown(
     means: await inTurn(() => rangeMeansOf(sources, recorded.indexOf(true), some)),
   });
   const instanceMemory = await inTurn(() => columnOf(users, 'memoryBytes'));
+  // A member's memory stays valid for a while after its instances were last read, and would then include theirs.
+  const lackingMemory = await inTurn(() => unreadSteps(sources, SERIES.indexOf('memoryBytes')));
+  const usedMemory = filled<number | null>(steps, null);
+  for (const [member, column] of sources.metricByMember('memoryUsed'))
+    for (const [step, used] of column.entries())
+      if (used !== null && !lackingMemory.get(member)?.includes(step)) addAt(usedMemory, step, used);
   return {
     nowMs: atMs,
     fromMs: steps.fromMs,
@@ -343,7 +351,12 @@ export async function readUsageBreakdown(
     recorded,
     instances: await Promise.all(
       named.map(async (user) => {
-        const memoryPeak = peakOf(user, 'memoryBytes');
+        const peak = peakOf(user, 'memoryBytes');
+        const memoryPeak = peak && {
+          value: peak.value,
+          step: peak.step,
+          atMs: peak.slice.memoryPeakAtMs ?? atMs,
+        };
         return { ...describe(user), ...(await figuresOf([user])), ...(memoryPeak && { memoryPeak }) };
       }),
     ),
@@ -355,11 +368,12 @@ export async function readUsageBreakdown(
       ),
     ),
     load: await inTurn(() => loadOf(sources)),
-    unaccountedMemoryBytes: sources.metric('memoryUsed').map((used, step) => {
+    unaccountedMemoryBytes: usedMemory.map((used, step) => {
       const rest = used === null || recordedMs[step] === 0 ? null : used - (instanceMemory[step] ?? 0);
       // The two are read at different times, and some servers leave out what the instances count.
       return rest === null || rest < 0 ? null : Math.round(rest);
     }),
+    unread: await inTurn(() => unreadPeriods(sources, SERIES.indexOf('cpuCores'))),
     withProxy: namedAmong(users.filter(hasProxy)),
     unmeasured: charts.flatMap(({ chart, peaks }) => {
       const missing = users.filter((user) => !peaks.has(user));

@@ -54,8 +54,8 @@ export const MEMORY = CORE_SERIES.memoryBytes.stored;
 /** By how much the highest reading of a step exceeds its value, and in which minute of the step it was taken. */
 export const PEAK = 'peak';
 const PEAK_MINUTE = 'peakMinute';
-/** The most processes of a summarized step. It is missing if that is close to the mean. */
-export const PROCESS_PEAK = 'procsPeak';
+/** The columns with the highest value of a summarized step. It is missing if that is close to the mean. */
+export const PEAK_COLUMNS = { cpuCores: 'cpuPeak', processes: 'procsPeak' } as const;
 /** For how many minutes of a step the instance had a reading. It is missing if that was the whole step, or is unknown. */
 export const MINUTES_COLUMN = 'minutes';
 

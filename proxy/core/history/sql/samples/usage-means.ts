@@ -9,7 +9,7 @@ import type { Tier } from './tiers.ts';
 import {
   MINUTES_COLUMN,
   PEAK,
-  PROCESS_PEAK,
+  PEAK_COLUMNS,
   type TrackOwner,
   USAGE_METRIC,
   USAGE_TIERS,
@@ -18,7 +18,10 @@ import { readUsageRows } from './usage-reads.ts';
 import { createUsageScanner } from './usage-scan.ts';
 
 /** `sums` and `weights` have the steps of one series after another. */
-type TrackTotals = Pick<UsageMeans, 'runningMs' | 'peaks' | 'firstSizeBytes' | 'lastSizeBytes'> & {
+type TrackTotals = Pick<
+  UsageMeans,
+  'runningMs' | 'peaks' | 'memoryPeakAtMs' | 'firstSizeBytes' | 'lastSizeBytes'
+> & {
   sums: number[];
   weights: number[];
 };
@@ -32,11 +35,12 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
   // A size is also known while the instance is stopped.
   const [sizeIndex, measureIndex] = [series.indexOf('sizeBytes'), series.indexOf('sizeMeasure')];
   const [memoryIndex, processIndex] = [series.indexOf('memoryBytes'), series.indexOf('processes')];
+  const cpuIndex = series.indexOf('cpuCores');
   const scan = createUsageScanner(
     [
       ...series.map((name) => STORED_SERIES[name].stored.name),
       MINUTES_COLUMN,
-      ...(memoryIndex === -1 ? [] : [PEAK, PROCESS_PEAK]),
+      ...(memoryIndex === -1 ? [] : [PEAK, PEAK_COLUMNS.processes, PEAK_COLUMNS.cpuCores]),
     ],
     query,
   );
@@ -58,7 +62,7 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
     const { sums, weights, runningMs, peaks } = track;
     const first = Math.max(0, Math.floor((fromMs - rowFromMs) / tier.stepMs));
     const end = Math.ceil(Math.min(tier.chunkMs, toMs - rowFromMs) / tier.stepMs);
-    const [minutes, excesses, mostProcesses] = columns.slice(series.length);
+    const [minutes, excesses, mostProcesses, mostCpu] = columns.slice(series.length);
     for (let step = first; step < end; step += 1) {
       const at = Math.max(0, Math.floor((rowFromMs + step * tier.stepMs - fromMs) / stepMs));
       const ranMs = (minutes?.[step] ?? 0) * MINUTE_MS || tier.stepMs;
@@ -74,9 +78,11 @@ export async function readUsageMeans(db: Sql, query: UsageMeansQuery): Promise<U
         let peak = value;
         if (index === memoryIndex) peak += (excesses?.[step] || 0) * resolution;
         else if (index === processIndex) peak = mostProcesses?.[step] || value;
+        else if (index === cpuIndex) peak = (mostCpu?.[step] ?? 0) * resolution || value;
         if (peak > (peaks[2 * index] ?? -1)) {
           peaks[2 * index] = peak;
           peaks[2 * index + 1] = at;
+          if (index === memoryIndex) track.memoryPeakAtMs = rowFromMs + step * tier.stepMs;
         }
         if (tier.stepMs > storedStepMs) storedStepMs = tier.stepMs;
         if (index === sizeIndex) {

@@ -11,6 +11,7 @@ import { type Tier, floorTo } from './tiers.ts';
 import {
   MEMORY,
   MINUTES_COLUMN,
+  PEAK_COLUMNS,
   USAGE_METRIC,
   USAGE_TIERS,
   type UsageTrack,
@@ -19,9 +20,14 @@ import {
   unpackUsage,
 } from './usage-format.ts';
 
-function valueAt(track: UsageTrack, series: StoredSeriesName, step: number): number | undefined {
+function valueAt(
+  track: UsageTrack,
+  series: StoredSeriesName,
+  step: number,
+  column?: string,
+): number | undefined {
   const { name, resolution } = STORED_SERIES[series].stored;
-  const units = track.columns.get(name)?.[step];
+  const units = track.columns.get(column ?? name)?.[step];
   // Dividing avoids the rounding error of a fraction such as 0.001.
   if (typeof units === 'number') return resolution < 1 ? units / (1 / resolution) : units * resolution;
   return undefined;
@@ -49,6 +55,10 @@ function pointAt(track: UsageTrack, step: number, atMs: number, stepMs: number):
   const [peak, minutes] = [peaks[0][step], columnOf(track, MINUTES_COLUMN)[step]];
   if (typeof peak === 'number')
     point.memoryPeak = { bytes: peak * MEMORY.resolution, atMs: atMs + (peaks[1][step] ?? 0) * MINUTE_MS };
+  for (const series of ['cpuCores', 'processes'] as const) {
+    const highest = valueAt(track, series, step, PEAK_COLUMNS[series]);
+    if (highest !== undefined) point.peaks = { ...point.peaks, [series]: highest };
+  }
   const sizeMeasure = valueAt(track, 'sizeMeasure', step);
   if (sizeMeasure !== undefined) point.sizeMeasure = sizeMeasure;
   if (typeof minutes === 'number') point.runningMs = minutes * MINUTE_MS;

@@ -8,7 +8,7 @@ import type { Tier } from './tiers.ts';
 import {
   MEMORY,
   MINUTES_COLUMN,
-  PROCESS_PEAK,
+  PEAK_COLUMNS,
   type UsageColumn,
   type UsageTrack,
   columnOf,
@@ -16,9 +16,15 @@ import {
 
 type Peak = { units: number; minute: number };
 
-const PROCESSES = FIGURE_SERIES.processes.stored.name;
-/** Within this factor, the mean shows as well as the peak whether a limit was reached. */
-const NOTABLE_PEAK = 1.05;
+/**
+ * Within `factor`, the mean shows as well as the peak whether a limit was reached. Below `minUnits`, the noise of idle
+ * instances would only take space.
+ */
+const KEPT_PEAKS = [
+  { series: 'cpuCores', factor: 1.1, minUnits: 0.04 / USAGE_SERIES.cpuCores.stored.resolution },
+  { series: 'processes', factor: 1.05, minUnits: 0 },
+] as const;
+const PEAK_NAMES: ReadonlySet<string> = new Set(Object.values(PEAK_COLUMNS));
 
 /** Their totals are read from the means, so a step counts for as long as the instance ran. */
 const WEIGHTED: ReadonlySet<string> = new Set(
@@ -120,15 +126,18 @@ export function rollUp(
     const peak = hasLostPeak ? null : highestOf(source, tier, steps);
     if (peak !== null) raisePeak(target, at, peak);
     for (const [name, column] of source.columns) {
-      if (name === MINUTES_COLUMN || name === PROCESS_PEAK) continue;
+      if (name === MINUTES_COLUMN || PEAK_NAMES.has(name)) continue;
       const mean = meanOf(column, steps, (step) => (WEIGHTED.has(name) ? (minutes[step - first] ?? 0) : 1));
       // A late sample must not replace the mean of the whole step.
       if (mean !== null) writableColumn(target, name)[at] ??= mean;
     }
-    const most = Math.max(
-      ...steps.map((step) => columnOf(source, PROCESS_PEAK)[step] ?? columnOf(source, PROCESSES)[step] ?? 0),
-    );
-    if (most > NOTABLE_PEAK * (columnOf(target, PROCESSES)[at] ?? 0))
-      writableColumn(target, PROCESS_PEAK)[at] ??= most;
+    for (const { series, factor, minUnits } of KEPT_PEAKS) {
+      const [name, peakName] = [USAGE_SERIES[series].stored.name, PEAK_COLUMNS[series]];
+      const most = Math.max(
+        ...steps.map((step) => columnOf(source, peakName)[step] ?? columnOf(source, name)[step] ?? 0),
+      );
+      if (most > Math.max(minUnits, factor * (columnOf(target, name)[at] ?? 0)))
+        writableColumn(target, peakName)[at] ??= most;
+    }
   }
 }
