@@ -6,7 +6,7 @@ import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './dat
 import { isVoter, quorumOf } from './database/roles.ts';
 import { isHostSilent } from './disruptions/outage.ts';
 import { isDownForMaintenance } from './maintenance/maintenance.ts';
-import { isHeardByCluster, isPartitioned, probeStatusOf, reportedStatusOf } from './members/member-status.ts';
+import { isPartitioned, probeStatusOf, reportedStatusOf } from './members/member-status.ts';
 import { isStandalone } from './members/standalone.ts';
 
 /**
@@ -76,8 +76,7 @@ export function voteOf(member: Member, snapshot: ClusterSnapshot, nowMs: number)
   // The last statuses may predate the failure of the database, so the probe settles a disagreement.
   const { state } = probeStatusOf(member.probe, snapshot, nowMs);
   if (state === 'answering') return 'present';
-  if (condition === 'unknown' || rejectsRollcall(member) || isHeardByCluster(member, snapshot))
-    return 'doubtful';
+  if (condition === 'unknown' || rejectsRollcall(member)) return 'doubtful';
   return state === 'silent' || state === 'wrong' ? 'gone' : 'doubtful';
 }
 
