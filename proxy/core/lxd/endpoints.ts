@@ -159,7 +159,10 @@ export function createEndpoints(
       return relays.get(member.url) ?? (route?.via === 'none' ? null : originFor(member));
     },
     relayOf: ({ url }) => relays.get(url),
-    setRelay: ({ url }, origin) => void (origin === undefined ? relays.delete(url) : relays.set(url, origin)),
+    setRelay({ url }, origin) {
+      if (origin === undefined) relays.delete(url);
+      else relays.set(url, origin);
+    },
     hasConfiguredOrigin: ({ server_name }) => members.has(server_name),
     setOrigin(member, origin) {
       const via = configured.includes(origin) ? 'endpoint' : 'advertised';

@@ -17,8 +17,11 @@ import type { RespondingServer } from './prober.ts';
 
 /** A server reports after 10 s that it cannot reach a member, so only a frozen one takes longer. */
 const DEADLINE_MS = 15_000;
-/** A server never gives up a request that it has forwarded to a frozen member, so few may follow a timeout. */
-const PAUSE_MS = { usual: 10_000, afterTimeout: 60_000 } as const;
+/**
+ * A server never gives up a request that it has forwarded to a frozen member, so few may be sent to one. A single
+ * timeout can also be that of a daemon that starts, or of the member that a load balancer chose.
+ */
+const PAUSE_MS = { usual: 10_000, frozen: 60_000 } as const;
 
 /** Whether the member responded to its last probe, directly or through another member. */
 export const isResponding = (member: Member, endpoints: Pick<Endpoints, 'relayOf'>): boolean =>
@@ -49,7 +52,7 @@ export type RelayProbes = {
 export function createRelayProbes(deps: RelayProbesDeps): RelayProbes {
   const { endpoints, current, clock, signal } = deps;
   /** By member URL. A probe that is in flight pauses the next one without a limit. */
-  const pauses = new Map<string, { fromMs: number; ms: number }>();
+  const pauses = new Map<string, { fromMs: number; ms: number; hasTimedOut?: boolean }>();
 
   const dropRelay = (member: ListedMember): void => {
     const origin = endpoints.relayOf(member);
@@ -65,6 +68,7 @@ export function createRelayProbes(deps: RelayProbesDeps): RelayProbes {
   };
 
   const probe = async (member: ListedMember, origin: string): Promise<void> => {
+    const hadTimedOut = pauses.get(member.url)?.hasTimedOut === true;
     const inFlight = { fromMs: clock.nowMs(), ms: Infinity };
     pauses.set(member.url, inFlight);
     // The probes of a failed rack must not take the connections that the member list needs.
@@ -72,7 +76,11 @@ export function createRelayProbes(deps: RelayProbesDeps): RelayProbes {
     const response = await fromMember(member.server_name, fetchServer(deps.client, origin, options));
     if (signal.aborted || pauses.get(member.url) !== inFlight) return;
     const hasTimedOut = !response.ok && response.error.kind === 'timeout';
-    pauses.set(member.url, { fromMs: clock.nowMs(), ms: PAUSE_MS[hasTimedOut ? 'afterTimeout' : 'usual'] });
+    pauses.set(member.url, {
+      fromMs: clock.nowMs(),
+      ms: PAUSE_MS[hasTimedOut && hadTimedOut ? 'frozen' : 'usual'],
+      hasTimedOut,
+    });
     if (response.ok) {
       endpoints.setRelay(member, origin);
       const { value: info, date, ms } = response.value;

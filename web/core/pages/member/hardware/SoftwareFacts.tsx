@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { probeStatusOf } from '~domain/members/member-status.ts';
+import { hasNoRoute, probeStatusOf } from '~domain/members/member-status.ts';
 import type { ServerFacts } from '~wire/detail.ts';
 import { detailQuery } from '#web/core/api/member-queries.ts';
 import { Fact, FactList, TextFact, Unknown } from '#web/core/components/FactList.tsx';
@@ -12,6 +12,8 @@ import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { ApiExtensions } from './ApiExtensions.tsx';
 
+const NOTICE = 'border-b border-line px-5 py-2.5 text-sm text-soft';
+
 /** Shows the server environment that the member reports. */
 export function SoftwareFacts() {
   const { cluster, member, at } = useMember();
@@ -23,7 +25,7 @@ export function SoftwareFacts() {
         <MemberQueryNote query={query} part={undefined} topic="state" />
       ) : (
         <>
-          <StaleNotice hasData={server.value !== null} />
+          <StaleNotice hasData={server.value !== null} readAtMs={server.part.observedAtMs} />
           {server.value !== null && <Facts facts={server.value} />}
         </>
       )}
@@ -32,13 +34,19 @@ export function SoftwareFacts() {
 }
 
 /** The probe fetches the server details, so they become stale as soon as the member stops responding. */
-function StaleNotice({ hasData }: { hasData: boolean }) {
+function StaleNotice({ hasData, readAtMs }: { hasData: boolean; readAtMs: number | null }) {
   const { member, view, nowMs } = useMember();
   const { state, word } = probeStatusOf(member.probe, view.snapshot, nowMs);
   if (state === 'answering') return null;
+  if (hasNoRoute(member.probe) && hasData && readAtMs !== null)
+    return (
+      <p className={NOTICE}>
+        Read through another member: <Timestamp atMs={readAtMs} nowMs={nowMs} />
+      </p>
+    );
   const reason = state === 'pending' ? 'Not reported yet.' : `No current data: ${word}.`;
   return (
-    <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
+    <p className={NOTICE}>
       {reason}
       {hasData && ' This is the last known state.'}
     </p>

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { productName, reportedStatusOf } from '~domain/members/member-status.ts';
 import { describeFact, readingsOf } from '~domain/members/readings.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
@@ -29,6 +29,10 @@ export function MemberFacts() {
   const system = server
     ? [`${server.os_name} ${server.os_version}`, `${server.kernel} ${server.kernel_version}`]
     : [];
+  // A member without a route has no probe that reads its version.
+  const version =
+    describeVersions(snapshot, [member]) ??
+    (server ? `${productName(snapshot.cluster)} ${server.server_version}` : null);
   const bootAtMs = member.host?.bootAtMs ?? null;
   return (
     <Panel title="Details">
@@ -37,7 +41,7 @@ export function MemberFacts() {
         <TextFact label="URL" text={member.url} />
         {!isStandalone(snapshot) && <ReportedFacts />}
         {!isStandalone(snapshot) && <PlacementFacts />}
-        {!hasServerSummary(board) && <TextFact label="Version" text={describeVersions(snapshot, [member])} />}
+        {!hasServerSummary(board) && <TextFact label="Version" text={version} />}
         <TextFact
           label="System"
           text={[...system, member.architecture].filter((part) => part.trim()).join(', ')}
