@@ -45,10 +45,10 @@ function stop(s: Scenario, fields: Partial<MonitoredInstance> = {}): void {
   wait(s, 2 * SECOND);
 }
 
-function powerOff(s: Scenario): void {
+function powerOff(s: Scenario, forMs = 40 * SECOND): void {
   s.memberDown('node-2');
   for (const name of ['db', 'web']) s.set(name, 'Stopped', { stoppedWithMember: true });
-  wait(s, 40 * SECOND);
+  wait(s, forMs);
 }
 
 function boot(s: Scenario): void {
@@ -275,7 +275,8 @@ describe('the workload of a member', () => {
   ])("reports an instance with %j that stays down as %s, from the outage's start", (fields, key) => {
     const s = begin({}, fields);
     const atMs = s.nowMs;
-    powerOff(s);
+    // A member that stays Online for long still has heartbeats, and has failed later.
+    powerOff(s, 20 * SECOND);
     boot(s);
     start(s, 'db');
     wait(s, 31 * SECOND);
