@@ -84,8 +84,8 @@ export const UsageBreakdown = z.object({
   unaccountedMemoryBytes: Column,
   /** The instances that ran without any value in a chart. `onZfs` counts some of them. */
   unmeasured: z.array(z.extend(SomeInstances, { chart: z.enum(BREAKDOWN_CHARTS), onZfs: z.number() })),
-  /** The periods in which the sums lack the instances of a member, while those of others were measured. */
-  unread: z.array(z.object({ member: z.string(), fromMs: z.number(), toMs: z.number() })),
+  /** The periods in which the sums lack the instances of a member. `members` is empty if only their rates are missing. */
+  unread: z.array(z.object({ members: z.array(z.string()), fromMs: z.number(), toMs: z.number() })),
   /** The instances whose traffic is incomplete. */
   withProxy: SomeInstances,
 });

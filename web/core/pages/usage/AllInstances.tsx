@@ -66,7 +66,7 @@ const NAME: Column = {
   keyOf: qualifiedName,
   cell: (row) => (
     <>
-      <InstanceName instance={row} memberClass="md:block md:text-sm" />
+      <InstanceName instance={row} memberClass="font-normal md:block md:text-sm" />
       {row.atLimit.length > 0 && (
         <span className="block text-sm font-medium text-attention">{describeLimits(row)}</span>
       )}

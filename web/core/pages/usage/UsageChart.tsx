@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import type { UsageBreakdown } from '~wire/breakdown.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { type BreakdownChart, USAGE_FIGURES, USAGE_SERIES, seriesOfChart } from '~wire/usage-series.ts';
 import { StackedChart } from '#web/core/components/charts/StackedChart.tsx';
@@ -9,7 +10,6 @@ import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { sumColumns } from '#web/lib/stack.ts';
 import { formatBytes, formatCount } from '#web/lib/text/units.ts';
-import type { ChartMark } from '#web/ui/Chart.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import {
   type Peak,
@@ -28,6 +28,8 @@ const titleOf = (chart: BreakdownChart): string =>
 /** Below this share of the member's memory, an axis up to the total would flatten the instances. */
 const MIN_MEMORY_SHARE = 0.25;
 
+const UNREAD_MARK = { shape: 'cross', color: '--color-soft' } as const;
+
 function noteOf(chart: BreakdownChart, member: Member | null): string {
   const { cpuThreads, memory } = member?.vitals ?? {};
   if (chart === 'cpu')
@@ -40,17 +42,6 @@ function noteOf(chart: BreakdownChart, member: Member | null): string {
     .join(' and ');
 }
 
-/** Shortens the project before the name, whose end tells an instance from its siblings. */
-function ShortenedName({ label }: { label: string }) {
-  const start = label.indexOf('/') + 1;
-  return (
-    <span className="flex min-w-0 font-semibold">
-      {start > 0 && <UntrustedText text={label.slice(0, start)} className="one-line min-w-4 shrink-[1000]" />}
-      <UntrustedText text={label.slice(start)} className="one-line" />
-    </span>
-  );
-}
-
 type UsageChartProps = {
   chart: BreakdownChart;
   usage: UsageRows;
@@ -60,7 +51,7 @@ type UsageChartProps = {
   hasSingleReadings: boolean;
   /** The largest user at the cursor, if it has no area of its own. */
   unnamed: { name: string; value: number } | undefined;
-  marks: readonly ChartMark[];
+  unread: UsageBreakdown['unread'];
   highlighted: string | null;
   cursor: TimeCursor;
 };
@@ -71,7 +62,7 @@ export function UsageChart({
   lacking,
   hasSingleReadings,
   unnamed,
-  marks,
+  unread,
   highlighted,
   cursor,
 }: UsageChartProps) {
@@ -86,6 +77,13 @@ export function UsageChart({
       peak: peakOf(sumColumns(layers.map(({ values }) => values))),
     };
   }, [rows, chart, hasSingleReadings]);
+  const marks = useMemo(
+    () =>
+      unread
+        .filter(({ members }) => chart !== 'memory' || members.length > 0)
+        .map((period) => ({ ...period, ...UNREAD_MARK })),
+    [unread, chart],
+  );
   const capacity = chart === 'memory' ? (member?.vitals.memory?.totalBytes ?? 0) : 0;
   const largest: (Peak & { row: Pick<UsageRow, 'label' | 'color'> }) | undefined =
     unnamed && cursor.at !== null
@@ -113,7 +111,10 @@ export function UsageChart({
             ) : (
               <>
                 <Swatch color={largest.row.color} />
-                <ShortenedName label={largest.row.label} />
+                {/* The end of a name tells an instance from its siblings, so its start is shortened. */}
+                <span dir="rtl" className="one-line font-semibold">
+                  <UntrustedText text={largest.row.label} />
+                </span>
                 {axis.format(largest.value)}
                 <span className="text-faint">
                   {formatStepTime(largest.atMs ?? timesMs[largest.at] ?? nowMs, zone, nowMs)}

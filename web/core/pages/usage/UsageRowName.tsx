@@ -33,7 +33,9 @@ export function InstanceName({ instance, atMs, memberClass = '' }: InstanceNameP
         {instance.type === 'virtual-machine' && ' VM'}
         {instance.gone !== undefined && ` (${instance.gone})`}
         {member === null && (
-          <UntrustedText prefix=" on " text={instance.member ?? null} className={memberClass} />
+          <span className={memberClass}>
+            <UntrustedText prefix=" on " text={instance.member ?? null} />
+          </span>
         )}
       </span>
     </span>

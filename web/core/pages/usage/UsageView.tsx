@@ -16,7 +16,7 @@ import { useParam } from '#web/core/url/param.ts';
 import { EmptyState } from '#web/ui/EmptyState.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { AllInstances } from './AllInstances.tsx';
-import { describeLacking, namesOfUnread } from './describe-unmeasured.ts';
+import { describeLacking, describeUnread } from './describe-unmeasured.ts';
 import { LoadChart } from './LoadChart.tsx';
 import { assignSlots, instanceKeys, usageRows } from './usage-rows.ts';
 import { SHOWN, type UsageScope, UsageScopeContext, useUsageScope } from './usage-scope.ts';
@@ -25,8 +25,6 @@ import { UsageHeading } from './UsageHeading.tsx';
 import { UsageTable } from './UsageTable.tsx';
 
 const PANEL = 'panel min-w-0 rounded-md border border-line bg-surface';
-
-const UNREAD_MARK = { shape: 'cross', color: '--color-soft' } as const;
 
 /** Shows which instances used the CPU, memory, network and disks of a member or a cluster. */
 export function UsageView({ scope }: { scope: UsageScope }) {
@@ -87,7 +85,6 @@ function Breakdown({ latest }: { latest: UsageBreakdown }) {
   const cursor = useTimeCursor(usage.timesMs, stepMs, useUsageScope().nowMs);
   const [listed] = useParam(SHOWN);
   const { fromMs, unnamedLeaders, unread } = shown.breakdown;
-  const marks = useMemo(() => unread.map((period) => ({ ...period, ...UNREAD_MARK })), [unread]);
   const unnamed = unnamedLeaders.filter(
     ({ step }) => fromMs + step * stepMs === usage.timesMs[cursor.at ?? -1],
   );
@@ -106,11 +103,7 @@ function Breakdown({ latest }: { latest: UsageBreakdown }) {
         </p>
         {unread.length > 0 && (
           <p className="col-span-full text-sm wrap-anywhere text-soft">
-            <UntrustedText
-              prefix="✕ In the shaded periods, the charts lack the instances of "
-              text={`${namesOfUnread(unread)}.`}
-              full
-            />
+            <UntrustedText prefix="✕ " text={describeUnread(unread)} />
           </p>
         )}
         {BREAKDOWN_CHARTS.map((chart) => (
@@ -121,7 +114,7 @@ function Breakdown({ latest }: { latest: UsageBreakdown }) {
               lacking={describeLacking(shown.breakdown, chart)}
               hasSingleReadings={stepMs === MINUTE_MS}
               unnamed={unnamed.find((each) => each.chart === chart)}
-              marks={marks}
+              unread={unread}
               highlighted={highlighted}
               cursor={cursor}
             />

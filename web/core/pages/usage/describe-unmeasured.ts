@@ -24,5 +24,7 @@ export const describeLacking = ({ unmeasured, withProxy }: UsageBreakdown, chart
       : []),
   ].join(' ');
 
-export const namesOfUnread = (unread: UsageBreakdown['unread']): string =>
-  nameList([...new Set(unread.map(({ member }) => member))].toSorted());
+export function describeUnread(unread: UsageBreakdown['unread']): string {
+  const names = [...new Set(unread.flatMap(({ members }) => members))].toSorted();
+  return `The shaded periods are incomplete.${names.length > 0 ? ` Not read: ${nameList(names)}.` : ''}`;
+}

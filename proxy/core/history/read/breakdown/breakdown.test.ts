@@ -539,7 +539,7 @@ describe("a cluster's usage", () => {
       samples: [...samples, ...samples.map((each) => ({ ...each, member: 'node-2' }))],
     });
     const found = await unwrap(reader.usageBreakdown({ member: null, range: 'hour', atMs: END_MS }));
-    expect(found?.unread).toEqual([{ member: 'node-1', fromMs: at(40), toMs: at(45) }]);
+    expect(found?.unread).toEqual([{ members: ['node-1'], fromMs: at(40), toMs: at(45) }]);
     expect(found?.unaccountedMemoryBytes.slice(39, 41)).toEqual([1890 * MIB, 900 * MIB]);
   });
 

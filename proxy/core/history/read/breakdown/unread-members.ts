@@ -1,19 +1,18 @@
 /** Finds the steps in which a cluster's sums lack the instances of a member, which would look like a dip. */
 
-import { MINUTE_MS } from '#core/domain/time.ts';
 import type { UsageBreakdown } from '#core/wire/breakdown.ts';
 import { durationsOf } from './axis.ts';
 import type { BreakdownSources } from './sources.ts';
 import { isRunning } from './stays.ts';
 
-/** The members are read at different seconds, and the history is written in batches. */
-const HISTORY_LAG_MS = 2 * MINUTE_MS;
+/** The members whose instances a step lacks, by its index. */
+export type UnreadSteps = Map<number, string[]>;
 
-/** Returns, by member, the steps in which it ran instances and had no value of a series, while another member had. */
-export function unreadSteps(
-  { steps, stays, instances }: BreakdownSources,
-  series: number,
-): Map<string, number[]> {
+/**
+ * Finds the steps in which a member ran instances and had no value of a series, while another member had. A member that
+ * never has one is left to the list of unmeasured instances.
+ */
+export function unreadSteps({ steps, stays, instances }: BreakdownSources, series: number): UnreadSteps {
   const read = new Map<string, Set<number>>();
   for (const { readings } of instances.values())
     for (const { member, step, slice, index } of readings)
@@ -24,25 +23,30 @@ export function unreadSteps(
     [...stays.byInstance.values()].flat().filter(isRunning),
     ({ member }) => member,
   );
-  return new Map(
-    [...running].map(([member, own]) => {
-      const lacking = [...readAnywhere]
-        .filter((step) => !read.get(member)?.has(step))
-        .toSorted((a, b) => a - b);
-      const ranMs = lacking.length === 0 ? undefined : durationsOf(steps, own);
-      return [member, lacking.filter((step) => (ranMs?.get(step) ?? 0) >= steps.stepMs)];
-    }),
-  );
+  const unread: UnreadSteps = new Map();
+  for (const [member, own] of read) {
+    if (own.size === readAnywhere.size) continue;
+    for (const [step, ranMs] of durationsOf(steps, running.get(member) ?? []))
+      if (ranMs >= steps.stepMs && readAnywhere.has(step) && !own.has(step))
+        unread.set(step, [...(unread.get(step) ?? []), member]);
+  }
+  return unread;
 }
 
-export function unreadPeriods(sources: BreakdownSources, series: number): UsageBreakdown['unread'] {
-  const { steps, atMs } = sources;
+/** A first reading has memory, but no rates. */
+export function unreadPeriods(
+  { steps }: BreakdownSources,
+  withoutMemory: UnreadSteps,
+  withoutRates: UnreadSteps,
+): UsageBreakdown['unread'] {
   const periods: UsageBreakdown['unread'] = [];
-  for (const [member, own] of unreadSteps(sources, series))
-    for (const step of own) {
-      const [fromMs, last] = [steps.fromMs + step * steps.stepMs, periods.at(-1)];
-      if (last?.member === member && last.toMs === fromMs) last.toMs += steps.stepMs;
-      else if (fromMs < atMs - HISTORY_LAG_MS) periods.push({ member, fromMs, toMs: fromMs + steps.stepMs });
-    }
+  for (const step of [...new Set([...withoutMemory.keys(), ...withoutRates.keys()])].toSorted(
+    (a, b) => a - b,
+  )) {
+    const [fromMs, members] = [steps.fromMs + step * steps.stepMs, withoutMemory.get(step) ?? []];
+    const last = periods.at(-1);
+    if (last?.toMs === fromMs && last.members.join() === members.join()) last.toMs += steps.stepMs;
+    else periods.push({ members, fromMs, toMs: fromMs + steps.stepMs });
+  }
   return periods;
 }

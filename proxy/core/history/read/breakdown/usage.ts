@@ -343,7 +343,7 @@ export async function readUsageBreakdown(
   const usedMemory = filled<number | null>(steps, null);
   for (const [member, column] of sources.metricByMember('memoryUsed'))
     for (const [step, used] of column.entries())
-      if (used !== null && !lackingMemory.get(member)?.includes(step)) addAt(usedMemory, step, used);
+      if (used !== null && !lackingMemory.get(step)?.includes(member)) addAt(usedMemory, step, used);
   return {
     nowMs: atMs,
     fromMs: steps.fromMs,
@@ -373,7 +373,9 @@ export async function readUsageBreakdown(
       // The two are read at different times, and some servers leave out what the instances count.
       return rest === null || rest < 0 ? null : Math.round(rest);
     }),
-    unread: await inTurn(() => unreadPeriods(sources, SERIES.indexOf('cpuCores'))),
+    unread: await inTurn(() =>
+      unreadPeriods(sources, lackingMemory, unreadSteps(sources, SERIES.indexOf('cpuCores'))),
+    ),
     withProxy: namedAmong(users.filter(hasProxy)),
     unmeasured: charts.flatMap(({ chart, peaks }) => {
       const missing = users.filter((user) => !peaks.has(user));
