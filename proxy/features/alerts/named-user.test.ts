@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { parseQualifiedName } from '#core/domain/instances/instance-name.ts';
+import { trackProblems } from '#core/domain/problems/tracker.ts';
 import { GIB, vitals } from '#core/domain/testing/snapshots.ts';
 import { Scenario, channel } from '#testing/incident-scenario.ts';
 
@@ -81,4 +82,13 @@ it('names nobody once the instance holds half or less', () => {
   Object.assign(gib, { 'lab/indexer': 31, 'shop/db': 29 });
   run(5);
   expect(cluster.snapshot().problems?.[0]?.params).not.toHaveProperty('topInstance');
+});
+
+it('keeps the name in a snapshot that is published again without readings', () => {
+  const { cluster, run } = lowMemory(3);
+  run(5);
+  const snapshot = cluster.snapshot();
+  expect(trackProblems(snapshot, snapshot).problems).toMatchObject([
+    { params: { topInstance: 'lab/indexer' } },
+  ]);
 });

@@ -51,7 +51,9 @@ function withNamedUser(code: ReasonCode, finding: Finding, { snapshot, nowMs }: 
   const earlier = namedUserOf(recorded);
   const lacksFigure =
     'topBytes' in earlier && !rises[0]?.holders.some((holder) => isNamedIn(earlier, holder));
-  const named = isStarting && lacksFigure ? earlier : nameUser(rises, earlier);
+  // A snapshot that is published again, as with a new incident, brings no readings.
+  const isRepeated = snapshot.risesOf === undefined;
+  const named = isRepeated || (isStarting && lacksFigure) ? earlier : nameUser(rises, earlier);
   return { ...finding, params: { ...finding.params, ...named } };
 }
 
