@@ -34,3 +34,10 @@ it.each([
   const holders = [holder('archive', unsharedGib), holder('writer', 3)];
   expect(topHolder([{ first: 6 * GIB, last: 9 * GIB, holders }])?.name).toBe(name);
 });
+
+it('names nobody whose data stopped being shared in two leaps, while something else filled the pool', () => {
+  const first = { amount: 0, atMs: 0, measure: 2 };
+  const archive = { project: 'default', name: 'archive', member: 'a', first, between: [225 * GIB] };
+  const holders = [{ ...archive, last: { ...first, amount: 450 * GIB } }];
+  expect(topHolder([{ first: 460 * GIB, last: 890 * GIB, holders }])).toBeUndefined();
+});

@@ -108,7 +108,8 @@ export function topHolder(rises: readonly Rise[]): TopHolder | undefined {
     amount: holder.last.amount,
     growth: writtenGrowthOf(holder, sharedBytes),
   }));
-  const { grown, largest } = topUsers(users, whole);
+  // Against a pool that has grown by less than the sizes, the second of two leaps would be more than half.
+  const { grown, largest } = topUsers(users, { ...whole, growth: Math.max(whole.growth, netGrowth) });
   const growth = grown && growthBetween(grown.holder.first, grown.holder.last);
   return grown && growth !== undefined ? { ...grown.holder, growth } : largest?.holder;
 }

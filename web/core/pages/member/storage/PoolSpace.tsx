@@ -92,7 +92,8 @@ function describeLimits(pool: PoolHistory, hasUnsizedNote: boolean): string {
     unsizedVolumes > 0 &&
       `No size is known for ${formatCount(unsizedVolumes)} custom ${unsizedVolumes === 1 ? 'volume' : 'volumes'}.`,
     areVolumesDenied && "Custom volumes are not listed, because Rollcall's certificate may not read them.",
-    rows.some(isUnshared) && `${UNSHARED_NOTE} Growth counts from the latest change of its snapshots.`,
+    rows.some(isUnshared) &&
+      `${UNSHARED_NOTE} Growth counts from the latest change of its snapshots, and includes data that is no longer shared.`,
   ];
   return notes.filter(Boolean).join(' ');
 }
