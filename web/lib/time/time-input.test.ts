@@ -134,6 +134,8 @@ describe('parseTimeInput', () => {
     '3',
     '2026-11-20 x',
     '1:2:3:4',
+    'Friday 15:00',
+    '15:00 on Friday',
   ])('rejects the invalid input %s', (typed) => {
     expect(parseTimeInput(typed, 'utc', NOW_MS)).toEqual({ kind: 'senseless' });
   });

@@ -68,7 +68,8 @@ function offsetOf(name: string): number | null {
   return (sign === '-' ? -1 : 1) * (Number(hours) * HOUR_MS + Number(minutes) * MINUTE_MS);
 }
 
-const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? /i;
+/** Only beside a date. Without one, dropping it would lead to another day. */
+const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? (?!\d{1,2}:)/i;
 
 /** Removes what surrounds a time that was copied from a sentence or a log, and puts its date first. */
 const normalize = (input: string): string =>
