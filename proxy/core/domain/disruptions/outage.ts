@@ -189,7 +189,11 @@ function withRestart(
   const covering: Outage = isCovered
     ? outage
     : { ...begin({ atMs: nowMs, witnessed: false }, afterMs, planned), contact: 'unknown', backAtMs: nowMs };
-  return { ...covering, restarted: true, ...(bootAtMs !== null && { rebooted: true, bootAtMs }) };
+  if (bootAtMs === null) return { ...covering, restarted: true };
+  // The status is then the only sign that the host was silent before its boot.
+  const wasOffline = hasNoRoute(member.probe) && covering.since.atMs < bootAtMs;
+  const silentSince = covering.silentSince ?? (wasOffline ? covering.since : null);
+  return { ...covering, silentSince, restarted: true, rebooted: true, bootAtMs };
 }
 
 /** Rollcall's last write dates a power failure that it shared. */
