@@ -93,7 +93,21 @@ test('on incus-7, load-balancer has the titles of its transcript without its kno
   const setup = { ...scenario.setup, version: 'incus-7', access: 'admin' } as const;
   const result = await runner.run({ ...scenario, setup, transcribe: true });
   expect(allViolations(scenario.seed, result)).toEqual([]);
+  const committed = titlesOf(readFileSync(new URL('load-balancer.md', import.meta.url), 'utf8'));
   expect(titlesOf(result.transcript ?? '')).toEqual(
-    titlesOf(readFileSync(new URL('load-balancer.md', import.meta.url), 'utf8')),
+    withDifference(committed, {
+      event: 'load-balancer',
+      servers: ['incus-7'],
+      committed: [
+        'chat: lab: resolved, node-1 and its 3 instances are back',
+        'incident: node-1 failed, and 3 instances were down for DURATION',
+      ],
+      instead: [
+        'chat: lab: resolved, node-1 rebooted and its 3 instances are back',
+        'incident: node-1 rebooted, and 3 instances were down for DURATION',
+      ],
+      reason:
+        'Its first current list after the election already has node-1 Offline, so only the reboot is seen.',
+    }),
   );
 });
