@@ -44,6 +44,7 @@ async function serveHistory(page: Page, changes: object = {}): Promise<string> {
     unmeasured: [{ chart: 'disk', count: 1, onZfs: 1, instances: [db] }],
     load: { values: [], members: [] },
     unnamedLeaders: [],
+    unread: [],
     withProxy: { count: 0, instances: [] },
     ...changes,
   };
