@@ -156,7 +156,7 @@ async function readMemberChanges(
     const problems =
       during.length === 0 ? [] : ((await unwrap(readIncident(store, id, parse)))?.problems ?? []);
     const members = new Set(
-      // A problem about its instances does not say what happened to the member.
+      // `workload-down` describes the instances of a member, not its reboot.
       problems.flatMap(({ subject, cause }) =>
         subject.kind === 'member' && cause !== 'workload-down' ? subject.name : [],
       ),
