@@ -120,3 +120,9 @@ it.each([
   const steady = { key: 'steady', color: '', values: [1, 1, 1, 1, 1] };
   expect(withGaps([{ ...steady, key: 'other', values }, steady])[1]?.values).toEqual(expected);
 });
+
+it('leaves the steps that lack a member out of the mean of the hosts', () => {
+  const unread = [{ members: ['node-2'], fromMs: 20, toMs: 40 }];
+  const { rows } = rowsOf([], { unaccountedMemoryBytes: [8, 8, 4, 4], unread });
+  expect(rows).toMatchObject([{ kind: 'rest', means: { memoryBytes: 8 } }]);
+});

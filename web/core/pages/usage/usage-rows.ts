@@ -93,12 +93,19 @@ export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | n
     rows.push({ kind: 'others', key: 'others', label, color: OTHERS_COLOR, usage, means });
   }
   const rest = onAxis({ memoryBytes: unaccountedMemoryBytes });
-  const known = (rest.memoryBytes ?? []).filter((bytes) => bytes !== null);
-  if (known.length > 0) {
-    const means = { memoryBytes: known.reduce((sum, bytes) => sum + bytes) / known.length };
+  const timesMs = recorded.map((_, at) => fromMs + (first + at) * stepMs);
+  // A step that lacks a member would count the memory of its host as zero.
+  const lacksMember = (atMs = 0): boolean =>
+    breakdown.unread.some((each) => each.members.length > 0 && each.fromMs <= atMs && atMs < each.toMs);
+  if (rest.memoryBytes !== undefined) {
+    const known = rest.memoryBytes.flatMap((bytes, at) =>
+      bytes === null || lacksMember(timesMs[at]) ? [] : bytes,
+    );
+    const means =
+      known.length === 0 ? {} : { memoryBytes: known.reduce((sum, bytes) => sum + bytes) / known.length };
     rows.push({ kind: 'rest', key: 'rest', label: 'Host and other', color: REST_COLOR, usage: rest, means });
   }
-  return { timesMs: recorded.map((_, at) => fromMs + (first + at) * stepMs), recorded, rows };
+  return { timesMs, recorded, rows };
 }
 
 export const areasOf = (rows: readonly UsageRow[], chart: BreakdownChart): ChartArea[] =>
