@@ -8,7 +8,7 @@ export function PinnedTo({ pin: { fromMs, toMs }, nowMs }: { pin: NotePin; nowMs
       {toMs !== null && (
         <>
           {' '}
-          to <Timestamp atMs={toMs} nowMs={nowMs} />
+          to <Timestamp atMs={toMs} fromMs={fromMs} nowMs={nowMs} />
         </>
       )}
     </>

@@ -4,6 +4,7 @@ import {
   formatBetween,
   formatClock,
   formatDay,
+  formatEnd,
   formatFull,
   formatInstant,
   toZone,
@@ -77,6 +78,13 @@ describe('time formatting', () => {
       'between 19 Nov 2026, 21:12:01 and 20 Nov 2026, 03:12:01 UTC',
     );
     expect(formatBetween(summer, winter, 'Europe/Berlin')).toBe('between 02:30:00 CEST and 02:30:00 CET');
+  });
+
+  it('omits the date of the end of a range only if the whole range is today', () => {
+    const end = Date.UTC(2026, 10, 20, 3, 12, 7);
+    const endAfter = (lengthMs: number) => formatEnd(end - lengthMs, end, 'utc', end + 60_000);
+    expect(endAfter(6000)).toBe('03:12:07 UTC');
+    expect(endAfter(3 * 86_400_000 + 6000)).toBe('20 Nov 2026, 03:12:07 UTC');
   });
 
   it('includes the date if it is not today in the time zone', () => {

@@ -92,6 +92,10 @@ export function formatFull(atMs: number, zone: Zone): string {
   return `${day}, ${time} ${name}`;
 }
 
+/** Formats the end of a range. After a start with a date, a time without one would read as that same day. */
+export const formatEnd = (fromMs: number, toMs: number, zone: Zone, nowMs: number): string =>
+  formatDay(fromMs, zone, nowMs) === null ? formatInstant(toMs, zone, nowMs) : formatFull(toMs, zone);
+
 /**
  * Formats a range as `between 03:10:04 and 03:12:01 UTC`. The dates and the first zone appear only if they
  * differ between the two times.

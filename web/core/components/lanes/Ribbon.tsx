@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import { useAt } from '#web/core/url/at.tsx';
 import { useZone } from '#web/core/url/display.tsx';
-import { formatInstant } from '#web/lib/time/instant.ts';
+import { formatEnd, formatInstant } from '#web/lib/time/instant.ts';
 import { type Bounds, indexAt, toMs, toPx, toSegments } from '#web/lib/time/intervals.ts';
 import { Input } from '#web/ui/Field.tsx';
 import { useSize } from '#web/ui/useSize.ts';
@@ -30,7 +30,7 @@ export function Ribbon({ states: spans, bounds, note }: RibbonProps) {
   const widthPx = size?.widthPx ?? 0;
   const time = (atMs: number): string => formatInstant(atMs, zone, bounds.toMs);
   const edge = at === 'live' ? 'now' : 'then';
-  const end = span.toMs < bounds.toMs ? time(span.toMs) : edge;
+  const end = span.toMs < bounds.toMs ? formatEnd(span.fromMs, span.toMs, zone, bounds.toMs) : edge;
   const reading = `${time(span.fromMs)} to ${end}, ${formatDuration(span.toMs - span.fromMs)}: ${span.value.label}`;
   return (
     <div className="flex flex-col px-5 py-1.5">

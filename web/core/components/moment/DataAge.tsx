@@ -49,7 +49,7 @@ export function DataGapNote({ gap: { fromMs, toMs, cause }, atMs }: { gap: DataG
       {toMs !== null && (
         <>
           {' to '}
-          <Timestamp atMs={toMs} nowMs={atMs} />
+          <Timestamp atMs={toMs} fromMs={fromMs} nowMs={atMs} />
         </>
       )}
       : showing the last known state.

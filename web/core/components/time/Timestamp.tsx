@@ -1,17 +1,22 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Since } from '~wire/snapshot.ts';
 import { useZone } from '#web/core/url/display.tsx';
-import { formatInstant } from '#web/lib/time/instant.ts';
+import { formatEnd, formatInstant } from '#web/lib/time/instant.ts';
 import { formatRelative } from '#web/lib/time/relative.ts';
 
-type TimestampProps = { atMs: number; nowMs: number };
+type TimestampProps = {
+  atMs: number;
+  /** The start of the range that this time ends. */
+  fromMs?: number;
+  nowMs: number;
+};
 
 /** An absolute time with its time zone. The tooltip shows the relative time. */
-export function Timestamp({ atMs, nowMs }: TimestampProps) {
+export function Timestamp({ atMs, fromMs, nowMs }: TimestampProps) {
   const zone = useZone();
   return (
     <time dateTime={new Date(atMs).toISOString()} title={formatRelative(atMs, nowMs)}>
-      {formatInstant(atMs, zone, nowMs)}
+      {formatEnd(fromMs ?? nowMs, atMs, zone, nowMs)}
     </time>
   );
 }

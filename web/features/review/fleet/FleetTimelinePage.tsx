@@ -81,7 +81,11 @@ export function FleetTimelinePage() {
           <span className="text-sm text-soft">
             {' · '}
             <Timestamp atMs={firstMs ?? bounds.fromMs} nowMs={nowMs} /> to{' '}
-            {isCurrent ? 'now' : <Timestamp atMs={(counted ?? bounds).toMs} nowMs={nowMs} />}
+            {isCurrent ? (
+              'now'
+            ) : (
+              <Timestamp atMs={(counted ?? bounds).toMs} fromMs={firstMs ?? bounds.fromMs} nowMs={nowMs} />
+            )}
           </span>
           <p className="text-verdict font-medium tracking-[-0.012em]">
             {totals ? countAllIncidents(totals) : 'Incidents'} {isLogFirst && 'across all clusters '}

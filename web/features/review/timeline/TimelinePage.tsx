@@ -203,8 +203,12 @@ export function TimelinePage() {
           <span className="text-sm text-soft">
             {' · '}
             <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to{' '}
-            {view.period.kind === 'last' ? 'now' : <Timestamp atMs={bounds.toMs} nowMs={nowMs} />},{' '}
-            {keepUnits(formatDuration(bounds.toMs - bounds.fromMs))}
+            {view.period.kind === 'last' ? (
+              'now'
+            ) : (
+              <Timestamp atMs={bounds.toMs} fromMs={bounds.fromMs} nowMs={nowMs} />
+            )}
+            , {keepUnits(formatDuration(bounds.toMs - bounds.fromMs))}
           </span>
           <p className="text-verdict font-medium tracking-[-0.012em]">
             {isLoading

@@ -124,9 +124,9 @@ function Row({ row, atMs, near, timeline }: RowProps) {
   );
 }
 
-/** Formats a time without its zone, and adds the date unless it is today. */
-function shortTime(atMs: number, zone: Zone, nowMs: number): string {
-  const day = formatDay(atMs, zone, nowMs);
+/** Formats a time without its zone, and adds the date unless it is the day of `dayMs`. */
+function shortTime(atMs: number, zone: Zone, dayMs: number): string {
+  const day = formatDay(atMs, zone, dayMs);
   return day === null ? formatClock(atMs, zone) : `${day}, ${formatClock(atMs, zone)}`;
 }
 
@@ -137,13 +137,13 @@ function formatEntryTime(
   nowMs: number,
 ): string {
   const from = shortTime(atMs, zone, nowMs);
-  if (sinceMs !== null) return `between ${shortTime(sinceMs, zone, nowMs)} and ${from}`;
+  // A second time has a date if its day differs from that of the first.
+  if (sinceMs !== null)
+    return `between ${shortTime(sinceMs, zone, nowMs)} and ${shortTime(atMs, zone, sinceMs)}`;
   if (endMs === atMs) return from;
   const duration = `${atLeast ? 'at least ' : ''}${formatDuration((endMs ?? nowMs) - atMs)}`;
   if (endMs === null) return `since ${from}, ${duration}`;
-  // Include the end date only if it differs from the start date.
-  const sameDay = formatDay(endMs, zone, atMs) === null;
-  return `${from} to ${shortTime(endMs, zone, sameDay ? endMs : nowMs)}, ${duration}`;
+  return `${from} to ${shortTime(endMs, zone, atMs)}, ${duration}`;
 }
 
 /** Only this many entries fit on one line. */

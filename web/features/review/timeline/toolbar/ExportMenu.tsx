@@ -51,7 +51,8 @@ export function ExportMenu({ cluster, bounds, selection, link, nowMs, menuItems 
           </strong>
           {isOpen && (
             <>
-              <Timestamp atMs={range.fromMs} nowMs={nowMs} /> to <Timestamp atMs={range.toMs} nowMs={nowMs} />
+              <Timestamp atMs={range.fromMs} nowMs={nowMs} /> to{' '}
+              <Timestamp atMs={range.toMs} fromMs={range.fromMs} nowMs={nowMs} />
             </>
           )}
         </p>

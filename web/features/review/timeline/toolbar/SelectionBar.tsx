@@ -44,8 +44,8 @@ function SelectedRange({ selection: { fromMs, toMs }, view, extent }: SelectedRa
   return (
     <Line label="Selection">
       <span>
-        <Timestamp atMs={fromMs} nowMs={extent.nowMs} /> to <Timestamp atMs={toMs} nowMs={extent.nowMs} />,{' '}
-        {formatDuration(toMs - fromMs)}
+        <Timestamp atMs={fromMs} nowMs={extent.nowMs} /> to{' '}
+        <Timestamp atMs={toMs} fromMs={fromMs} nowMs={extent.nowMs} />, {formatDuration(toMs - fromMs)}
       </span>
       <Button
         look="link"
