@@ -38,7 +38,7 @@ function StaleNotice({ hasData, readAtMs }: { hasData: boolean; readAtMs: number
   const { member, view, nowMs } = useMember();
   const { state, word } = probeStatusOf(member.probe, view.snapshot, nowMs);
   if (state === 'answering') return null;
-  if (hasNoRoute(member.probe) && hasData && readAtMs !== null)
+  if (hasNoRoute(member.probe) && member.status !== 'Offline' && hasData && readAtMs !== null)
     return (
       <p className={NOTICE}>
         Read through another member: <Timestamp atMs={readAtMs} nowMs={nowMs} />

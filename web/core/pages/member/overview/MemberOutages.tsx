@@ -94,7 +94,7 @@ export function MemberOutages({ query, problems, followed, outages }: ReturnType
   const notes = [
     rows.length === 0 && 'No outages.',
     isPartial && `The history covers only ${formatDuration(nowMs - fromMs)}.`,
-    unknownMs >= 1000 && `The state was unknown for ${formatDuration(unknownMs)}, which is not counted.`,
+    unknownMs >= 1000 && `Reachability was unknown for ${formatDuration(unknownMs)}, which is not counted.`,
   ].filter((note) => note !== false);
   return (
     <Panel
