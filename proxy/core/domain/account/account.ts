@@ -30,8 +30,6 @@ import { countUnawaited, groupsOfUnawaited, outagesWithoutWorkload, withUnawaite
 export type AccountSources = {
   /** The current state of the cluster. Omit it for the past. */
   situation?: Situation | null;
-  /** Limits the instances of a member's outage to these projects. */
-  projects?: readonly string[] | null;
   affected?: readonly AffectedInstance[];
 };
 
@@ -106,7 +104,7 @@ const isDownFirst = (a: InstanceGroup, b: InstanceGroup): number =>
 
 export function accountOf(
   problems: readonly AccountProblem[],
-  { situation = null, projects = null, affected = [] }: AccountSources = {},
+  { situation = null, affected = [] }: AccountSources = {},
 ): Account {
   const all = problems.map((problem) => withHost(problem, situation));
   const own = all.filter((each) => each.code !== 'workload-down' && !isSeenReboot(each, all));
@@ -117,15 +115,14 @@ export function accountOf(
   const open = sorted.filter(isOpenSpan);
   const recorded = [
     ...own.filter(isInstanceOutage).flatMap(groupOfProblem),
-    ...own.flatMap((each) => groupOfUsers(each, projects)),
-    ...own.flatMap((each) => groupsOfSurvivors(each, all, projects)),
+    ...own.flatMap(groupOfUsers),
+    ...own.flatMap((each) => groupsOfSurvivors(each, all)),
     ...[
       ...all.filter(({ code }) => code === 'workload-down'),
       ...own.filter(({ code }) => code === 'rebooted'),
-    ].flatMap((workload) => {
-      const awaited = groupsOfWorkload(workload, { open, projects, affected });
-      return projects === null ? withUnawaited(awaited, workload, situation) : awaited;
-    }),
+    ].flatMap((workload) =>
+      withUnawaited(groupsOfWorkload(workload, { open, affected }), workload, situation),
+    ),
   ];
   const membersWith = (param: 'hostRebooted' | 'wereShutDown', value: boolean): Set<string> =>
     new Set(all.flatMap(({ params, subject }) => (params[param] === value && subject.member) || []));
@@ -137,15 +134,15 @@ export function accountOf(
   const spareVoters = situation === null ? undefined : spareVotersOf(situation);
   const groups = [
     ...withoutFalseSurvivors(recorded),
-    ...open.flatMap((each) => groupOfUnseen(each, recorded, projects)),
-    ...(projects === null ? groupsOfUnawaited(all, recorded) : []),
+    ...open.flatMap((each) => groupOfUnseen(each, recorded)),
+    ...groupsOfUnawaited(all, recorded),
     ...groupsOfHistory(affected, all, recorded, outagesWithoutWorkload(all)),
   ];
-  const unawaited = projects === null ? countUnawaited(all) : 0;
+  const unawaited = countUnawaited(all);
   const facts: Account = {
     open,
     ended: sorted.filter((each) => !isOpenSpan(each)),
-    instances: [...groups, ...(projects === null ? groupsOfUnlisted(own, groups) : [])].toSorted(isDownFirst),
+    instances: [...groups, ...groupsOfUnlisted(own, groups)].toSorted(isDownFirst),
     ...(unawaited > 0 && { unawaited }),
     rebooted: [...membersWith('hostRebooted', true)],
     ...(shutDown.length > 0 && { shutDown }),

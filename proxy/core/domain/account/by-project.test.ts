@@ -4,6 +4,7 @@ import type { ProblemRecord } from '#core/wire/problem.ts';
 import { affectedLists } from '../briefing/affected-instances.ts';
 import { UNAWAITED, WATCHED, listParams, omittedParams } from '../instances/instance-lists.ts';
 import { NO_INSTANCES } from '../instances/instance.ts';
+import { limitProblem } from '../problems/project-view.ts';
 import { situationOf } from '../problems/situation.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { MINUTE, NOW_MS, offline, snapshotOf, vitals } from '../testing/snapshots.ts';
@@ -28,6 +29,11 @@ const pending = (member: string, names: string[], params: ProblemRecord['params'
 const groupsOf = (records: readonly ProblemRecord[], sources: AccountSources = {}): InstanceGroup[] =>
   accountOf(records.map(fromRecord), sources).instances;
 
+const limited = <T extends Pick<ProblemRecord, 'subject' | 'params'>>(
+  problems: readonly T[],
+  ...projects: string[]
+): T[] => problems.map((each) => limitProblem(each, projects));
+
 const rack = ['h3', 'h6'].map((member) =>
   pending(member, namesOf({ analytics: 8, payments: 21, shop: 27 }, member)),
 );
@@ -47,10 +53,10 @@ it('counts each project, largest first, including the names that are not recorde
 });
 
 it('tells a team only of its own projects', () => {
-  expect(instanceList(groupsOf(rack, { projects: ['shop', 'analytics'] }))).toBe(
+  expect(instanceList(groupsOf(limited(rack, 'shop', 'analytics')))).toBe(
     '70 instances (54 in shop and 16 in analytics)',
   );
-  const own = groupsOf(rack, { projects: ['payments'] });
+  const own = groupsOf(limited(rack, 'payments'));
   expect(instanceList(own)).toMatch(/^payments\/.+ and 32 others$/);
   expect(JSON.stringify(own)).not.toMatch(/shop|analytics/);
 });
@@ -140,7 +146,7 @@ describe('a member that ran 12 instances that must come back, and 4 others', () 
       fromRecord(problemInterval('offline', 'h4', 0, toMs, { params: { unawaitedCount: 10 } }));
     const open = [fromRecord(pending('h3', names, others)), outage(null)];
     expect(titleOf(accountOf(open))?.text).toContain('26 instances');
-    expect(titleOf(accountOf(open, { projects: ['shop'] }))?.text).toContain('12 instances');
+    expect(titleOf(accountOf(limited(open, 'shop')))?.text).toContain('12 instances');
     const affected = [
       { project: 'ci', name: 'job', member: 'h4', effect: 'unknown', outcome: 'restarted' } as const,
     ];
@@ -161,6 +167,6 @@ describe('a member that ran 12 instances that must come back, and 4 others', () 
   });
 
   it('does not tell a team of the others', () => {
-    expect(accountOf(resolved, { projects: ['shop'] }).unawaited).toBeUndefined();
+    expect(accountOf(limited(resolved, 'shop')).unawaited).toBeUndefined();
   });
 });

@@ -54,21 +54,17 @@ export function groupOfProblem(problem: AccountProblem): InstanceGroup[] {
 }
 
 /** Returns the instances that use the storage which the problem is about. */
-export function groupOfUsers(problem: AccountProblem, projects: readonly string[] | null): InstanceGroup[] {
-  const users = instancesIn(problem, POOL_USERS, projects);
+export function groupOfUsers(problem: AccountProblem): InstanceGroup[] {
+  const users = instancesIn(problem, POOL_USERS);
   return users.count === 0
     ? []
     : [{ state: 'dependent', member: problem.subject.member, ...users, ...spanOf(problem) }];
 }
 
 /** Returns the instances of the members that Rollcall cannot reach from its own host. `known` may list them too. */
-export function groupOfUnseen(
-  problem: AccountProblem,
-  known: readonly InstanceGroup[],
-  projects: readonly string[] | null,
-): InstanceGroup[] {
+export function groupOfUnseen(problem: AccountProblem, known: readonly InstanceGroup[]): InstanceGroup[] {
   if (problem.state !== 'present') return [];
-  const unseen = instancesIn(problem, 'unseen', projects);
+  const unseen = instancesIn(problem, 'unseen');
   // This runs for every open problem, and the tally visits all of them.
   if (unseen.count === 0) return [];
   const listed = new Set(tally(known.filter(({ endedAtMs }) => endedAtMs === null)).names);
@@ -76,13 +72,9 @@ export function groupOfUnseen(
 }
 
 /** Returns the instances that kept running behind a cut-off, unless `all` has the workload of their member. */
-export function groupsOfSurvivors(
-  problem: AccountProblem,
-  all: readonly AccountProblem[],
-  projects: readonly string[] | null,
-): InstanceGroup[] {
+export function groupsOfSurvivors(problem: AccountProblem, all: readonly AccountProblem[]): InstanceGroup[] {
   return namesHiddenBy(problem).flatMap((member): InstanceGroup[] => {
-    const kept = instancesIn(problem, survivorsOn(member), projects);
+    const kept = instancesIn(problem, survivorsOn(member));
     const hasWorkload = all.some(
       ({ code, subject }) => code === 'workload-down' && subject.member === member,
     );
@@ -95,7 +87,6 @@ export function groupsOfSurvivors(
 /** What is known beside a workload's own record. `affected` is from the history, and empty for the present. */
 type WorkloadContext = {
   open: readonly AccountProblem[];
-  projects: readonly string[] | null;
   affected: readonly AffectedInstance[];
 };
 
@@ -122,7 +113,7 @@ export function groupsOfWorkload(workload: AccountProblem, context: WorkloadCont
     const group = {
       state,
       member: subject.member,
-      ...instancesIn(workload, list, context.projects),
+      ...instancesIn(workload, list),
       ...(typeof firstMs === 'number' && { firstEndedAtMs: startedAtMs + firstMs }),
     };
     const downtime = downtimeIn(workload, list);

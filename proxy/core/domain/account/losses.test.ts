@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import { listParams } from '../instances/instance-lists.ts';
+import { limitProblem } from '../problems/project-view.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { accountOf } from './account.ts';
 import { memberOutagesOf } from './member-outages.ts';
@@ -16,7 +17,9 @@ const workload = (...names: string[]): ProblemRecord =>
   problemInterval('workload-down', 'h3', 0, end.atMs, { end, params: listParams('removed', names) });
 
 function textsOf(records: readonly ProblemRecord[], projects: string[] | null = null) {
-  const account = accountOf(records.map(fromRecord), { projects });
+  const account = accountOf(
+    records.map((each) => fromRecord(projects ? limitProblem(each, projects) : each)),
+  );
   return {
     title: titleOf(account)?.text,
     pastTitle: pastTitleOf(account)?.text,

@@ -2,12 +2,14 @@
 
 import { pastTitleOf } from '#core/domain/account/past-title.ts';
 import { titleOf } from '#core/domain/account/title.ts';
+import { limitProblem, limitSituation } from '#core/domain/problems/project-view.ts';
 import { leading, paragraph } from '#core/domain/text/clause.ts';
 import type { LastSent, TrackedProblem } from '#core/history/stored/incident-state.ts';
 import type { Account, AccountProblem } from '#core/wire/account.ts';
 import type { Alert, AlertMessage } from '#core/wire/alerts.ts';
 import { summaryOf } from './record.ts';
 import { type Recipient, concerns } from './routing.ts';
+import type { EndedProblem } from './tracked-problem.ts';
 import type { Report, Wording } from './wording.ts';
 
 /** `problems` has the keys of the problems that the message is sent for. */
@@ -39,20 +41,26 @@ export const isConcerned = (channel: Recipient, problem: TrackedProblem, dispatc
 
 /**
  * A channel reads the whole incident as context, except for other projects and for silenced problems that it never
- * knew of. A silenced member still explains a lost quorum.
+ * knew of. A silenced member still explains a lost quorum. Every sentence for a channel is written from this report.
  */
-export function reportFor(channel: Recipient, dispatch: Dispatch): Report {
+export function reportFor(
+  channel: Recipient,
+  dispatch: Dispatch,
+  ended: readonly EndedProblem[] = dispatch.ended,
+): Report {
   const { projects } = channel;
   const team = { ...channel, levels: null, members: null };
   const isMuted = (problem: TrackedProblem): boolean =>
     problem.isSilenced && problem.subject.kind !== 'member' && notifiedRevision(problem, channel) === 0;
   const isShown = (problem: TrackedProblem): boolean =>
     !isMuted(problem) && (projects === null || isConcerned(team, problem, dispatch));
+  const report = { ...dispatch, open: dispatch.open.filter(isShown), ended: ended.filter(isShown) };
+  if (projects === null) return report;
   return {
-    ...dispatch,
-    projects,
-    open: dispatch.open.filter(isShown),
-    ended: dispatch.ended.filter(isShown),
+    ...report,
+    open: report.open.map((each) => limitProblem(each, projects)),
+    ended: report.ended.map((each) => limitProblem(each, projects)),
+    situation: report.situation && limitSituation(report.situation, projects),
   };
 }
 

@@ -108,7 +108,6 @@ function dispatchOf(
     incident,
     open: state.problems.filter(({ isOpen }) => isOpen),
     ended: state.ended,
-    projects: null,
     situation,
     editEvidence: () => context.editEvidenceOf?.(state.cluster) ?? { events: [], instances: [] },
     timeZone,

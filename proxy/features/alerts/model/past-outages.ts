@@ -181,7 +181,7 @@ export function notifyPastOutages(
     endedAtMs: Math.max(...outages.map(({ endedAtMs }) => endedAtMs)),
   };
   const messages = recipients.flatMap((channel) => {
-    const [start, end] = wordPastOutages(reportFor(channel, dispatch), outages, outlook);
+    const [start, end] = wordPastOutages(reportFor(channel, dispatch, outages), outlook);
     const { id } = alert;
     return [
       createAlertMessage(

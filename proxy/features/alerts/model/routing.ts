@@ -5,6 +5,7 @@ import { isTotalOutage } from '#core/domain/account/seriousness.ts';
 import { instancesIn, namesIn } from '#core/domain/instances/instance-lists.ts';
 import { OUTCOMES } from '#core/domain/instances/workloads.ts';
 import { workloadKey } from '#core/domain/problems/kinds/workload.ts';
+import { isOfOtherProject } from '#core/domain/problems/project-view.ts';
 import { isMemberOutage } from '#core/domain/problems/record.ts';
 import { silenceFinder } from '#core/domain/problems/silence.ts';
 import type { Situation } from '#core/domain/problems/situation.ts';
@@ -42,7 +43,8 @@ export function affects(
   const { subject, code, params, severity } = problem;
   const listsAny = (each: Affecting): boolean =>
     LISTS.some((list) => instancesIn(each, list, projects).count > 0);
-  if (subject.kind === 'instance') return projects.includes(subject.project ?? 'default');
+  if (isOfOtherProject(subject, projects)) return false;
+  if (subject.kind === 'instance') return true;
   if (
     code === 'pool-unavailable' ||
     code === 'network-unavailable' ||

@@ -66,19 +66,12 @@ const isContinued = ({ key, code, startedAtMs, endedAtMs }: Tracked, all: readon
   endedAtMs !== undefined &&
   all.some((each) => each.key === key && each.startedAtMs === startedAtMs && each.endedAtMs === undefined);
 
-export const accountOfTracked = (
-  problems: readonly Tracked[],
-  situation: Situation | null,
-  projects: readonly string[] | null = null,
-): Account =>
+export const accountOfTracked = (problems: readonly Tracked[], situation: Situation | null): Account =>
   accountOf(
     problems
       .filter((each) => (!isSideEffect(each) || each.key === UPGRADE_KEY) && !isContinued(each, problems))
       .flatMap(toAccountProblem),
-    {
-      situation,
-      projects,
-    },
+    { situation },
   );
 
 export const accountOfState = ({ problems, ended }: IncidentState, situation: Situation | null): Account =>

@@ -34,8 +34,6 @@ export type Report = {
   open: readonly TrackedProblem[];
   /** All problems of the incident that have ended. */
   ended: readonly EndedProblem[];
-  /** Limits the instances that are named. */
-  projects: readonly string[] | null;
   situation: Situation | null;
   editEvidence(): EditEvidence;
   timeZone: string;
@@ -49,8 +47,8 @@ const MAX_NAME_LENGTH = 30;
 const MAX_CLAUSES = 4;
 const CLOSED = 'Closed because the cluster is no longer monitored. Its state is unknown.';
 
-const accountFor = ({ open, ended, situation, projects }: Report): Account =>
-  accountOfTracked([...ended, ...open.map(asObserved)], situation, projects);
+const accountFor = ({ open, ended, situation }: Report): Account =>
+  accountOfTracked([...ended, ...open.map(asObserved)], situation);
 
 /**
  * Returns the account that supplies the title and the next step, or null if that is the whole one. It omits silenced
@@ -168,19 +166,18 @@ export function wordEnd(report: Report, keys: ReadonlySet<string>): Wording {
 export const describeAlert = (report: Report, news: News): string =>
   describeState(accountFor(report), report, null, news);
 
-/** An outage that is over when it is found is announced as resolved, unless `outlook` has a reservation. */
-export function wordPastOutages(
-  report: Report,
-  outages: readonly EndedProblem[],
-  outlook: string,
-): [began: Wording, ended: Wording] {
-  const past = { ...report, open: [], ended: outages };
+/**
+ * An outage that is over when it is found is announced as resolved, unless `outlook` has a reservation. The outages
+ * are the ended problems of `report`.
+ */
+export function wordPastOutages(report: Report, outlook: string): [began: Wording, ended: Wording] {
+  const past = { ...report, open: [] };
   const account = accountFor(past);
   const [worst] = groupAlike(account.ended, (each) => predicateOf(each, 'present'));
   const happened = worst ? clauseOfAlike(worst, predicateOf(worst[0], 'present'), shortList).text : '';
   const open = report.open.length === 0 ? null : titleOf(accountFor({ ...report, ended: [] }));
   const isOver = open === null && outlook === '';
-  const news = new Set(outages.map(({ key }) => key));
+  const news = new Set(report.ended.map(({ key }) => key));
   const [endTitle, ending] = titleFor(account, report, isOver ? 'resolved' : null, undefined);
   const end = { title: endTitle, text: describeEnded(account, contextOf(report, ending)), account, news };
   const title = isOver
