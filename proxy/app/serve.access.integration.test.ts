@@ -85,43 +85,37 @@ it('sessions and logouts survive restarts', async () => {
     expect(logged).not.toContain(secret);
 });
 
-it("an account's API token ends for good once the account is missing from the configuration", async () => {
-  const url = await start();
-  const created = await fetch(`${url}/api/tokens`, {
-    method: 'POST',
-    headers: { cookie: await logIn(url), 'x-rollcall': '1', 'content-type': 'application/json' },
-    body: JSON.stringify({ name: 'deploy', role: 'operator', clusters: 'all', forMs: null }),
-  });
-  const headers = { authorization: `Bearer ${CreateTokenResponse.parse(await created.json()).secret}` };
-  const statusWith = async (name: string) =>
-    (await fetch(`${await start({ name })}/api/clusters`, { headers })).status;
-  expect([await statusWith('ana'), await statusWith('ben'), await statusWith('ana')]).toEqual([
-    200, 401, 401,
-  ]);
-  const later = await start();
-  const audit = await fetch(`${later}/api/audit`, { headers: { cookie: await logIn(later) } });
-  expect(await audit.json()).toMatchObject({
-    entries: expect.arrayContaining([
-      expect.objectContaining({ kind: 'token-revoked', detail: 'deploy, operator, for all clusters' }),
-    ]),
-  });
-});
-
-it.each([
-  [{ role: 'viewer' }, { role: 'operator', clusters: 'all' }, 401],
-  [{ role: 'viewer' }, { role: 'viewer', clusters: 'all' }, 200],
-  [{ clusters: ['prod'] }, { role: 'viewer', clusters: 'all' }, 401],
-  [{ clusters: ['lab'] }, { role: 'viewer', clusters: ['prod'] }, 401],
-  [{ clusters: ['prod'] }, { role: 'operator', clusters: ['prod'] }, 200],
-])('after an account is limited to %o, its token %o gets status %i', async (rights, draft, status) => {
-  const url = await start();
+/** Creates a token as ana, and returns the headers that use it. */
+async function createToken(url: string, draft: object): Promise<Record<string, string>> {
   const created = await fetch(`${url}/api/tokens`, {
     method: 'POST',
     headers: { cookie: await logIn(url), 'x-rollcall': '1', 'content-type': 'application/json' },
     body: JSON.stringify({ name: 'deploy', ...draft, forMs: null }),
   });
-  const headers = { authorization: `Bearer ${CreateTokenResponse.parse(await created.json()).secret}` };
-  expect((await fetch(`${await start({ rights })}/api/clusters`, { headers })).status).toBe(status);
+  return { authorization: `Bearer ${CreateTokenResponse.parse(await created.json()).secret}` };
+}
+
+it("an account's API token is refused only while the account is missing from the configuration", async () => {
+  const headers = await createToken(await start(), { role: 'operator', clusters: 'all' });
+  const statusWith = async (name: string) =>
+    (await fetch(`${await start({ name })}/api/clusters`, { headers })).status;
+  expect([await statusWith('ana'), await statusWith('anna'), await statusWith('ana')]).toEqual([
+    200, 401, 200,
+  ]);
+  expect(logged.match(/an API token is suspended/g)).toHaveLength(1);
+});
+
+it.each([
+  [{ role: 'viewer' }, { role: 'operator', clusters: 'all' }, [200, 403]],
+  [{ role: 'viewer' }, { role: 'viewer', clusters: 'all' }, [200, 403]],
+  [{ clusters: ['lab'] }, { role: 'viewer', clusters: 'all' }, [404, 403]],
+  [{ clusters: ['lab'] }, { role: 'viewer', clusters: ['prod'] }, [401, 401]],
+  [{ clusters: ['prod'] }, { role: 'operator', clusters: ['prod'] }, [200, 200]],
+])('with the account limited to %o, its token %o reads and operates: %o', async (rights, draft, statuses) => {
+  const headers = await createToken(await start(), draft);
+  const url = await start({ rights });
+  const statusOf = async (path: string) => (await fetch(url + path, { headers })).status;
+  expect([await statusOf('/api/clusters/prod'), await statusOf('/api/tokens')]).toEqual(statuses);
 });
 
 it('requires a new login if logout records are unreadable', async () => {

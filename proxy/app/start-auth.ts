@@ -1,17 +1,15 @@
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';
-import type { Account } from '../core/auth/account.ts';
 import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
 import { startAuthenticator } from '../core/auth/login-authenticator.ts';
 import { KEY_ROTATION_MS, openSessionKeys } from '../core/auth/session-keys.ts';
-import { type IssuedToken, accountOf, openTokens, DISPLAY_LIMITS } from '../core/auth/tokens.ts';
+import { readCreatorRights } from '../core/auth/token-rights.ts';
+import { openTokens, DISPLAY_LIMITS } from '../core/auth/tokens.ts';
 import { type HeaderAuthConfig, type HeaderAuth, createHeaderAuth } from '../core/auth/trusted-header.ts';
-import { canSeeCluster } from '../core/auth/viewer.ts';
 import type { Config } from '../core/config/config.ts';
 import type { HistoryStore } from '../core/history/store.ts';
 import type { Peers } from '../core/peers/peers.ts';
 import { shareSessionKeys } from '../core/peers/session-keys.ts';
-import { tokenAuditDetail } from '../core/routes/auth/token-draft.ts';
 import { createExpiryClock } from '../core/util/monotonic-clock.ts';
 import type { AppDeps } from './app.ts';
 
@@ -54,31 +52,13 @@ export async function startAuth({
     );
   }
   const { sessions: limits, accounts, oidc, header } = access;
+  const isLocked = (account: string): boolean => auth.passwords?.isSuspended(account) ?? false;
   const tokens = await openTokens({
     store,
+    creatorRights: (creator) => readCreatorRights(creator, access, isLocked),
     onError: (description, { kind, message }) => log.error({ kind, reason: message }, description),
     now,
   });
-  // `rollcall user remove` revokes an account's tokens itself, but an edit of the file does not.
-  for (const token of tokens.list() ?? []) {
-    const account = accountOf(token);
-    if (account === null || token.revokedAtMs !== null) continue;
-    const owner = accounts.find(({ name }) => name === account);
-    if (owner !== undefined && hasAccessOf(owner, token, config)) continue;
-    const { ok: saved } = await tokens.revoke(token);
-    await store.addAudit({
-      atMs: now(),
-      kind: 'token-revoked',
-      name: null,
-      by: 'open',
-      address: 'configuration',
-      detail: tokenAuditDetail(token),
-    });
-    log.warn(
-      { name: token.name, account, saved },
-      'revoked an API token, because its account no longer has its access',
-    );
-  }
   const longestMs = Math.max(limits.longestMs, DISPLAY_LIMITS.idleMs);
   const localKeys = openSessionKeys({
     path: demo ? null : join(config.dataDir, 'session.keys'),
@@ -119,20 +99,15 @@ export async function startAuth({
     now,
     sessionsEndBy: createExpiryClock(now),
   });
+  for (const { name, role, madeBy, revokedAtMs, isSuspended } of tokens.list() ?? [])
+    if (isSuspended && role !== null && revokedAtMs === null)
+      log.warn({ name, creator: madeBy }, 'an API token is suspended while its creator has no access');
   peers?.listen('displays', tokens.reload);
   peers?.listen('access_endings', async () => {
     const latest = await store.endings();
     if (latest.ok) applyRevocations(latest.value);
   });
   return { ...auth, tokens };
-}
-
-/** Whether the account may do all that the token may. A cluster that is no longer configured does not count. */
-function hasAccessOf(account: Account, token: IssuedToken, { clusters }: Config): boolean {
-  if (token.role === 'operator' && account.role !== 'operator') return false;
-  const visible = account.clusters ?? 'all';
-  if (token.clusters === 'all') return visible === 'all';
-  return clusters.every(({ key }) => !canSeeCluster(token.clusters, key) || canSeeCluster(visible, key));
 }
 
 /** Sets up trusted header authentication, and logs attempts to use it from untrusted addresses. */

@@ -27,6 +27,7 @@ export type Passwords = {
   standing(claims: SessionClaims): SessionGrant | null;
   /** Denies the logins and sessions of these accounts. Replaces the previous list. */
   suspend(names: readonly string[]): void;
+  isSuspended(name: string): boolean;
 };
 
 /** The maximum number of queued login attempts. Each takes a few hundred milliseconds to verify. */
@@ -48,6 +49,7 @@ export function createPasswords(
     suspend(names) {
       suspended = new Set(names);
     },
+    isSuspended: (name) => suspended.has(name),
     async logIn({ name: given, password }, address) {
       const name = given.normalize('NFC');
       const attempt = throttle.admit(name, address);

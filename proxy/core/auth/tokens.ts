@@ -15,6 +15,7 @@ import { clientNetworkOf } from './client-address.ts';
 import type { SessionLimits } from './session.ts';
 import type { SessionClaims, Identity, SessionGrant } from './session.ts';
 import { type Throttle, createThrottle } from './throttle.ts';
+import { CREATOR_LOGINS, type Rights, type TokenCreator, commonRights } from './token-rights.ts';
 import type { Viewer } from './viewer.ts';
 
 /**
@@ -45,8 +46,11 @@ export type CreateTokenError =
   | { kind: 'unreadable' }
   | { kind: 'not-kept'; failure: StoreFailure };
 
-/** Token metadata. `role` is null for a display link. */
-export type IssuedToken = Omit<StoredToken, 'tokenSha256'>;
+/** Token metadata, with the rights that its creator's leave it. `role` is null for a display link. */
+export type IssuedToken = Omit<StoredToken, 'tokenSha256'> & {
+  /** Set while no rights are left. `role` and `clusters` are then those that it was created with. */
+  isSuspended?: true;
+};
 
 export type Tokens = {
   /** Lists the tokens, newest first. Returns null if they could not be loaded. */
@@ -85,13 +89,15 @@ export type TokensDeps = {
     tokens(): StoreResult<StoredToken[]>;
     putToken(token: StoredToken, forgetBeforeMs: number): StoreResult<void>;
   };
+  /** Returns null if the creator has no access. Omitted if login is disabled, so that nobody is limited. */
+  creatorRights?: ((creator: TokenCreator) => Rights | null) | undefined;
   onError(message: string, failure: StoreFailure): void;
   now(): number;
 };
 
 /** Resolves after the first attempt to load the tokens, even if it fails. */
 export async function openTokens(deps: TokensDeps): Promise<Tokens> {
-  const { store, onError, now } = deps;
+  const { store, creatorRights, onError, now } = deps;
   const throttle: Throttle = createThrottle(now);
   let tokensById: Map<string, StoredToken> | null = null;
   let reading = false;
@@ -149,6 +155,22 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
   };
   const isValid = (token: StoredToken): boolean =>
     revokedAt(token) === null && (token.expiresAtMs === null || now() < token.expiresAtMs);
+  /** A display link is limited by the creator of the API token that created it. */
+  const currentRights = (token: StoredToken): Rights | null => {
+    const own: Rights = { role: token.role ?? 'viewer', clusters: token.clusters };
+    const creator = creatorOf(tokensById?.get(parentIdOf(token.id) ?? token.id) ?? token);
+    if (creator === null || creatorRights === undefined) return own;
+    const limit = creatorRights(creator);
+    return limit && commonRights(own, limit);
+  };
+  const isUsable = (token: StoredToken): boolean => isValid(token) && currentRights(token) !== null;
+  const toIssued = (token: StoredToken): IssuedToken => {
+    const issued = withoutDigest({ ...token, revokedAtMs: revokedAt(token) });
+    const rights = currentRights(token);
+    if (rights === null) return { ...issued, isSuspended: true };
+    const clusters = rights.clusters === 'all' ? 'all' : [...rights.clusters];
+    return { ...issued, role: token.role && rights.role, clusters };
+  };
   const find = (secret: string): StoredToken | undefined => {
     const digest = digestOf(secret);
     return [...(tokensById?.values() ?? [])].find(({ tokenSha256 }) => tokenSha256 === digest);
@@ -156,11 +178,7 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
   await read();
 
   return {
-    list: () =>
-      tokensById &&
-      [...tokensById.values()]
-        .map((token) => withoutDigest({ ...token, revokedAtMs: revokedAt(token) }))
-        .toReversed(),
+    list: () => tokensById && [...tokensById.values()].map(toIssued).toReversed(),
     async create(draft, by, parentId) {
       if (tokensById === null) return err({ kind: 'unreadable' });
       const validTokens = [...tokensById.values()].filter(isValid);
@@ -169,7 +187,7 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
         return err({ kind: 'name-taken' });
       const secret =
         (draft.role === null ? '' : API_TOKEN_PREFIX) + randomBytes(TOKEN_BYTES).toString('base64url');
-      const id = (draft.role !== null && by?.by === 'account' ? ACCOUNT_PREFIX : '') + randomUUID();
+      const id = (draft.role === null || by === null ? '' : loginPrefix(by.by)) + randomUUID();
       const token: StoredToken = {
         ...draft,
         id: parentId === undefined ? id : id + PARENT_SEPARATOR + parentId,
@@ -199,7 +217,7 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
     },
     identifyApiToken(secret) {
       const token = find(secret);
-      if (token === undefined || token.role === null || !isValid(token)) return null;
+      if (token === undefined || token.role === null || !isUsable(token)) return null;
       return { by: 'token', name: token.name, role: token.role, clusters: [], mark: token.id };
     },
     isUnverifiable: (secret) => !isReadable && find(secret) === undefined,
@@ -213,7 +231,7 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
         return err(admitted.ok ? { kind: 'unknown' } : { kind: 'throttled', waitMs: admitted.error });
       }
       const { id, name, firstUsedAtMs } = display;
-      if (!isValid(display)) return err({ kind: 'revoked' });
+      if (!isUsable(display)) return err({ kind: 'revoked' });
       recordUse(display);
       // Clusters are looked up on each request, because the full list may not fit in a cookie.
       const identity: Identity = { by: 'display', name, role: 'viewer', clusters: [], mark: id };
@@ -222,13 +240,15 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
     standing({ mark }) {
       const token = mark === null ? undefined : tokensById?.get(mark);
       if (token === undefined || !isValid(token)) return null;
+      const rights = currentRights(token);
+      if (rights === null) return null;
       if (now() - (token.lastSeenAtMs ?? 0) >= LAST_USED_INTERVAL_MS) recordUse(token);
-      return { role: token.role ?? 'viewer', clusters: token.clusters, limits: DISPLAY_LIMITS };
+      return { ...rights, limits: DISPLAY_LIMITS };
     },
     whyEnded({ mark }) {
       const display = mark === null ? undefined : tokensById?.get(mark);
       if (display === undefined && !isReadable) return 'unreadable';
-      return display === undefined || !isValid(display) ? 'revoked' : null;
+      return display === undefined || !isUsable(display) ? 'revoked' : null;
     },
     reload: () => void read(),
   };
@@ -241,11 +261,14 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
 const PARENT_SEPARATOR = '_';
 export const parentIdOf = (id: string): string | null => id.split(PARENT_SEPARATOR)[1] ?? null;
 
-/** Marks the API tokens of local accounts, because a user of another login method can have the same name. */
-const ACCOUNT_PREFIX = 'account-';
-/** The local account with which the token ends. A display link has none, so that no wall goes dark unexpectedly. */
-export const accountOf = ({ id, madeBy }: IssuedToken): string | null =>
-  id.startsWith(ACCOUNT_PREFIX) ? madeBy : null;
+/** The ID of an API token starts with its creator's login method, because users of two methods can have one name. */
+const loginPrefix = (by: Viewer['by']): string => `${by}-`;
+
+/** Null for the command line. A display link has no creator either, so that no wall goes dark unexpectedly. */
+export const creatorOf = ({ id, role, madeBy }: IssuedToken): TokenCreator | null =>
+  role === null || madeBy === null
+    ? null
+    : { name: madeBy, by: CREATOR_LOGINS.find((by) => id.startsWith(loginPrefix(by))) ?? null };
 
 const digestOf = (token: string): string => createHash('sha256').update(token).digest('hex');
 

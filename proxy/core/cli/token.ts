@@ -4,7 +4,8 @@
  */
 
 import { existsSync } from 'node:fs';
-import { type IssuedToken, type Tokens, accountOf, openTokens, parentIdOf } from '../auth/tokens.ts';
+import { readCreatorRights } from '../auth/token-rights.ts';
+import { type IssuedToken, type Tokens, creatorOf, openTokens, parentIdOf } from '../auth/tokens.ts';
 import type { Config } from '../config/config.ts';
 import { parseDuration } from '../config/values.ts';
 import { formatUtcTimestamp } from '../domain/text/utc.ts';
@@ -27,7 +28,7 @@ export type TokenCommand = Extract<CommandName, `token${string}`>;
 type TokenCommandDeps = { config: Config; given: CommandArgs; now(): number };
 type TokenCommandContext = TokenCommandDeps & { tokens: Tokens; store: HistoryStore };
 type Runner = (context: TokenCommandContext) => Promise<Output>;
-type RemovedAccount = { name: string; atMs: number; hasOtherLogin: boolean };
+type RemovedAccount = { name: string; hasOtherLogin: boolean };
 
 const RUNNERS = { 'token create': create, 'token list': list, 'token revoke': revoke } as const;
 
@@ -36,7 +37,7 @@ export const token = (command: TokenCommand, deps: TokenCommandDeps): Promise<Ou
     isMissing(place) ? noHistory(place) : runOn(place, RUNNERS[command], deps),
   );
 
-/** Revokes the API tokens of an account that was removed at `atMs`, and names what has ended and what has not. */
+/** Revokes the API tokens of a removed account, and names what has ended and what has not. */
 export const endTokensOf = (account: RemovedAccount, deps: TokenCommandDeps): Promise<Output> =>
   withActiveHistory(deps.config, async (place) =>
     isMissing(place) ? successOutput('') : runOn(place, (context) => revokeAll(account, context), deps),
@@ -50,8 +51,10 @@ async function runOn(place: StoreLocation, run: Runner, deps: TokenCommandDeps):
   if (!opened.ok) return failureOutput(`${formatLocation(place)} could not be opened`, opened.error);
   const store = opened.value;
   let loadError: Output | null = null;
+  const { access } = deps.config;
   const tokens = await openTokens({
     store,
+    creatorRights: access === null ? undefined : (creator) => readCreatorRights(creator, access),
     onError: (what, failure) => (loadError = failureOutput(what, failure)),
     now: deps.now,
   });
@@ -99,14 +102,16 @@ async function create({
 }
 
 async function list({ tokens, now }: TokenCommandContext): Promise<Output> {
-  const rows = activeTokens(tokens).map(({ name, role, clusters, lastSeenAtMs, expiresAtMs, madeBy }) => [
-    name,
-    role ?? '',
-    clusters === 'all' ? 'all' : clusters.join(','),
-    lastSeenAtMs === null ? 'never' : formatUtcTimestamp(lastSeenAtMs),
-    expiresAtMs === null ? 'never' : expiresAtMs <= now() ? 'expired' : formatUtcTimestamp(expiresAtMs),
-    escapeControlCharacters(madeBy ?? 'command line'),
-  ]);
+  const rows = activeTokens(tokens).map(
+    ({ name, role, clusters, lastSeenAtMs, expiresAtMs, madeBy, isSuspended }) => [
+      name,
+      isSuspended ? 'suspended' : (role ?? ''),
+      clusters === 'all' ? 'all' : clusters.join(','),
+      lastSeenAtMs === null ? 'never' : formatUtcTimestamp(lastSeenAtMs),
+      expiresAtMs === null ? 'never' : expiresAtMs <= now() ? 'expired' : formatUtcTimestamp(expiresAtMs),
+      escapeControlCharacters(madeBy ?? 'command line'),
+    ],
+  );
   return successOutput(
     `${toColumns([['name', 'role', 'clusters', 'last used', 'expires', 'created by'], ...rows]).join('\n')}\n`,
   );
@@ -126,14 +131,11 @@ async function revokeAll(
   account: RemovedAccount,
   { tokens, store, now }: TokenCommandContext,
 ): Promise<Output> {
-  // A running server may already have revoked some, after it reloaded the file.
-  const all = (tokens.list() ?? []).filter(
-    ({ revokedAtMs }) => revokedAtMs === null || revokedAtMs >= account.atMs,
-  );
+  const all = (tokens.list() ?? []).filter(({ revokedAtMs }) => revokedAtMs === null);
   const created = all.filter(({ id, madeBy }) => madeBy === account.name && parentIdOf(id) === null);
   // The name alone identifies the account only if there is no other way to log in.
   const owned = created.filter(
-    (each) => each.role !== null && (accountOf(each) !== null || !account.hasOtherLogin),
+    (each) => each.role !== null && (creatorOf(each)?.by === 'account' || !account.hasOtherLogin),
   );
   for (const each of owned) {
     const revoked = await tokens.revoke(each);
@@ -142,7 +144,8 @@ async function revokeAll(
   }
   const ended = [...owned, ...all.filter(({ id }) => owned.some((parent) => parent.id === parentIdOf(id)))];
   const kept = created.filter(
-    (each) => !owned.includes(each) && (each.expiresAtMs === null || each.expiresAtMs > now()),
+    (each) =>
+      !owned.includes(each) && !each.isSuspended && (each.expiresAtMs === null || each.expiresAtMs > now()),
   );
   const label = ({ role, name }: IssuedToken): string =>
     `${role === null ? 'display link' : 'API token'} "${name}"`;

@@ -151,7 +151,8 @@ describe('removing an account with tokens', () => {
       deploy.value.issued.id,
     );
     await tokens.create({ ...LINK, name: 'lobby' }, { by: 'account', name: 'ben' });
-    await tokens.create({ ...TOKEN, name: 'unmarked' }, { by: 'header', name: 'ben' });
+    const unmarked = { ...deploy.value.issued, id: 'no-login-method', name: 'unmarked', tokenSha256: '' };
+    await opened.value.putToken(unmarked, 0);
     await tokens.create({ ...TOKEN, name: 'of-ana' }, { by: 'account', name: 'ana' });
     await tokens.create({ ...TOKEN, name: 'of-cli' }, null);
     const { stdout } = await user('remove ben');
@@ -168,7 +169,9 @@ describe('removing an account with tokens', () => {
   });
 
   it('keeps and names a token that may belong to another user with the same name', async () => {
-    const { stdout, valid } = await removeBen('  header: { name: X-User, from: [127.0.0.1] }\n');
+    const { stdout, valid } = await removeBen(
+      '  header: { name: X-User, from: [127.0.0.1], operators: [ben] }\n',
+    );
     expect(valid).toEqual(['lobby', 'of-ana', 'of-cli', 'unmarked']);
     expect(stdout).toMatch(/"unmarked".* stays valid/);
   });

@@ -55,7 +55,6 @@ export async function userCommand(command: UserCommand, deps: UserDeps): Promise
   }
   if (!edit.ok) return errorOutput(edit.error);
   const { text, message } = edit.value;
-  const atMs = Date.now();
   const saved = saveConfigText(path, text);
   if (!saved.ok) return errorOutput(saved.error, EXIT.failed);
   const settings = settingsOf(path, text, deps);
@@ -65,7 +64,7 @@ export async function userCommand(command: UserCommand, deps: UserDeps): Promise
       ? 'A running Rollcall applies the change within seconds.'
       : 'The change takes effect only after you correct the other problems in the file.';
   const config = settings.ok ? settings.config : settings.partial;
-  const account = { name: nameOf(deps), atMs, hasOtherLogin: hasOtherLogin(text) };
+  const account = { name: nameOf(deps), hasOtherLogin: hasOtherLogin(text) };
   const { exitCode, stdout, stderr } =
     command === 'user remove'
       ? await endTokensOf(account, { config, given: deps.given, now: Date.now })

@@ -9,6 +9,7 @@ export const Token = z.object({
   id: z.string(),
   /** The token's unique name. It is untrusted user input. */
   name: z.string(),
+  /** `role` and `clusters` do not exceed the creator's current rights, unless the token is suspended. */
   role: Role,
   clusters: DisplayClusters,
   madeAtMs: z.number(),
@@ -17,6 +18,8 @@ export const Token = z.object({
   /** When the token was last used, accurate to one minute. */
   lastUsedAtMs: z.nullable(z.number()),
   expiresAtMs: z.nullable(z.number()),
+  /** Set while the token is refused, because its creator has no access to any of its clusters. */
+  isSuspended: z.exactOptional(z.literal(true)),
 });
 export type Token = z.infer<typeof Token>;
 

@@ -60,6 +60,7 @@ it.each([
     { ...depsWith({}), reloadProblem: () => ({ atMs: 101, suspendedAccounts: 1 }) },
   ],
   ['token', 'is revoked', depsWith({}, { revokedAtMs: 100 })],
+  ['token', 'is suspended', depsWith({}, { isSuspended: true })],
   ['token', 'expires', depsWith({}, { expiresAtMs: 100 })],
   ['token', 'is replaced', depsWith({}, { madeAtMs: 101 })],
   ['header', 'rules change', depsWith({ header: { ...HEADER, operatorGroups: [] } })],

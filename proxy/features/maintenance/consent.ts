@@ -73,8 +73,8 @@ export function describeLostRole(
     return `The token ${name}, which confirmed this run, cannot be checked.`;
   // A later token with the same name is a different credential.
   const valid = issued?.filter(
-    ({ madeAtMs, revokedAtMs, expiresAtMs }) =>
-      madeAtMs <= consentAtMs && revokedAtMs === null && now() < (expiresAtMs ?? Infinity),
+    ({ madeAtMs, revokedAtMs, expiresAtMs, isSuspended }) =>
+      madeAtMs <= consentAtMs && revokedAtMs === null && !isSuspended && now() < (expiresAtMs ?? Infinity),
   );
   const holder = (by === 'token' ? valid : access?.accounts)?.find(
     (each) => each.name === name && each.role === 'operator',

@@ -40,9 +40,15 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
     key: token.id,
     cells: [
       <UntrustedText key="name" text={token.name} />,
-      <span key="access">
-        {token.role}, <ClusterScope scope={token.clusters} clusters={clusters} />
-      </span>,
+      token.isSuspended ? (
+        <StatusLine key="access" shape="attention">
+          suspended: its creator has no access
+        </StatusLine>
+      ) : (
+        <span key="access">
+          {token.role}, <ClusterScope scope={token.clusters} clusters={clusters} />
+        </span>
+      ),
       token.madeBy === null ? 'command line' : <UntrustedText key="creator" text={token.madeBy} />,
       token.lastUsedAtMs === null ? 'never' : <LastUse key="used" atMs={token.lastUsedAtMs} nowMs={nowMs} />,
       <Expiry key="expiry" atMs={token.expiresAtMs} nowMs={nowMs} />,

@@ -44,7 +44,7 @@ const NOT_LOGGED_IN = apiError(
 const NOT_LOGGED_IN_LXD = { ...NOT_LOGGED_IN, message: `${NOT_LOGGED_IN.message} ${NOT_LOGGED_IN.remedy}` };
 export const TOKEN_REFUSED = apiError(
   'token-refused',
-  'This token is not valid: it is unknown, revoked or expired.',
+  'This token is not valid: it is unknown, revoked or expired, or its creator has no access.',
   `An operator can create a new one with ${CREATE_TOKEN} or at /settings/tokens.`,
 );
 export const NOT_ALLOWED = apiError(
