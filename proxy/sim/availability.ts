@@ -6,7 +6,7 @@ import type { Network } from './networks.ts';
 import type { Cluster } from './request.ts';
 import type { Pool } from './storage/pools.ts';
 
-type Failure = { type: string; subject: string; last_message: string; project?: string };
+type Failure = { type: string; subject: string; last_message: string; entity_url: string; project?: string };
 
 function report(failure: Failure, member: Member, available: boolean, cluster: Cluster): void {
   if (!available) {
@@ -23,6 +23,7 @@ export function setPoolAvailable(pool: Pool, member: Member, available: boolean,
   const failure = {
     type: 'Storage pool unavailable',
     subject: pool.name,
+    entity_url: `/1.0/storage-pools/${encodeURIComponent(pool.name)}`,
     last_message: 'Failed to mount the storage pool: no such file or directory',
   };
   report(failure, member, available, cluster);
@@ -36,9 +37,11 @@ export function setNetworkAvailable(
 ): void {
   if (cluster.networks.isAvailable(network, member) === available) return;
   cluster.networks.setAvailable(network, member, available);
+  const query = network.project === 'default' ? '' : `?project=${encodeURIComponent(network.project)}`;
   const failure = {
     type: 'Network unavailable',
     subject: `${network.project}/${network.name}`,
+    entity_url: `/1.0/networks/${encodeURIComponent(network.name)}${query}`,
     last_message: 'Failed starting: Parent interface not found',
     project: network.project,
   };

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { diff } from '#core/domain/activity/diff.ts';
+import { assessmentOf } from '#core/domain/briefing/assessment.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import { NOW_MS, answering, member, silent, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { assess } from '#core/domain/verdict/assess.ts';
@@ -70,6 +71,19 @@ describe('unavailable pools and networks', () => {
       { member: 'node-3', before: name, after: 'unavailable' },
       { member: 'node-3', before: name, after: 'no longer unavailable' },
     ]);
+  });
+
+  it('has the warning as soon as a network is unavailable', async () => {
+    const { sim, watch, until, during } = await startCluster({ who: 'admin', instances: 0 });
+    const watching = watch();
+    await until(() => expect(checksOf(watching).length).toBeGreaterThanOrEqual(9), 30_000);
+    await sim.control.kill('node-3');
+    await until(() => expect(watching.member('node-3').probe.state).toBe('silent'));
+    await sim.control.setNetworkAvailable('node-3', 'br0', false);
+    await during(sim.control.start('node-3'));
+    await until(() => expect(reasonsOf(watching, 'network-unavailable')).toHaveLength(1), 10_000);
+    const details = () => assessmentOf(watching.latest()).briefing.map(({ detail }) => detail);
+    await until(() => expect(details().join()).toContain('Parent interface not found'), 2000);
   });
 
   it('checks each resource of a healthy member once, and then rarely', async () => {

@@ -1,6 +1,7 @@
 /** Explanations that the chat and the pages share. */
 
 import type { AccountProblem, InstanceGroup } from '#core/wire/account.ts';
+import { clauseOf } from '../problems/describe.ts';
 import { type Predicate, did, has, instanceNameOf, textParam } from '../problems/kind.ts';
 import { afterCause, nameList } from '../problems/phrases.ts';
 
@@ -32,6 +33,18 @@ export function describeNoAutostart(problems: readonly AccountProblem[]): string
 
 const MAX_START_ERRORS = 3;
 
+function describeResourceErrors(problems: readonly AccountProblem[]): string[] {
+  const byError = Map.groupBy(
+    problems.filter(
+      ({ code, params }) => (code === 'pool-unavailable' || code === 'network-unavailable') && params.error,
+    ),
+    ({ code, params }) => `${code} ${params.error}`,
+  );
+  return [...byError.values()]
+    .slice(0, MAX_START_ERRORS)
+    .map((same) => `${clauseOf(same, did('failed to start'))}: "${same[0]?.params.error}".`);
+}
+
 /** Quotes the errors of failed starts, evacuations and restores, once for all of the problems that share them. */
 export function describeErrors(problems: readonly AccountProblem[]): string[] {
   const byStartError = Map.groupBy(
@@ -43,7 +56,11 @@ export function describeErrors(problems: readonly AccountProblem[]): string[] {
     return `The start of ${nameList(names)} failed: "${error}".`;
   });
   const workErrors = new Set(problems.flatMap(({ params }) => params.workError ?? []));
-  return [...startErrors, ...[...workErrors].map((error) => `The error was "${error}".`)];
+  return [
+    ...describeResourceErrors(problems),
+    ...startErrors,
+    ...[...workErrors].map((error) => `The error was "${error}".`),
+  ];
 }
 
 /**
