@@ -72,7 +72,12 @@ export const urlOf = ({ host, port }: Daemon): string =>
 const clusterHost = '127.77.0.1';
 
 /** `url` is the address for other members, and `clientUrl` the address for clients. */
-export const urlsOf = (daemon: Daemon, clusterNetwork: boolean): Pick<Member, 'url' | 'clientUrl'> => ({
-  url: clusterNetwork ? `https://${clusterHost}:${daemon.port}` : urlOf(daemon),
-  clientUrl: urlOf(daemon),
-});
+export function urlsOf(
+  daemon: Daemon,
+  clusterNetwork: boolean,
+  hostName?: string,
+): Pick<Member, 'url' | 'clientUrl'> {
+  const host = hostName ?? (clusterNetwork ? clusterHost : undefined);
+  const url = host === undefined ? urlOf(daemon) : `https://${host}:${daemon.port}`;
+  return { url, clientUrl: clusterNetwork ? urlOf(daemon) : url };
+}

@@ -55,6 +55,8 @@ export type SimOptions = {
    * reach.
    */
   clusterNetwork?: boolean;
+  /** Host names by member, which replace the IP address in the member list. The simulator does not resolve them. */
+  hostNames?: Readonly<Record<string, string>>;
   /** Names of members that clients cannot connect to. */
   unreachable?: readonly string[];
   /** Members use consecutive ports starting here. Defaults to any free ports. */
@@ -146,11 +148,11 @@ export async function startSim(options: SimOptions = {}) {
     events,
     onHeartbeat: (leader, member, isHeard) =>
       updateHeartbeatWarning({ warnings, version }, leader, member, isHeard),
-    members: daemons.map((daemon, index) => ({
-      name: memberNames[index] ?? `node-${index + 1}`,
-      ...urlsOf(daemon, clusterNetwork),
-      failureDomain: failureDomainOf(index),
-    })),
+    members: daemons.map((daemon, index) => {
+      const name = memberNames[index] ?? `node-${index + 1}`;
+      const urls = urlsOf(daemon, clusterNetwork, options.hostNames?.[name]);
+      return { name, ...urls, failureDomain: failureDomainOf(index) };
+    }),
   });
   for (const [index, member] of world.members().entries()) {
     const daemon = daemons[index];

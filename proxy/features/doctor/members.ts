@@ -31,7 +31,7 @@ export async function examineEach(
   /**
    * `elsewhere` collects the members that respond only at an address other than the one in the member list.
    */
-  const [elsewhere, unreachable]: [string[], string[]] = [[], []];
+  const [elsewhere, unreachable, unresolved]: [string[], string[], string[]] = [[], [], []];
 
   const examineOne = async ({ server_name: name, url }: (typeof members)[number]): Promise<Finding[]> => {
     const override = set[name];
@@ -52,7 +52,8 @@ export async function examineEach(
       return endpoints.includes(direct.origin) ? [] : examine(direct.origin, name);
     }
     if (forwarded === null || !findings.every(isAtMostConnectionProblem)) return findings;
-    unreachable.push(name);
+    const isUnresolved = findings.some(({ check, finding }) => check === 'dns' && finding === 'problem');
+    (isUnresolved ? unresolved : unreachable).push(name);
     return [];
   };
 
@@ -72,6 +73,9 @@ export async function examineEach(
     ...(unreachable.length === 0
       ? []
       : [reporter.note('members', `${unreachable.join(', ')}: ${UNREACHABLE}`, SET_ADDRESSES)]),
+    ...(unresolved.length === 0
+      ? []
+      : [reporter.note('members', `${unresolved.join(', ')}: ${UNRESOLVED}`, ADD_NAMES)]),
     ...unknownNames.map((name) =>
       reporter.warning(
         'members',
@@ -80,7 +84,7 @@ export async function examineEach(
       ),
     ),
   ];
-  return { findings: [...summaries, ...findings], cutOff: unreachable };
+  return { findings: [...summaries, ...findings], cutOff: [...unreachable, ...unresolved] };
 }
 
 /** Returns false only for a problem that is not a DNS, TCP or TLS failure. */
@@ -91,4 +95,6 @@ const CONNECTION_CHECKS: ReadonlySet<Check> = new Set(['dns', 'tcp', 'tls']);
 const UNREACHABLE = 'in the cluster, but unreachable from this machine';
 const SET_ADDRESSES =
   'if this machine can reach them at other addresses, set those in the "members" option; otherwise the overview shows only the status that the cluster reports';
+const UNRESOLVED = 'in the cluster, but the host name does not resolve on this machine';
+const ADD_NAMES = 'add each name to DNS or /etc/hosts, or set the URL in the "members" option';
 const RENAME = 'correct the name in the configuration, or remove it';

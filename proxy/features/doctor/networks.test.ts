@@ -2,6 +2,7 @@
 
 import { type TestContext, expect, test } from 'vitest';
 import { type Sim, type SimOptions, startSim } from '#sim/sim.ts';
+import { failNameLookups } from '#testing/failing-resolver.ts';
 import type { Finding } from './finding.ts';
 import {
   configureCluster,
@@ -20,6 +21,7 @@ async function examineApart(
   onTestFinished(() => ward.dispose());
   const sim = await startSim({ members: 3, instances: 0, clusterNetwork: true, speed: 10, ...options });
   onTestFinished(() => sim.close());
+  failNameLookups();
   const first = sim.endpoints.slice(0, 1);
   await configureCluster(ward, { ...sim, endpoints: first });
   await ward.write('rollcall.yaml', `clusters:\n${clusterLines('prod', first)}${more(sim)}`);
@@ -42,6 +44,16 @@ test('reports a member without a route from this host as a note', async (context
   expect(messagesOf(findings, 'members')).toContain(
     'note prod: node-3: in the cluster, but unreachable from this machine',
   );
+});
+
+test('says that the host name of a member does not resolve', async (context) => {
+  const { findings } = await examineApart(context, {
+    clusterNetwork: false,
+    hostNames: { 'node-3': 'three.invalid' },
+  });
+  expect(messagesOf(findings, 'members').filter((line) => line.includes('node-3'))).toEqual([
+    'note prod: node-3: in the cluster, but the host name does not resolve on this machine',
+  ]);
 });
 
 test('uses configured member addresses and warns about unknown names', async (context) => {

@@ -106,6 +106,8 @@ export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
  */
 export const hasNoRoute = ({ state, failure }: Probe): boolean => state === 'pending' && failure !== null;
 
+export const isUnresolved = ({ failure }: Probe): boolean => failure?.kind === 'dns';
+
 /** Whether requests for the member's own figures should succeed, directly or through another member. */
 export const isReadable = ({ probe, status }: Pick<Member, 'probe' | 'status'>): boolean =>
   probe.state === 'answering' || (hasNoRoute(probe) && isInService(status));
@@ -141,7 +143,8 @@ export function probeStatusOf(probe: Probe, frame: SnapshotFrame, nowMs: number)
     return awaitsFirstProbe(probe, frame, nowMs)
       ? { state: 'pending', word: 'not probed yet' }
       : { state: 'unknown', word: 'unknown' };
-  if (noRoute) return { state: 'pending', word: 'no route from here' };
+  if (noRoute)
+    return { state: 'pending', word: isUnresolved(probe) ? FAILURE_LABELS.dns : 'no route from here' };
   if (pending) return { state: 'pending', word: isJoining(probe) ? 'joining' : 'not probed yet' };
   if (probe.state === 'answering')
     return {

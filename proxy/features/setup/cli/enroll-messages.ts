@@ -15,7 +15,7 @@ import { shellArg } from '#core/domain/text/shell.ts';
 import { escapeControlCharacters } from '#core/util/escape-control-characters.ts';
 import { INVOCATION } from '#core/util/invocation.ts';
 import type { AcceptedCertificate } from '../enroll/accept.ts';
-import { adviceFor, listOf } from '../enroll/advice.ts';
+import { adviceFor, describeUnresolved, listOf } from '../enroll/advice.ts';
 import type { ActionsEnrolled } from '../enroll/enroll-actions.ts';
 import type { MetricsEnrolled } from '../enroll/enroll-metrics.ts';
 import type { ClientEnrolled } from '../enroll/enroll-with-client.ts';
@@ -53,7 +53,9 @@ export function formatEnrolled(
       '',
       `If Rollcall is running, the cluster appears within seconds. If not, ${startAdvice(files.config, displayPath)}`,
     ),
-    stderr: advice.warning === null ? '' : `rollcall: warning: ${escapeControlCharacters(advice.warning)}\n`,
+    stderr: [advice.warning, describeUnresolved(enrolled.unresolved)]
+      .flatMap((warning) => (warning === null ? [] : lines(`rollcall: warning: ${warning}`)))
+      .join(''),
   };
 }
 

@@ -43,3 +43,13 @@ export function adviceFor({ name, product, rights, grant, hasIdentities }: Enrol
       : null,
   };
 }
+
+/** Returns a clause, or null if there are no such names. */
+export function describeUnresolved(hosts: readonly string[]): string | null {
+  if (hosts.length === 0) return null;
+  const [names, members, them] =
+    hosts.length === 1
+      ? [`name ${hosts.join()} does`, 'that member', 'it']
+      : [`names ${hosts.join(', ')} do`, 'those members', 'them'];
+  return `the host ${names} not resolve on this machine, so Rollcall cannot probe ${members}. Add ${them} to DNS or /etc/hosts: see docs/configuration.md#host-names`;
+}

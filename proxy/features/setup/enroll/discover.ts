@@ -15,6 +15,8 @@ export type DiscoveredCluster = Pick<ServerInfo, 'product' | 'version'> & {
    * The origin of every member, starting with the one that was contacted. A standalone server has only one.
    */
   endpoints: string[];
+  /** The host names that do not resolve, of members that respond at no other address. */
+  unresolved: string[];
   /** The certificate's access level, or null if the server does not report it. */
   grant: Grant | null;
   extensions: ReadonlySet<string>;
@@ -49,17 +51,15 @@ export async function discoverCluster(
   const members = clustered ? await fetchMembers(client, origin, OPTIONS) : null;
   if (members?.ok === false) return members;
   const listed = (members?.value.value ?? []).filter(({ server_name }) => server_name !== serverName);
-  const tried = await Promise.all(
-    listed.slice(0, MAX_PROBED).map((member) => reachableOrigin(client, origin, member)),
-  );
-  const others = [...tried, ...listed.slice(MAX_PROBED).map(({ url }) => originOf(url))];
-  const endpoints = [...new Set([origin, ...others.filter((other) => other !== null)])];
+  const { origins, unresolved } = await locateMembers(client, origin, listed);
+  const endpoints = [...new Set([origin, ...origins])];
   const fingerprint = fingerprintOf(clientCertPem);
   const grant = await fetchGrant(client, origin, { fingerprint, extensions }, OPTIONS);
   return ok({
     product,
     version,
     endpoints,
+    unresolved,
     grant: grant.ok ? grant.value.value : null,
     extensions,
     hasIdentities: extensions.has(IDENTITIES_EXTENSION),
@@ -67,21 +67,36 @@ export async function discoverCluster(
 }
 
 /**
- * Finds a reachable origin for a member, whose listed address may be on a private network. Falls back to the
- * listed address.
+ * Finds a reachable origin for each member, whose listed address may be on a private network. Falls back to the
+ * listed address. `known` are further origins at which a member may respond.
  */
-async function reachableOrigin(client: LxdClient, via: string, member: ListedMember): Promise<string | null> {
-  const listed = originOf(member.url);
-  const options = { deadlineMs: PROBE_TIMEOUT_MS };
-  if (listed !== null && (await fetchServer(client, listed, options)).ok) return listed;
-  const signal = AbortSignal.timeout(OPTIONS.deadlineMs);
-  const { direct } = await findMember(
-    client,
-    member.server_name,
-    { via: [via], others: noOtherOrigins },
-    { signal },
-  );
-  return direct?.origin ?? listed;
+export async function locateMembers(
+  client: LxdClient,
+  via: string,
+  members: readonly ListedMember[],
+  known: readonly string[] = [],
+): Promise<{ origins: string[]; unresolved: string[] }> {
+  const locate = async (
+    member: ListedMember,
+    index: number,
+  ): Promise<{ origin: string | null; unresolved?: string }> => {
+    const origin = originOf(member.url);
+    if (index >= MAX_PROBED) return { origin };
+    const response =
+      origin === null ? null : await fetchServer(client, origin, { deadlineMs: PROBE_TIMEOUT_MS });
+    if (response?.ok) return { origin };
+    const { direct } = await findMember(
+      client,
+      member.server_name,
+      { via: [via], others: () => Promise.resolve(known) },
+      { signal: AbortSignal.timeout(OPTIONS.deadlineMs) },
+    );
+    if (direct !== null) return { origin: direct.origin };
+    return { origin, ...(response?.error.kind === 'dns' && { unresolved: new URL(member.url).hostname }) };
+  };
+  const found = await Promise.all(members.map(locate));
+  return {
+    origins: found.flatMap(({ origin }) => origin ?? []),
+    unresolved: found.flatMap(({ unresolved }) => unresolved ?? []),
+  };
 }
-
-const noOtherOrigins = (): Promise<string[]> => Promise.resolve([]);

@@ -9,6 +9,7 @@ import { systemFiles } from '#core/config/files.ts';
 import { type ConfigResult, parseConfig } from '#core/config/parse-config.ts';
 import { P256, selfSigned } from '#core/util/self-signed.ts';
 import { type Scene, scene } from '#testing/enrollment.ts';
+import { failNameLookups } from '#testing/failing-resolver.ts';
 import { createPlainDialog } from './dialog.ts';
 import { runSetup } from './setup.ts';
 
@@ -203,4 +204,16 @@ it("keeps the user's certificate if it does not cover the URL, and names the com
   const printed = await setup(OWN_TLS, ['--public-url', 'https://other.example.org:8484']);
   expect(printed).toMatch(/does not cover other\.example\.org.*--tls-cert FILE/s);
   expect(atStart(OWN_TLS)).toMatchObject({ config: { tls: { pair: { names: ['own.example.org'] } } } });
+});
+
+it('names a member whose host name does not resolve, until it has a URL', async ({ onTestFinished }) => {
+  const named = await scene('lxd-5.21', { hostNames: { 'node-3': 'three.invalid' } });
+  onTestFinished(() => named.sim.close());
+  failNameLookups();
+  write('token', await named.token(['default']));
+  expect(await setup(LOCAL)).toContain('three.invalid does not resolve');
+
+  const members = { 'node-3': named.sim.endpoints[2] };
+  editConfigFile(join(cwd, 'rollcall.yaml'), [{ set: ['clusters', 0, 'members'], value: members }]);
+  expect(await setup(LOCAL)).not.toContain('three.invalid');
 });

@@ -6,11 +6,13 @@ import { SELF_SIGNED } from '#core/config/options/tls.ts';
 import { formatListen } from '#core/config/values.ts';
 import { SCRIPTLET_EXTENSION, isLimitedToProjects, readOnlyAdvice } from '#core/domain/access/grant.ts';
 import { isWatched } from '#core/domain/instances/instance-watch.ts';
+import { capitalize } from '#core/domain/text/clause.ts';
 import { shellArg } from '#core/domain/text/shell.ts';
 import { IDENTITIES_EXTENSION } from '#core/lxd/read/grant.ts';
 import { labelsWithResult } from '#core/lxd/read/permissions.ts';
 import { INVOCATION } from '#core/util/invocation.ts';
 import { ROUTING_EXTENSION } from '../enroll/admin/installed-scriptlet.ts';
+import { describeUnresolved } from '../enroll/advice.ts';
 import { methodsFor } from './access-choice.ts';
 import { findContainer } from './container.ts';
 import { type Setup, besideConfig } from './context.ts';
@@ -30,7 +32,8 @@ export function summarize(
     `Cluster: ${cluster.name} (${product})`,
     ...(memberCount === null ? [] : [`Members: ${memberCount}`]),
   ];
-  const missing: string[] = [];
+  const unresolved = describeUnresolved(coverage.unresolved);
+  const missing = unresolved === null ? [] : [`${capitalize(unresolved)}.`];
 
   if (instances !== null) {
     const watched = instances.filter((instance) => isWatched(instance, cluster.monitoring?.watch)).length;

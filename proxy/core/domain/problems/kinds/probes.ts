@@ -3,7 +3,12 @@
 import { memberCondition } from '#core/domain/conditions.ts';
 import { anyServerResponds } from '#core/domain/database/reachability.ts';
 import { isEvacuatedByOperator } from '#core/domain/maintenance/maintenance.ts';
-import { formatLatency, hasNoRoute, probeStatusOf } from '#core/domain/members/member-status.ts';
+import {
+  formatLatency,
+  hasNoRoute,
+  isUnresolved,
+  probeStatusOf,
+} from '#core/domain/members/member-status.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Since } from '#core/wire/since.ts';
 import type { Member } from '#core/wire/snapshot.ts';
@@ -72,21 +77,36 @@ export const slow: ProblemKind = {
   nextStep: ({ subject }) => `Check the load on ${subject.member} and the network path to it.`,
 };
 
-/** Members on a private network cannot be probed. This is not a fault. */
+/** Members on a private network, or with a host name that only the cluster knows, cannot be probed. This is not a fault. */
 export const outOfReach: ProblemKind = {
   detect: (situation) =>
     membersWhere(situation, (_lxd, { state }) => state === 'pending')
       .filter(({ probe }) => hasNoRoute(probe))
-      .map((member) => ({ subject: subjectOf(member), level: 'notice' })),
+      .map((member) => ({
+        subject: subjectOf(member),
+        level: 'notice',
+        params: isUnresolved(member.probe) ? { failure: 'dns' } : {},
+      })),
   recovery: byMemberList,
   notifies: 'none',
-  label: 'no route',
+  label: 'out of reach',
   wording: {
-    present: has('no route from Rollcall'),
-    past: did('had no route from Rollcall'),
+    present: ({ params }) =>
+      has(params.failure ? 'a host name that does not resolve' : 'no route from Rollcall'),
+    past: ({ params }) =>
+      did(params.failure ? 'had a host name that did not resolve' : 'had no route from Rollcall'),
     resolved: is('probed directly'),
   },
-  sentence: ({ members }, { product }) =>
-    `No route from here to ${namesOf(members)}: only ${product} reports ${singularOrPlural(members, 'its', 'their')} status, so a failure is noticed later.`,
-  nextStep: null,
+  groupBy: ({ params }) => params.failure,
+  sentence({ first, members }, { product }) {
+    const form = (one: string, many: string): string => singularOrPlural(members, one, many);
+    const cause = first.params.failure
+      ? `The host ${form('name', 'names')} of ${namesOf(members)} ${form('does', 'do')} not resolve from here`
+      : `No route from here to ${namesOf(members)}`;
+    return `${cause}: only ${product} reports ${form('its', 'their')} status, so a failure is noticed later.`;
+  },
+  nextStep: ({ params }) =>
+    params.failure
+      ? "Add each name to DNS or to /etc/hosts on Rollcall's host. See docs/configuration.md#host-names."
+      : '',
 };
