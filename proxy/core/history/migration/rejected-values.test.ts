@@ -1,11 +1,11 @@
 import Database from 'better-sqlite3';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { openSqlite } from '../sqlite.ts';
 import { makeScratch } from '../testing/scratch.ts';
 import { valueOf } from '../testing/store-suite.ts';
 
 /** Returns the body of a record after two conversions, as when the first was interrupted. */
-async function convertRecord(body: string): Promise<unknown> {
+async function convertRecord(body: string, other: object = {}): Promise<unknown> {
   const scratch = await makeScratch();
   onTestFinished(() => scratch.dispose());
   const path = scratch.path('rollcall.db');
@@ -13,6 +13,7 @@ async function convertRecord(body: string): Promise<unknown> {
   const database = new Database(path);
   onTestFinished(() => void database.close());
   database.prepare("insert into records values ('test', 'a', 0, null, ?)").run(body);
+  database.prepare("insert into records values ('other', 'a', 0, null, ?)").run(JSON.stringify(other));
   for (const _run of [1, 2]) {
     database.exec('insert into unconverted values (10)');
     await valueOf(await openSqlite(path)).close();
@@ -51,7 +52,46 @@ it('filters the error of a failed edit in any wording', async () => {
 it.each([
   '{"error": "Create backup: no space left on device"}',
   '{"comment":"Invalid value: see ticket 12"}',
+  '{"why":"Invalid value: see ticket 12","by":"Invalid value check #2"}',
+  '{"run":{"action":{"failure_domain":"Invalid value #2"}}}',
+  '{"history":[{"kind":"acknowledged","text":"Acknowledged by ana: Invalid value, see ticket 12."}]}',
   '{"error":"damaged',
 ])('keeps %s', async (body) => {
   expect(await convertRecord(body)).toBe(body);
+});
+
+describe('a message that quotes a comment and an error', () => {
+  const lead = 'Acknowledged by ana: Invalid value "8 GB" (really). Invalid value: see ticket 12.';
+  const message = (value: string, start = lead) =>
+    JSON.stringify({ text: `${start} It failed: "Invalid value: ${value}". Fix it.` });
+
+  it.each([
+    ['log', { history: [{ kind: 'acknowledged', text: lead }] }],
+    [
+      'acknowledgment',
+      {
+        acknowledgment: {
+          by: 'ana',
+          comment: 'Invalid value "8 GB" (really).\nInvalid value: see ticket 12',
+        },
+      },
+    ],
+    [
+      'log, after a shorter one',
+      { history: [lead.split(' Invalid value:')[0], lead].map((text) => ({ kind: 'acknowledged', text })) },
+    ],
+  ])("keeps the comment from the incident's %s, and removes the value", async (_where, incident) => {
+    expect(await convertRecord(message('hunter2'), incident)).toBe(message('[hidden]'));
+  });
+
+  it('keeps a comment that follows a note about the delivery', async () => {
+    const [incident, start] = [{ history: [{ kind: 'acknowledged', text: lead }] }, `It is late. ${lead}`];
+    expect(await convertRecord(message('hunter2', start), incident)).toBe(message('[hidden]', start));
+  });
+
+  it('removes the value from an error that starts with the words of the comment', async () => {
+    const incident = { acknowledgment: { by: null, comment: 'Invalid value' } };
+    const start = 'Acknowledged: Invalid value.';
+    expect(await convertRecord(message('hunter2', start), incident)).toBe(message('[hidden]', start));
+  });
 });
