@@ -22,6 +22,7 @@ import { readPostgresUrl } from '#core/config/options/store.ts';
 import { ConfigDiagnostics } from '#core/config/problems.ts';
 import type { StoreLocation, PostgresLocation } from '#core/history/location/location.ts';
 import { WITHOUT_CONFIGURATION } from '#core/history/migration/convert.ts';
+import { openStore, readHistory } from '#core/history/open.ts';
 import { openPostgres } from '#core/history/postgres.ts';
 import { connectClient } from '#core/history/sql/postgres/connect.ts';
 import { prepare } from '#core/history/sql/postgres/format.ts';
@@ -481,6 +482,29 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       await server.query(place, 'REINDEX SCHEMA rollcall');
       valueOf(await store.write(next));
       expect(valueOf(await store.size()).rows).toMatchObject({ changes: 2 });
+    });
+
+    it('keeps an older format when a command manages tokens, until the proxy opens it', async () => {
+      valueOf(await open().tokens());
+      await server.query(
+        place,
+        'drop table rollcall.unconverted, rollcall.note_incidents; update rollcall.format set version = 10',
+      );
+      const format = () => readHistory(place, async (_db, version) => version);
+      const command = valueOf(await openStore(place, null));
+      opened.push(command);
+      valueOf(await command.putToken(DISPLAY, 0));
+      expect(valueOf(await command.tokens())).toEqual([DISPLAY]);
+      expect(await format()).toBe(10);
+
+      await server.query(place, 'update rollcall.format set version = 3');
+      const tooOld = valueOf(await openStore(place, null));
+      opened.push(tooOld);
+      expect(await tooOld.tokens()).toMatchObject({ error: { message: expect.stringContaining('restart') } });
+
+      await server.query(place, 'update rollcall.format set version = 10');
+      valueOf(await open().convert(WITHOUT_CONFIGURATION));
+      expect(await format()).toBe(11);
     });
 
     describe('a history that was in SQLite', () => {

@@ -14,13 +14,15 @@ import { unconvertedFormat } from './sql/unconverted.ts';
 import { type OpenOptions, openSqlite } from './sqlite.ts';
 import type { HistoryStore, StoreResult } from './store.ts';
 
+/** With a null `conversion`, nothing is migrated, because an older Rollcall may still be using the store. */
 export async function openStore(
   location: StoreLocation,
   conversion: OpenOptions['conversion'] = WITHOUT_CONFIGURATION,
 ): StoreResult<HistoryStore> {
   if (typeof location === 'string') return openSqlite(location, { conversion });
+  if (conversion === null) return ok(openPostgres(location, 'tokens'));
   const store = openPostgres(location);
-  const converted = conversion === null ? ok(null) : await store.convert(conversion);
+  const converted = await store.convert(conversion);
   if (converted.ok) return ok(store);
   await store.close();
   return converted;

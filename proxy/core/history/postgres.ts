@@ -23,14 +23,14 @@ const QUERY_TIMEOUT_MS = 15_000;
 /** Until `convert` has succeeded, the caller may use only tokens and the audit log. */
 export type PostgresStore = SqlStore & { convert(options: ConversionOptions): StoreResult<void> };
 
-export function openPostgres(location: PostgresLocation): PostgresStore {
+export function openPostgres(location: PostgresLocation, use: 'keep' | 'tokens' = 'keep'): PostgresStore {
   const connect = (maxConnections: number) =>
     connectPostgres(location, {
       writes: true,
       maxConnections,
       queryTimeoutMs: QUERY_TIMEOUT_MS,
       keepIdleConnections: false,
-      prepare: (client) => prepare(client, 'keep'),
+      prepare: (client) => prepare(client, use),
     });
   const db = connect(POOL_SIZE);
   /** Recording uses a separate connection, so that it never waits for reads. */

@@ -6,16 +6,22 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { bytesOnDisk } from './location/location.ts';
-import { type ConversionOptions, WITHOUT_CONFIGURATION, convertOldRows } from './migration/convert.ts';
+import {
+  type ConversionOptions,
+  WITHOUT_CONFIGURATION,
+  convertOldRows,
+  rememberFailure,
+  requireRetryDue,
+} from './migration/convert.ts';
 import { type Connection, type ConnectOptions, MEMORY, connect } from './sql/connect.ts';
 import { SCHEMA_VERSION } from './sql/migrations.ts';
 import { usedFileBytes } from './sql/size.ts';
-import { StoreError, attempt } from './sql/store-error.ts';
+import { StoreError, attempt, toStoreFailure } from './sql/store-error.ts';
 import { createSqlStore, type SqlStore, type StoreBackend } from './sql/store.ts';
 import type { StoreResult } from './store.ts';
 
-/** With a null `conversion`, old rows stay as they are, and the caller may use only tokens and the audit log. */
-export type OpenOptions = ConnectOptions & { conversion?: ConversionOptions | null };
+/** With a null `conversion`, an older format stays as it is, and the caller may use only tokens and the audit log. */
+export type OpenOptions = Pick<ConnectOptions, 'waitsForLock'> & { conversion?: ConversionOptions | null };
 
 /** Creates the file and its directory if necessary. `:memory:` opens an in-memory database. */
 export const openSqlite = (
@@ -23,7 +29,10 @@ export const openSqlite = (
   { conversion = WITHOUT_CONFIGURATION, ...options }: OpenOptions = {},
 ): StoreResult<SqlStore> =>
   attempt(async () => {
-    const connection = connect(path, { ...options, onMigrating: (text) => conversion?.log('info', text) });
+    const connection =
+      conversion === null
+        ? connect(path, { ...options, keepsFormat: true })
+        : connectAndMigrate(path, options, conversion);
     const store = createSqlStore(connection.sql, createBackend(connection, path));
     const target = {
       db: connection.sql,
@@ -43,6 +52,22 @@ export const openSqlite = (
     }
     return store;
   });
+
+function connectAndMigrate(path: string, options: ConnectOptions, conversion: ConversionOptions): Connection {
+  let hasStartedCopy = false;
+  const onMigrating = (message: string): void => {
+    requireRetryDue(conversion);
+    hasStartedCopy = true;
+    conversion.log('info', message);
+  };
+  try {
+    return connect(path, { ...options, onMigrating });
+  } catch (error) {
+    // A damaged file is tried again as soon as it has been replaced (`worker/store-handle.ts`).
+    if (hasStartedCopy && toStoreFailure(error).kind !== 'corrupt') rememberFailure(conversion, error);
+    throw error;
+  }
+}
 
 function compact({ database }: Connection, path: string): void {
   // VACUUM makes a temporary copy, which may not fit into memory or /tmp.

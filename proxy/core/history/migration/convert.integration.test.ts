@@ -1,4 +1,5 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, rmdir, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { createUserKeys } from '#core/lxd/user-keys.ts';
@@ -118,8 +119,8 @@ it('keeps the values of a visible key in an old change that also has a hidden ke
 });
 
 it('serves a history that cannot be compacted, and compacts it only at the next start', async () => {
-  const store = valueOf(await openSqlite(path, { conversion: null }));
   const { database, sql: db } = connect(path);
+  const store = valueOf(await openSqlite(path, { conversion: null }));
   const compact = () => Promise.reject(Object.assign(new Error('no space'), { code: 'ENOSPC' }));
   const logged: string[] = [];
   const log = (level: string, message: string) => void logged.push(`${level} ${message}`);
@@ -144,7 +145,7 @@ it('repeats a failed conversion only after a minute', async () => {
   onTestFinished(() => void vi.useRealTimers());
   const log = vi.fn<ConversionOptions['log']>();
   const conversion = { clusters: [LXD], log, attempts: {} };
-  await valueOf(await openSqlite(path, { conversion: null })).close();
+  connect(path).database.close();
   log.mockImplementationOnce(() => {
     throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
   });
@@ -153,6 +154,36 @@ it('repeats a failed conversion only after a minute', async () => {
   vi.advanceTimersByTime(59_000);
   expect(await openSqlite(path, { conversion })).toMatchObject(failed);
   vi.advanceTimersByTime(1000);
+  await convert(path, conversion);
+  expect(await secretsIn(path)).toEqual([]);
+});
+
+it('repeats a failed copy only after a minute', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const conversion = { clusters: [LXD], log: () => {}, attempts: {} };
+  // The copy cannot replace a directory.
+  await mkdir(`${path}.format-10`);
+  const failed = await openSqlite(path, { conversion });
+  expect(failed.ok).toBe(false);
+  await rmdir(`${path}.format-10`);
+  for (const waitMs of [30_000, 29_000]) {
+    vi.advanceTimersByTime(waitMs);
+    expect(await openSqlite(path, { conversion })).toEqual(failed);
+    expect(existsSync(`${path}.format-10`)).toBe(false);
+  }
+  vi.advanceTimersByTime(1000);
+  await convert(path, conversion);
+  expect(await secretsIn(path)).toEqual([]);
+});
+
+it('migrates as soon as another program has released its lock', async () => {
+  const conversion = { clusters: [LXD], log: () => {}, attempts: {} };
+  const other = new Database(path);
+  other.exec('BEGIN IMMEDIATE');
+  const locked = await openSqlite(path, { conversion, waitsForLock: false });
+  other.close();
+  expect(locked).toMatchObject({ error: { kind: 'busy' } });
   await convert(path, conversion);
   expect(await secretsIn(path)).toEqual([]);
 });

@@ -41,19 +41,28 @@ type ConversionTarget = {
 
 const RETRY_MS = 60_000;
 
+/** Throws the last failure again for a minute, because each attempt is slow and can fill the disk. */
+export function requireRetryDue({ attempts }: ConversionOptions): void {
+  const failure = attempts?.failure;
+  if (failure !== undefined && performance.now() < failure.atMs + RETRY_MS) throw failure.error;
+}
+
+export function rememberFailure({ attempts }: ConversionOptions, error: unknown): void {
+  if (attempts !== undefined) attempts.failure = { error, atMs: performance.now() };
+}
+
 /** Does nothing if all rows are converted. After an error, the history is unreadable until a later call succeeds. */
 export async function convertOldRows(target: ConversionTarget, options: ConversionOptions): Promise<void> {
   const { attempts = {}, log } = options;
   const fromFormat = await unconvertedFormat(target.db);
   if (fromFormat === null) return;
   if (fromFormat < SCHEMA_VERSION) {
-    if (attempts.failure && performance.now() < attempts.failure.atMs + RETRY_MS)
-      throw attempts.failure.error;
+    requireRetryDue(options);
     try {
       await runSteps(target, options, fromFormat);
       await markUncompacted(target.db);
     } catch (error) {
-      attempts.failure = { error, atMs: performance.now() };
+      rememberFailure(options, error);
       throw error;
     }
   } else if (attempts.hasTriedCompacting) return;

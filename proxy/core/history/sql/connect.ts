@@ -6,7 +6,14 @@ import { boundedMap } from '#core/domain/bounded-map.ts';
 import { makeDirectory } from '#core/util/ownership.ts';
 import { createPrivateFile } from '../location/create-file.ts';
 import { openCopy, verifyCopy } from './check/check-file.ts';
-import { migrate, olderVersionOf, requireSupported, requireReadable, versionOf } from './migrations.ts';
+import {
+  migrate,
+  olderVersionOf,
+  requireCurrentTokens,
+  requireSupported,
+  requireReadable,
+  versionOf,
+} from './migrations.ts';
 import { rowSearchText } from './search-text.ts';
 import { toStoreFailure } from './store-error.ts';
 import type { Sql, Tables } from './tables.ts';
@@ -21,10 +28,19 @@ const MAX_WAL_BYTES = 64 * 1024 * 1024;
 
 export type Connection = { sql: Sql; database: Database.Database };
 
-/** `waitsForLock` applies only to opening the file. Later statements always wait. */
-export type ConnectOptions = { waitsForLock?: boolean; onMigrating?: (message: string) => void };
+export type ConnectOptions = {
+  /** Applies only to opening the file. Later statements always wait. */
+  waitsForLock?: boolean;
+  /** Leaves an older format as it is. The caller may then use only tokens and the audit log. */
+  keepsFormat?: boolean;
+  /** Called before the copy that precedes a migration. It can throw to prevent both. */
+  onMigrating?: (message: string) => void;
+};
 
-export function connect(path: string, { waitsForLock = true, onMigrating }: ConnectOptions = {}): Connection {
+export function connect(
+  path: string,
+  { waitsForLock = true, keepsFormat = false, onMigrating }: ConnectOptions = {},
+): Connection {
   if (path !== MEMORY) {
     makeDirectory(dirname(path));
     createPrivateFile(path);
@@ -32,9 +48,14 @@ export function connect(path: string, { waitsForLock = true, onMigrating }: Conn
   const database = new Database(path, { timeout: waitsForLock ? BUSY_TIMEOUT_MS : 0 });
   try {
     requireSupported(database);
-    backUpBeforeMigration(database, path, onMigrating);
-    prepare(database);
-    migrate(database);
+    if (keepsFormat && olderVersionOf(database) !== null) {
+      requireCurrentTokens(versionOf(database));
+      prepare(database);
+    } else {
+      backUpBeforeMigration(database, path, onMigrating);
+      prepare(database);
+      migrate(database);
+    }
     database.pragma('busy_timeout = 0');
     requireWritable(database);
     database.pragma(`busy_timeout = ${BUSY_TIMEOUT_MS}`);

@@ -159,6 +159,18 @@ export function requireReadable(database: Database): void {
     );
 }
 
+/** The tables of tokens and of the audit log have not changed since this format. */
+const OLDEST_TOKENS_VERSION = 4;
+
+/** Throws unless tokens and the audit log can be used in this format without migrating it. */
+export function requireCurrentTokens(version: number): void {
+  if (version < OLDEST_TOKENS_VERSION)
+    throw new StoreError(
+      'cannot-open',
+      'the history was created by an older Rollcall; restart Rollcall to migrate it, then try again',
+    );
+}
+
 /** Applies each pending migration in its own transaction. */
 export function migrate(database: Database): void {
   const found = olderVersionOf(database);

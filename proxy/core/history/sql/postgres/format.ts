@@ -5,7 +5,7 @@
 
 import { sql } from 'kysely';
 import type { ClientBase } from 'pg';
-import { MIGRATIONS, SCHEMA_VERSION } from '../migrations.ts';
+import { MIGRATIONS, SCHEMA_VERSION, requireCurrentTokens } from '../migrations.ts';
 import { StoreError } from '../store-error.ts';
 import type { Sql } from '../tables.ts';
 import { createPeerTables } from './peers.ts';
@@ -20,10 +20,11 @@ export const CONVERSION_LOCK = '1919904876, 3';
  * - `keep`: the proxy's store.
  * - `peers`: coordination between proxies, which continues after a newer version has migrated the history
  * tables.
+ * - `tokens`: a command that uses only tokens and the audit log, possibly while an older version is running.
  * - `read`: a read-only command.
  * - `replace`: a command that rewrites the history and needs exclusive access.
  */
-export type ConnectionPurpose = 'keep' | 'peers' | 'read' | 'replace';
+export type ConnectionPurpose = 'keep' | 'peers' | 'tokens' | 'read' | 'replace';
 
 /**
  * These timeouts release the locks of a disconnected or frozen proxy, so that another can take over within
@@ -37,7 +38,7 @@ const LOCK_SETTINGS = `
   set tcp_keepalives_count to 3;
 `;
 
-/** Prepares a new connection. Creates or migrates the tables unless `use` is `read`. */
+/** Prepares a new connection. `read` changes no table, and `tokens` creates the tables but never migrates them. */
 export async function prepare(client: ClientBase, use: ConnectionPurpose): Promise<void> {
   await client.query('set search_path to rollcall');
   if (use !== 'read') {
@@ -50,7 +51,8 @@ export async function prepare(client: ClientBase, use: ConnectionPurpose): Promi
   if (version < SCHEMA_VERSION) {
     if (version === 0 && use === 'read')
       throw new StoreError('not-found', 'the database has no history yet; start Rollcall');
-    if (use !== 'read') await migrate(client);
+    if (use === 'tokens' && version > 0) requireCurrentTokens(version);
+    else if (use !== 'read') await migrate(client);
   }
   if (use === 'replace') return;
   if (copy === 'begun')
