@@ -10,6 +10,7 @@ import { type Recorder, createRecorder } from '../history/write/recorder.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { Recording } from '../wire/history-point.ts';
 import type { Operation } from '../wire/operation.ts';
+import { agreesWithOwnClock } from './sensors/clock-sensor.ts';
 import type { MemberDetails } from './state/member-details.ts';
 import { type PolledClusterInfo, firstSnapshot } from './state/snapshot.ts';
 
@@ -145,6 +146,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         reloadedAtMs: deps.reloadedAtMs,
         isGenerated: deps.isGenerated,
         now,
+        serversAgree: (snapshot) => agreesWithOwnClock(snapshot, members.clockOf),
         onLastChangeId: deps.numberFrom,
         onReadable: () => deps.onReadable(run),
         onStatusChange: logStateChange(cluster, log),

@@ -59,7 +59,6 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
   const { listPoll, clusterPolls, memberPolls, trustWatch } = deps;
   const members = (): Member[] => current.get().members;
   const extensions = new Map<string, ReadonlySet<string>>();
-  const clocks = new Map<string, DateHeader>();
   let hasListFailed = false;
 
   /** Returns the origins under which the member's costly requests are counted. */
@@ -72,7 +71,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     for (const each of costlyOrigins(member, origin))
       deps.costly.onProbeResponse(each, info.facts.server_pid, ms);
     extensions.set(url, info.apiExtensions);
-    if (date) clocks.set(url, { date, receivedAtMs: clock.nowMs() });
+    if (date) details.updateClock(url, { date, receivedAtMs: clock.nowMs() });
     details.updateServer(url, info.facts, clock.nowMs());
     if (info.clustered) trustWatch.onAnnounced(info.facts.certificate_fingerprint);
   };
@@ -173,7 +172,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     probeAll: () => probe(members()),
     probeResponseAt: prober.responseAt,
     extensionsOf: (url) => extensions.get(url),
-    clockOf: (url) => clocks.get(url),
+    clockOf: details.clockOf,
     onListPolled(before) {
       const previousStatus = new Map(before.map(({ url, status }) => [url, status]));
       const currentUrls = new Set(members().map(({ url }) => url));

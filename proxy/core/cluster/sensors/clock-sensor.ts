@@ -1,12 +1,12 @@
-/** Compares the members' clocks with each other, using the `Date` header of the probe responses. */
+/** Compares the members' clocks with each other and with Rollcall's, using the `Date` header of the probe responses. */
 
 import { isReadable } from '#core/domain/members/member-status.ts';
 import { subjectOf } from '#core/domain/problems/kind.ts';
 import { RECOVERED } from '#core/domain/problems/recovery.ts';
 import type { SensorReading, Symptom } from '#core/domain/problems/sensor-reading.ts';
-import { SKEW_WARNING_MS } from '#core/domain/server-timings.ts';
+import { CLOCK_SKEW_MS, SKEW_WARNING_MS } from '#core/domain/server-timings.ts';
 import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
-import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import type { Sensor } from './sensor.ts';
 import { type Streak, extendStreak, hasLasted } from './streak.ts';
 
@@ -25,18 +25,44 @@ function referenceOf(offsets: readonly number[]): number {
   return Math.abs(low) < Math.abs(high) ? low : high;
 }
 
-export function createClockSensor(sampleOf: (url: string) => DateHeader | undefined): Sensor {
+type SampleLookup = (url: string) => DateHeader | undefined;
+
+const maxSampleAgeMs = ({ probeIntervalMs }: ClusterSnapshot): number => MINUTE_MS + probeIntervalMs;
+
+/** Returns how far each member's clock is ahead of Rollcall's. A sample from before a clock step is not current. */
+function currentOffsets(
+  snapshot: ClusterSnapshot,
+  sampleOf: SampleLookup,
+): { member: Member; offsetMs: number }[] {
+  return snapshot.members.flatMap((member) => {
+    const sample = sampleOf(member.url);
+    if (!sample || !isReadable(member)) return [];
+    if (Math.abs(snapshot.observedAtMs - sample.receivedAtMs) > maxSampleAgeMs(snapshot)) return [];
+    const offsetMs = Date.parse(sample.date) - sample.receivedAtMs;
+    return Number.isNaN(offsetMs) ? [] : { member, offsetMs };
+  });
+}
+
+/**
+ * Returns whether most members' clocks agree with Rollcall's, or null if none is known. Rollcall's own host does not
+ * count, because it has the same clock.
+ */
+export function agreesWithOwnClock(snapshot: ClusterSnapshot, sampleOf: SampleLookup): boolean | null {
+  const others = currentOffsets(snapshot, sampleOf).filter(
+    ({ member }) => member.server_name !== snapshot.cluster.ownHost?.member,
+  );
+  const agreeing = others.filter(({ offsetMs }) => Math.abs(offsetMs) <= CLOCK_SKEW_MS);
+  return others.length === 0 ? null : agreeing.length > others.length / 2;
+}
+
+export function createClockSensor(sampleOf: SampleLookup): Sensor {
   let skews = new Map<string | null, Streak & { skewMs: number }>();
   let last: { atMs: number; reading: SensorReading } | undefined;
 
-  const compare = ({ members, observedAtMs: nowMs, probeIntervalMs }: ClusterSnapshot): SensorReading => {
-    const maxAgeMs = MINUTE_MS + probeIntervalMs;
-    const clocks = members.flatMap((member) => {
-      const sample = sampleOf(member.url);
-      if (!sample || !isReadable(member) || nowMs - sample.receivedAtMs > maxAgeMs) return [];
-      const offsetMs = Date.parse(sample.date) - sample.receivedAtMs;
-      return Number.isNaN(offsetMs) ? [] : { member, offsetMs };
-    });
+  const compare = (snapshot: ClusterSnapshot): SensorReading => {
+    const { members, observedAtMs: nowMs } = snapshot;
+    const maxAgeMs = maxSampleAgeMs(snapshot);
+    const clocks = currentOffsets(snapshot, sampleOf);
     const referenceMs = referenceOf(clocks.map(({ offsetMs }) => offsetMs));
     const previous = skews;
     skews = new Map();

@@ -29,6 +29,7 @@ import type { PlacementSettings } from '#core/wire/placement.ts';
 import type { Series } from '#core/wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '#core/wire/snapshot.ts';
 import { type Inspections, type SharedInspections, createInspections } from '../inspection/inspections.ts';
+import type { DateHeader } from '../sensors/clock-sensor.ts';
 import { withCommittedMemory, withInstanceFigures } from './instance-figures.ts';
 import {
   type InstanceUsageState,
@@ -87,6 +88,9 @@ export type MemberDetails = {
   setUnavailablePools(url: string, names: readonly string[]): void;
   serverOf(url: string): MemberRecord['server'];
   updateServer(url: string, facts: ServerFacts, nowMs: number): void;
+  /** The `Date` header of the member's last probe response. */
+  clockOf(url: string): DateHeader | undefined;
+  updateClock(url: string, sample: DateHeader): void;
   updateState(url: string, response: PartResult<MemberState>, nowMs: number): void;
   updateHardware(url: string, response: PartResult<Hardware>, nowMs: number): void;
   /** Omit `failures` if the requests say nothing about single pools. */
@@ -125,6 +129,7 @@ export function createMemberDetails(): MemberDetails {
   const samples = new Map<string, Samples>();
   const latencyTrackers = new Map<string, LatencyTracker>();
   const probedAtMs = new Map<string, number>();
+  const clocks = new Map<string, DateHeader>();
   const instances = createInstances();
   const inspections = createInspections();
   const usage = createInstanceUsage(
@@ -252,7 +257,7 @@ export function createMemberDetails(): MemberDetails {
     members = new Map(listed.map((member) => [member.server_name, member]));
     usage.retain(new Set(members.keys()));
     const present = new Set(listed.map(({ url }) => url));
-    for (const kind of [records, samples, latencyTrackers, probedAtMs, views, sampled]) {
+    for (const kind of [records, samples, latencyTrackers, probedAtMs, clocks, views, sampled]) {
       for (const url of kind.keys()) if (!present.has(url)) kind.delete(url);
     }
   };
@@ -287,6 +292,8 @@ export function createMemberDetails(): MemberDetails {
         state: updatePart(state, err(missingExtension(STATE_EXTENSION)), nowMs),
       }));
     },
+    clockOf: (url) => clocks.get(url),
+    updateClock: (url, sample) => void clocks.set(url, sample),
     updateState: (url, response, nowMs) =>
       amend(url, ({ state }) => ({
         state: updatePart(state, response, nowMs),
@@ -373,7 +380,7 @@ export function createMemberDetails(): MemberDetails {
           ...(saved && isUnread(record) && { saved }),
         });
       }
-      for (const kind of [latencyTrackers, probedAtMs, views, sampled]) kind.clear();
+      for (const kind of [latencyTrackers, probedAtMs, clocks, views, sampled]) kind.clear();
       usage.clear();
       for (const each of samples.values()) each.shift(byMs);
     },

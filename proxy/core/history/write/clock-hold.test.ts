@@ -1,9 +1,10 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import { createClockHold } from './clock-hold.ts';
 
 const END_MS = 9_000_000;
 
-function holding() {
+function holding(serversAgree: () => boolean | null = () => true) {
   const written = { facts: 0, samples: 0 };
   const hold = createClockHold({
     journal: {
@@ -15,6 +16,8 @@ function holding() {
     now: Date.now,
     watchedSinceMs: () => 0,
     onOverwrite() {},
+    serversAgree,
+    onPause: () => ({}),
   });
   hold.resumeAfter(END_MS);
   return { hold, written };
@@ -23,7 +26,7 @@ function holding() {
 const facts = (length: number) =>
   Array.from({ length }, () => ({ kind: 'lane', name: 'a', fromMs: 1, value: {} }));
 
-it('accepts the clock instead of holding more than 50,000 records', () => {
+it('accepts a confirmed clock instead of holding more than 50,000 records', () => {
   const { hold, written } = holding();
   hold.add(1000, { facts: facts(50_000) });
   expect([hold.heldSinceMs(), written.facts]).toEqual([1000, 0]);
@@ -40,3 +43,34 @@ it('drops the samples beyond that number, and keeps holding', () => {
   hold.add(4000, { facts: facts(50_001) });
   expect(written.samples).toBe(30_000);
 });
+
+it.each([false, null])(
+  'pauses at that number of records if the agreement of the servers is %s',
+  (isAgreed) => {
+    const { hold, written } = holding(() => isAgreed);
+    hold.add(1000, { facts: facts(50_001) });
+    expect([hold.isPaused(), written.facts]).toEqual([true, 0]);
+  },
+);
+
+it.each([
+  { since: 'stopped responding', isAgreed: null, stepMs: 0, isPaused: false },
+  { since: 'come to disagree', isAgreed: false, stepMs: 0, isPaused: true },
+  { since: 'not seen the next step of the clock', isAgreed: null, stepMs: -HOUR_MS, isPaused: true },
+])(
+  'has isPaused $isPaused if servers that confirmed the clock have $since',
+  ({ isAgreed, stepMs, isPaused }) => {
+    vi.useFakeTimers({ now: END_MS - 2 * HOUR_MS });
+    onTestFinished(() => void vi.useRealTimers());
+    let agreement: boolean | null = true;
+    const { hold, written } = holding(() => agreement);
+    hold.add(Date.now(), { facts: facts(1) });
+    agreement = isAgreed;
+    vi.setSystemTime(Date.now() + stepMs);
+    for (let minute = 0; minute < 60; minute += 1) {
+      vi.advanceTimersByTime(MINUTE_MS);
+      hold.add(Date.now(), {});
+    }
+    expect([hold.isPaused(), written.facts]).toEqual([isPaused, isPaused ? 0 : 1]);
+  },
+);

@@ -1,20 +1,23 @@
 /**
  * Holds writes back while the clock is behind the end of the history, because they would change that history.
  * When the clock is corrected, they are written at their true times. When it catches up by itself, they are
- * written at the end of the history.
+ * written at the end of the history. If neither happens soon, they are written over the history if the servers
+ * confirm the clock. Otherwise recording pauses.
  */
 
-import { HOUR_MS } from '#core/domain/time.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import { CLOCK_JUMP_MS } from '#core/util/monotonic-clock.ts';
 import { withMovedTimes } from '#core/util/moved-times.ts';
 import type { Journal, JournalEntries } from './journal.ts';
 
-/** After this long, or with too many records, the history is taken to be wrong instead. Otherwise one wrong date would end all recording. */
+/** After this long, or with too many records, a confirmed clock overrules the history. Otherwise one wrong date would end all recording. */
 const HOLD_MS = HOUR_MS;
 /** Limits the records and, separately, the samples that are held. Further samples are dropped. */
 const MAX_HELD = 50_000;
 /** A smaller step back is over before the next poll, so it is not reported. */
 const MIN_REPORTED_STEP_MS = 1000;
+/** Servers that have confirmed the clock must disagree for this long to revoke that. */
+const REVOKE_AFTER_MS = MINUTE_MS;
 
 export type ClockHold = Pick<Journal, 'add'> & {
   /** Sets the end of the history that already exists. */
@@ -23,6 +26,10 @@ export type ClockHold = Pick<Journal, 'add'> & {
   returnsAt(atMs: number): boolean;
   /** Returns since when entries have been held, or null if they are written or soon will be. */
   heldSinceMs(): number | null;
+  /** Whether the hold has reached its limit without a confirmed clock. The caller must then stop recording. */
+  isPaused(): boolean;
+  /** Ends a pause if the clock is back at the end of the history or is confirmed, and returns whether it did. */
+  endPauseIfDue(atMs: number): boolean;
   /** Writes the held entries at the end of the history. */
   release(): void;
 };
@@ -36,9 +43,14 @@ export type ClockHoldDeps = {
   watchedSinceMs(): number;
   /** Receives the time of each entry that is written inside the existing history. */
   onOverwrite(atMs: number): void;
+  /** Returns whether the servers' clocks agree with this one, or null if they are unknown. */
+  serversAgree(): boolean | null;
+  /** Returns the last entries before a pause. */
+  onPause(atMs: number): Partial<JournalEntries>;
 };
 
-export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: ClockHoldDeps): ClockHold {
+export function createClockHold(deps: ClockHoldDeps): ClockHold {
+  const { journal, now, watchedSinceMs, onOverwrite, serversAgree, onPause } = deps;
   let lastMs: number | null = null;
   /** The longest range that the clock has skipped. A return into it overwrites nothing. */
   let skipped = { fromMs: 0, toMs: 0 };
@@ -46,6 +58,9 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
   let held: {
     endMs: number;
     untilMs: number;
+    /** On the monotonic clock, like `untilMs`. */
+    confirmedUntilMs: number;
+    isPaused: boolean;
     originMs: number;
     fromMs: number;
     additions: Addition[];
@@ -64,6 +79,8 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
     held = {
       endMs: fromMs,
       untilMs: performance.now() + HOLD_MS,
+      confirmedUntilMs: -Infinity,
+      isPaused: false,
       originMs,
       fromMs: toMs,
       additions: [],
@@ -84,6 +101,17 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
     );
     held.originMs += byMs;
     held.fromMs += byMs;
+    held.confirmedUntilMs = -Infinity;
+  };
+  /** A confirmation outlasts an outage of the servers, because it holds until this clock is set. */
+  const checkConfirmation = (): boolean => {
+    if (held === null) return false;
+    const isAgreed = serversAgree();
+    if (isAgreed !== null)
+      held.confirmedUntilMs = isAgreed
+        ? Infinity
+        : Math.min(held.confirmedUntilMs, performance.now() + REVOKE_AFTER_MS);
+    return performance.now() < held.confirmedUntilMs;
   };
   const releaseAt = (nowMs: number): void => {
     const { additions = [], endMs = 0 } = held ?? {};
@@ -105,14 +133,26 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
       held.samples += samples.length + usage.length;
       held.records += Object.values(records).flat().length;
       held.additions.push({ atMs, entries: held.samples > MAX_HELD ? records : entries });
+      const isConfirmed = checkConfirmation();
+      const isAtLimit = performance.now() >= held.untilMs || held.records > MAX_HELD;
       if (atMs > held.endMs) releaseAt(atMs);
-      else if (performance.now() >= held.untilMs || held.records > MAX_HELD) {
+      else if (isAtLimit && isConfirmed) {
         for (const each of held.additions) {
           journal.add(each.atMs, each.entries);
           onOverwrite(each.atMs);
         }
         held = null;
+      } else if (isAtLimit && !held.isPaused) {
+        held.isPaused = true;
+        held.additions.push({ atMs, entries: onPause(atMs) });
       }
+    },
+    isPaused: () => held?.isPaused === true,
+    endPauseIfDue(atMs) {
+      if (held?.isPaused !== true) return false;
+      followJump();
+      held.isPaused = atMs <= held.endMs && !checkConfirmation();
+      return !held.isPaused;
     },
     resumeAfter(atMs) {
       lastMs = atMs;

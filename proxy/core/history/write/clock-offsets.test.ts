@@ -39,6 +39,7 @@ async function start() {
     resumeState: valueOf(await readResumeState(store, 'prod')),
     startedAtMs,
     now: Date.now,
+    serversAgree: () => true,
     onLastChangeId: () => {},
     onStatusChange: () => {},
   });

@@ -108,6 +108,8 @@ export function createGapTracker(storedTimes: readonly number[] = []): GapTracke
     },
     startGap(lastObservedMs, cause) {
       endMs = lastObservedMs;
+      // The gap already explains the time until the next observation.
+      [seenMs, firstPollMs] = [null, null];
       return gapAfter(lastObservedMs, cause);
     },
   };

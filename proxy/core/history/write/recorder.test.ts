@@ -35,6 +35,7 @@ let recorder: Recorder;
 let past: HistoryReader;
 const turns: string[] = [];
 let numberedFrom = 0;
+let doServersAgree: boolean;
 
 function begin(differs: Partial<RecorderDeps> = {}): void {
   register = createMemberDetails();
@@ -48,6 +49,7 @@ function begin(differs: Partial<RecorderDeps> = {}): void {
     resumeState: null,
     startedAtMs: Date.now(),
     now: Date.now,
+    serversAgree: () => doServersAgree,
     onLastChangeId: (last) => (numberedFrom = last),
     // A recorder that has already written resumes without calling this.
     onReadable: () => turns.push('begin anew'),
@@ -59,6 +61,7 @@ function begin(differs: Partial<RecorderDeps> = {}): void {
 beforeEach(() => {
   vi.useFakeTimers({ now: NOW_MS });
   turns.length = 0;
+  doServersAgree = true;
   store = openMemory();
   begin();
   past = createHistoryReader({
@@ -616,6 +619,72 @@ describe('a recorder', () => {
     jump(8000);
     await watchFor(10_000);
     expect((await momentAt(correctedMs)).state).toBe('recorded');
+  });
+
+  describe('with a clock that stays behind, which the servers do not confirm', () => {
+    const offline = { members: threeHealthy().map((member) => ({ ...member, status: 'Offline' })) };
+    const statusAt = async (atMs: number) => (await of(past.view(atMs))).view.snapshot.members[0]?.status;
+    let stored: unknown;
+
+    /** The members go offline 10 s into the pause. */
+    beforeEach(async () => {
+      await watchFor(30_000);
+      await recorder.settled();
+      stored = structuredClone(store.facts('prod'));
+      doServersAgree = false;
+      jump(-4 * HOUR);
+      await watchFor(20_000);
+      await pass(HOUR - 40_000);
+      await watchFor(30_000);
+      await watchFor(30_000, offline);
+    });
+
+    it('pauses, says why and leaves the history as it is', () => {
+      expect(store.facts('prod')).toEqual(stored);
+      expect(recorder.recording()).toEqual({
+        state: 'failing',
+        sinceMs: expect.any(Number),
+        reason: expect.stringContaining('do not confirm'),
+        firstMs: NOW_MS,
+      });
+      expect(turns).toEqual(['failing', 'failing']);
+    });
+
+    it('keeps the first hour once the clock is corrected, and records the pause as a gap', async () => {
+      vi.setSystemTime(Date.now() + 4 * HOUR);
+      await watchFor(10_000, offline);
+      expect(recorder.recording().state).toBe('recording');
+      expect((await momentAt(NOW_MS + 40_000)).state).toBe('recorded');
+      expect((await momentAt(Date.now() - 30_000)).blind).toMatchObject({
+        cause: 'not-recorded',
+        fromMs: expect.closeTo(NOW_MS + 30_000 + HOUR, -4),
+        toMs: Date.now() - 10_000,
+      });
+      expect([await statusAt(NOW_MS + 40_000), await statusAt(Date.now() - 3000)]).toEqual([
+        'Online',
+        'Offline',
+      ]);
+    });
+
+    it('records again when the clock reaches the end of the history', async () => {
+      await pass(3 * HOUR);
+      await watchFor(10_000, offline);
+      expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
+      expect((await momentAt(Date.now() - 3000)).state).toBe('recorded');
+      expect([await statusAt(NOW_MS + 10_000), await statusAt(Date.now() - 3000)]).toEqual([
+        'Online',
+        'Offline',
+      ]);
+    });
+
+    it('records over the history once the servers confirm the clock', async () => {
+      doServersAgree = true;
+      await watchFor(10_000, offline);
+      expect(turns.at(-1)).toBe('recording');
+      expect((await momentAt(Date.now() - 30_000)).blind).toMatchObject({ cause: 'not-recorded' });
+      expect((await momentAt(Date.now() - 3000)).state).toBe('recorded');
+      expect(await statusAt(Date.now() - 3000)).toBe('Offline');
+    });
   });
 
   it('flushes pending writes when it stops', async () => {

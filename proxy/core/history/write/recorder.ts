@@ -1,6 +1,7 @@
 /** Records the views of one cluster in the store and reports the recording status. */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { UNCONFIRMED_CLOCK } from '#core/domain/problems/kinds/recording.ts';
 import type { RecordedChange } from '#core/wire/change.ts';
 import type { ClusterView, Delta } from '#core/wire/delta.ts';
 import type { Recording } from '#core/wire/history-point.ts';
@@ -46,6 +47,8 @@ export type RecorderDeps = {
   /** Whether the history was generated for this start, as in the demo, so that no stop lies between them. */
   isGenerated?: boolean | undefined;
   now(): number;
+  /** Returns whether the servers' clocks agree with `now`, or null if they are unknown. */
+  serversAgree?(snapshot: ClusterSnapshot): boolean | null;
   /** Receives the highest stored change ID whenever another proxy may have recorded changes. */
   onLastChangeId(lastChangeId: number): void;
   /**
@@ -102,8 +105,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
    */
   let hasSynced = false;
   let stopped = false;
-  /** Whether the last status said that the clock holds writes back. */
-  let isHeld = false;
+  /** What the last status said about the clock. */
+  let reportedHold: 'none' | 'held' | 'paused' = 'none';
   /**
    * Changes that probes detected before the first member list was fetched. They are written together with the
    * member records, which need that list. Otherwise they could be detected and reported again after a
@@ -145,6 +148,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
         ...(failure.kind === 'corrupt-index' && { needsReindex: true }),
       };
     const sinceMs = hold.heldSinceMs();
+    if (hold.isPaused()) return { state: 'failing', sinceMs, reason: UNCONFIRMED_CLOCK, firstMs, ...cutoff };
     return sinceMs === null
       ? { state: 'recording', sinceMs, reason: null, firstMs, ...cutoff }
       : {
@@ -197,7 +201,15 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     onOverwrite(atMs) {
       firstMs = Math.min(firstMs ?? atMs, atMs);
     },
+    serversAgree: () => (snapshot && deps.serversAgree?.(snapshot)) ?? null,
+    onPause: (atMs) => ({ facts: gaps.startGap(atMs, 'not-recorded') }),
   });
+  const reportHold = (): void => {
+    const state = hold.isPaused() ? 'paused' : hold.heldSinceMs() === null ? 'none' : 'held';
+    if (state === reportedHold) return;
+    reportedHold = state;
+    onStatusChange(recording());
+  };
 
   const resume = (resumeState: ResumeState): void => {
     [isSynced, hasSynced] = [true, true];
@@ -282,6 +294,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       void retryRead();
       return;
     }
+    if (hold.isPaused()) return;
     checkNextMembers();
     // Usage is stamped with the current time, which may have been set back since the last view.
     if (snapshot !== null && hasStarted() && now() >= seenMs) {
@@ -303,6 +316,12 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       if (stopped || !isSynced || !hasStarted()) return;
       const { observedAtMs: nowMs } = snapshot;
       handleClockChange(nowMs);
+      // The writer has missed the deltas of the pause.
+      if (hold.endPauseIfDue(nowMs)) writer.rewrite();
+      if (hold.isPaused()) {
+        reportHold();
+        return;
+      }
       const gapFacts = gaps.observe(snapshot);
       const { facts, occurrences } = writer.recordView(view, delta);
       const detected = [...deferredChanges, ...delta.changes.toReversed()];
@@ -312,9 +331,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       }
       const changes = deferredChanges.length > 0 ? [] : detected;
       hold.add(nowMs, { facts: [...gapFacts, ...facts], changes, occurrences });
-      if (isHeld === (hold.heldSinceMs() !== null)) return;
-      isHeld = !isHeld;
-      onStatusChange(recording());
+      reportHold();
     },
     recording,
     async settled() {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { UNCONFIRMED_CLOCK } from '#core/domain/problems/kinds/recording.ts';
 import { DAY, NOW_MS, failed, ok, pendingPart, silent } from '#core/domain/testing/snapshots.ts';
 import type { Alert, AlertMessage } from '#core/wire/alerts.ts';
 import { Scenario, channel } from '#testing/incident-scenario.ts';
@@ -178,6 +179,14 @@ describe('problems', () => {
       recording: { state: 'failing', reason: 'disk full', sinceMs: NOW_MS, firstMs: null },
     };
     expect(cluster.run(61)[0]?.text).toContain('Rollcall cannot record history: disk full. Check its disk');
+  });
+
+  it('advises to check the time if the clock has paused the recording', () => {
+    const cluster = new Scenario();
+    cluster.overrides = {
+      recording: { state: 'failing', reason: UNCONFIRMED_CLOCK, sinceMs: NOW_MS, firstMs: null },
+    };
+    expect(cluster.run(61)[0]?.text).toContain('do not confirm it. Check the time synchronization');
   });
 
   it('advises a restore if the history is damaged', () => {

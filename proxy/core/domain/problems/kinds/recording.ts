@@ -4,6 +4,10 @@ import { MINUTE_MS } from '#core/domain/time.ts';
 import { CLUSTER, type ProblemKind, did, is, seenAt, textParam } from '../kind.ts';
 import { atOnce } from '../recovery.ts';
 
+/** The reason of a recording that is paused until the clock is corrected or confirmed. */
+export const UNCONFIRMED_CLOCK =
+  "Rollcall's clock is behind the end of the history, and the servers' clocks do not confirm it";
+
 const DAMAGE_STEPS: ReadonlyMap<string, string> = new Map([
   ['corrupt', 'Stop Rollcall and restore a backup.'],
   [
@@ -31,7 +35,11 @@ export const recording: ProblemKind = {
   sentence: () => null,
   nextStep(problem) {
     const reason = textParam(problem, 'reason');
-    const advice = DAMAGE_STEPS.get(textParam(problem, 'failure')) ?? 'Check its disk or database.';
+    const check =
+      reason === UNCONFIRMED_CLOCK
+        ? 'Check the time synchronization on its host.'
+        : 'Check its disk or database.';
+    const advice = DAMAGE_STEPS.get(textParam(problem, 'failure')) ?? check;
     return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. ${advice}`;
   },
 };
