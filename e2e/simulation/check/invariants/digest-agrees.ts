@@ -9,6 +9,8 @@ import { AFTERMATH_MS, INSTANCE_EVENT_MS } from '../tolerances.ts';
 import { LENGTH, parseLength, qualifiedName } from './instance-views-agree.ts';
 
 type Kind = DigestEvent['kind'];
+type Truth = Pick<Evidence, 'setup' | 'frames'> & { log: Pick<Evidence['log'], 'steps'> };
+type Exported = Pick<Exports['json'], 'fromMs' | 'instances' | 'incident'> & { trails: { members: object } };
 
 const textOf = (parts: DigestEvent['parts']): string => parts.map(({ text }) => text).join('');
 
@@ -22,7 +24,7 @@ const numberBefore = (noun: string, text: string): number =>
 const countOf = ({ happened }: Digest, noun: string): number =>
   numberBefore(noun, textOf(happened.notes.flat()));
 
-const staysWatched = ({ setup, log, frames }: Evidence, id: string): boolean =>
+const staysWatched = ({ setup, log, frames }: Truth, id: string): boolean =>
   setup.instances.some((each) => each.id === id && isWatched(each) && isVisible(setup, each)) &&
   !log.steps.some(({ step }) => step.kind === 'unwatch' && idOf(frames, step.name) === id);
 
@@ -55,7 +57,7 @@ function incidentsMatch(evidence: Evidence, digest: Digest, range: Exports, asse
     const [heading = ''] = own?.markdown.replaceAll('\\', '').split('\n') ?? [];
     const isSame = incident?.startedAtMs === atMs && heading.endsWith(`: ${title}`);
     assert(isSame, 'digest-title', atMs, `the digest has "${title}", and the report "${heading}"`);
-    if (own !== undefined) impactMatches(evidence, title, own, assert);
+    if (own !== undefined) impactMatches(evidence, title, own.json, assert);
   }
   const [screen = '', details] = range.markdown.split('\n## Details\n');
   if (details === undefined) return;
@@ -65,18 +67,29 @@ function incidentsMatch(evidence: Evidence, digest: Digest, range: Exports, asse
 }
 
 const IMPACT = new RegExp(
-  `(?:^|, and |[Tt]he \\w+ of )([\\w/-]+(?: and [\\w/-]+)?|(?:[\\w/-]+ and )?\\d+ (?:instances|others?)) ` +
+  `(?:^|, and |[Tt]he (?:\\w+|snapshot restore) of )([\\w/-]+(?: and [\\w/-]+)?|(?:[\\w/-]+ and )?\\d+ (?:instances|others?)) ` +
     `(?:stopped unexpectedly, and |failed, and it )?(?:was|were) down for (up to |at least )?(${LENGTH})(?: to (${LENGTH}))?`,
 );
+
+function hasFailedRestore({ log, frames }: Truth, name: string): boolean {
+  const id = idOf(frames, name.split('/').at(-1) ?? name);
+  return log.steps.some(
+    ({ step }) => step.kind === 'command' && step.command === 'restore' && step.fails && step.instance === id,
+  );
+}
 
 /**
  * A title names or counts the instances that were down, and gives the longest of their outages. It may leave out those
  * that are not watched.
  */
-function impactMatches(evidence: Evidence, title: string, { json }: Exports, assert: Assert): void {
+export function impactMatches(evidence: Truth, title: string, json: Exported, assert: Assert): void {
   const [, subject = '', bound, from = '', to = from] = IMPACT.exec(title) ?? [];
   const words = subject.split(' and ');
   if (subject === '' || words.some((word) => word in json.trails.members)) return;
+  if (title.includes('he snapshot restore of ')) {
+    const isTrue = hasFailedRestore(evidence, subject);
+    assert(isTrue, 'digest-operation', json.fromMs, `the digest has "${title}", but no such restore failed`);
+  }
   // The export can say that it cannot tell an instance's downtime.
   const down = json.instances
     .filter(({ outcome, effect }) => outcome !== 'keptRunning' && effect !== 'degraded')
