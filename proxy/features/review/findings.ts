@@ -144,7 +144,7 @@ function withOutages(
   addsOthers: boolean,
 ): Pick<Findings, 'instances' | 'outages'> {
   const namesOf = (each: DownInstance): string[] => [...each.formerNames, each].map(qualifiedName);
-  const outages = new Map(down.flatMap((each) => namesOf(each).map((name) => [name, each.outages])));
+  const byName = new Map(down.flatMap((each) => namesOf(each).map((name) => [name, each])));
   const listed = new Set(affected.map(qualifiedName));
   const others = down
     .filter((each) => addsOthers && !namesOf(each).some((name) => listed.has(name)))
@@ -155,17 +155,17 @@ function withOutages(
       ...effectOf(last),
     }));
   const instances = [...affected, ...others].map((each): AffectedInstance => {
-    const own = outages.get(qualifiedName(each));
+    const own = byName.get(qualifiedName(each));
     if (own === undefined) return each;
     const { project, name, member } = each;
     // It survived its member's outage, but was down at another time.
     const isContradicted = each.outcome === 'keptRunning' || each.effect === 'degraded';
     return {
-      ...(isContradicted ? { project, name, member, effect: 'problem' } : each),
-      downtime: totalOf(own),
+      ...(isContradicted ? { project, name, member, ...effectOf(own.last) } : each),
+      downtime: totalOf(own.outages),
     };
   });
-  return { instances, outages };
+  return { instances, outages: new Map([...byName].map(([name, { outages }]) => [name, outages])) };
 }
 
 /** Returns the recorded interruptions of the instances in the range. They give each instance its own bars. */

@@ -3,6 +3,7 @@
 import type { Account, AccountProblem } from '#core/wire/account.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { AffectedInstance } from '#core/wire/review.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { isFault, overlaps } from '../problems/interval.ts';
 import {
   UPGRADE_KEY,
@@ -16,6 +17,7 @@ import type { Situation } from '../problems/situation.ts';
 import type { Episode, EpisodeProblem } from '../summary/episodes.ts';
 import { spanBetween } from '../summary/incident-span.ts';
 import { accountOf } from './account.ts';
+import { withoutInstances } from './instance-groups.ts';
 
 export function fromRecord(record: EpisodeProblem): AccountProblem {
   const { key, code, subject, params, level, state, since, end, causedBy, isRepeated, isFlapping } = record;
@@ -72,5 +74,11 @@ export function accountOfEpisode(
   // An incident can list a workload that the history no longer has.
   const replaced = new Set(lists.map(({ key }) => key));
   const problems = [...episode.problems.filter(({ key }) => !replaced.has(key)), ...lists];
-  return accountOf(problems.map(fromRecord), { affected, situation });
+  const account = accountOf(problems.map(fromRecord), { affected, situation });
+  // A workload can have ended before the reboot of its host was found.
+  const restarted = new Set(affected.filter(({ outcome }) => outcome === 'restarted').map(qualifiedName));
+  const instances = account.instances.flatMap((group) =>
+    group.state === 'kept-running' ? withoutInstances(group, restarted) : group,
+  );
+  return { ...account, instances };
 }

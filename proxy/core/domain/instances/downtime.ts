@@ -18,9 +18,15 @@ export const boundedSince = ({
   since.witnessed || lastRunningAtMs === undefined ? since : unseenSince(since.atMs, lastRunningAtMs);
 
 function startOf(record: InstanceRecord, diagnosis: Diagnosis | undefined): Since {
-  const { by, lastRunningAtMs } = record;
-  if (diagnosis !== undefined) return boundedSince(diagnosis);
-  if (by?.kind === 'outage') return by.downSince ?? by.since;
+  const { by, evidence, state, lastRunningAtMs } = record;
+  const downSince = by?.kind === 'outage' ? by.downSince : undefined;
+  // The reboot of the host can become known only after the stop was reported.
+  if (diagnosis !== undefined)
+    return downSince && downSince.atMs < diagnosis.since.atMs ? downSince : boundedSince(diagnosis);
+  if (downSince !== undefined) return downSince;
+  // An outage that only hid the instance does not date a stop that was seen afterward.
+  const isHealed = state.is === 'running' && state.result === 'healed';
+  if (by?.kind === 'outage' && (isHealed || evidence.seenDownAtMs === undefined)) return by.since;
   return boundedSince({ since: stoppedSince(record), ...(lastRunningAtMs !== null && { lastRunningAtMs }) });
 }
 

@@ -37,16 +37,19 @@ function memberOutages(
 ): MemberOutage[] {
   const problemsOf = indexByKey(problems);
   const workloads = records.filter(({ code }) => code === 'workload-down' || code === 'rebooted');
-  // If all members fail together, only their workloads are recorded by member.
-  const ofCluster = workloads.filter((each) => {
+  // If all members fail together, only their workloads are recorded by member. An incident can also have a
+  // workload without its member's outage, if that was too short.
+  const withoutOutage = workloads.filter((each) => {
     const causes = problemsOf(each.causedBy ?? '', each);
     return causes.length === 0
-      ? [UNREACHABLE_KEY, UPGRADE_KEY].some((key) => problemsOf(key, each).length > 0)
+      ? [UNREACHABLE_KEY, UPGRADE_KEY, ...(each.code === 'workload-down' ? [each.key] : [])].some(
+          (key) => problemsOf(key, each).length > 0,
+        )
       : !causes.every(isMemberOutage);
   });
   const outages = [
     ...problems.filter((each) => isMemberOutage(each) || each.code === 'rebooted'),
-    ...ofCluster,
+    ...withoutOutage,
   ];
   return outages.map((outage) => {
     const member = outage.subject.member ?? '';

@@ -4,9 +4,14 @@ import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import { isDaemonOnly as isOfDaemon } from '#core/domain/disruptions/outage.ts';
 import { isFirstStart } from '#core/domain/instances/downtime.ts';
 import { compareInstances, instanceId } from '#core/domain/instances/instance.ts';
-import { type Diagnosis, type InstanceRecord, diagnosisOf } from '#core/domain/instances/interruption.ts';
+import {
+  type Diagnosis,
+  type InstanceRecord,
+  diagnosisOf,
+  isByHost,
+} from '#core/domain/instances/interruption.ts';
 import { firstStopOf } from '#core/domain/instances/stop-evidence.ts';
-import { OUTCOMES, resultOf } from '#core/domain/instances/workloads.ts';
+import { OUTCOMES, type OutageResult, resultOf } from '#core/domain/instances/workloads.ts';
 import type { AffectedInstance } from '#core/wire/review.ts';
 import type { Fact } from '../store.ts';
 import { MemberFact } from '../stored/member.ts';
@@ -107,6 +112,21 @@ export function doubtsOf({ record, untilMs }: Interruption): Period[] {
   return periods.filter(({ fromMs, toMs }) => toMs - fromMs > GRACE_MS.lateEvent);
 }
 
+/** Whether the instance had failed by itself when its host went down. The server marks the stops of a shutdown. */
+const failedBeforeHost = ({ record: { by, evidence }, diagnosis }: Interruption): boolean =>
+  by?.kind === 'outage' &&
+  diagnosis !== undefined &&
+  diagnosis.cause === undefined &&
+  evidence.withMember === undefined &&
+  (evidence.seenDownAtMs ?? Infinity) < by.outageAtMs;
+
+function resultOfOutage({ record, diagnosis }: Interruption): OutageResult {
+  if (diagnosis) return 'failed';
+  const result = resultOf(record);
+  // A reboot can be found after the instance was read as running.
+  return result === 'keptRunning' && isByHost(record) ? 'restarted' : result;
+}
+
 export type MemberImpact = {
   member: string;
   /** Whether the member refused connections, which means that its host was up. */
@@ -134,16 +154,17 @@ export function impactOf(
   const isDaemonOnly = outages.every(isOfDaemon);
   const startMs = Math.min(...outages.map(({ since }) => since.atMs));
   const lastMs = Math.max(...outages.map(({ since }) => since.atMs));
-  const instances = interruptions.flatMap(({ record, diagnosis }): AffectedInstance[] => {
-    const { project, name, by, evidence } = record;
+  const instances = interruptions.flatMap((interruption): AffectedInstance[] => {
+    const { project, name, by, evidence } = interruption.record;
     if (
       by?.kind !== 'outage' ||
       by.member !== member ||
       by.outageAtMs < startMs ||
-      by.since.atMs > Math.max(lastMs, toMs)
+      by.since.atMs > Math.max(lastMs, toMs) ||
+      failedBeforeHost(interruption)
     )
       return [];
-    const result = diagnosis ? 'failed' : resultOf(record);
+    const result = resultOfOutage(interruption);
     const effect = evidence.stop ? 'stopped' : isDaemonOnly ? 'probably-running' : 'unknown';
     return [
       {

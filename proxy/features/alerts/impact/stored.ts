@@ -22,7 +22,7 @@ type Deps = {
 };
 
 /** Increase this whenever a change gives a past incident another impact. Stored ones are then derived again. */
-const IMPACT_VERSION = 4;
+const IMPACT_VERSION = 5;
 
 const recordOf = (body: StoredImpact): StoredRecord => ({
   kind: IMPACT_KIND,
