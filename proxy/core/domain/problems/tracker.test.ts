@@ -159,3 +159,31 @@ it.each([
   const snapshot = track([0, { ...third(member), watchedSinceMs: NOW_MS - SECOND }]);
   expect(recordOf(snapshot, 'member-down/node-3')?.since).toEqual({ ...since, afterMs: NOW_MS - MINUTE });
 });
+
+const crashed = (agoMs: number, watched: boolean): SnapshotOverrides => {
+  const since = { atMs: NOW_MS - agoMs, witnessed: true };
+  return {
+    instanceProblems: [{ project: 'default', name: 'db', kind: 'stopped', member: 'node-2', since, watched }],
+  };
+};
+
+it.each([
+  ['unwatched and watched again', true, 'instance/db'],
+  ['watched and unwatched again', false, 'notice/instance/db'],
+])('keeps the time of a crash if its instance is %s', (_change, watched, key) => {
+  const snapshot = track(
+    [3 * MINUTE, crashed(3 * MINUTE, watched)],
+    [2 * MINUTE, crashed(3 * MINUTE, !watched)],
+    [0, crashed(3 * MINUTE, watched)],
+  );
+  expect(recordOf(snapshot, key)?.since).toEqual({ atMs: NOW_MS - 3 * MINUTE, witnessed: true });
+});
+
+it('does not begin a problem before the recovery from the previous one', () => {
+  const snapshot = track(
+    [3 * MINUTE, crashed(3 * MINUTE, true)],
+    [2 * MINUTE, {}],
+    [0, crashed(3 * MINUTE, true)],
+  );
+  expect(recordOf(snapshot, 'instance/db')?.since.atMs).toBe(NOW_MS - 2 * MINUTE);
+});

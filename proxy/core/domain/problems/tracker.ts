@@ -31,11 +31,17 @@ const LATE_PLAN_MS = 15_000;
 const MIN_GAP_MS = 10_000;
 const MAX_EARLIER_STARTS = 200;
 
+/**
+ * Whether a record has ended although its fault can have gone on: it was no longer watched, it was a notice until it
+ * became watched, or it was a member's restart until an upgrade took over.
+ */
+const mayResume = (problem: ProblemRecord): boolean =>
+  problem.end?.outcome === 'unmonitored' ||
+  (problem.end?.outcome === 'superseded' && (problem.level === 'notice' || isMemberOutage(problem)));
+
 function begin(found: Detected, previous: ProblemRecord | undefined, first: Since): ProblemRecord {
   const { atMs, witnessed, afterMs } = found.since ?? first;
-  // An upgrade takes over from a restart, but a member that then fails has been away ever since that restart.
-  const isResumed =
-    previous?.end?.outcome === 'superseded' && isMemberOutage(previous) && atMs === previous.since.atMs;
+  const isResumed = previous !== undefined && mayResume(previous) && atMs === previous.since.atMs;
   const previousEndMs = previous?.end && !isWithdrawn(previous) && !isResumed ? previous.end.atMs : -Infinity;
   const isRecurrence =
     previous?.end?.outcome === 'recovered' &&
