@@ -336,3 +336,13 @@ describe('the demo history', () => {
     }
   });
 });
+
+test('knows the downtime of every instance that the failed pool affected', async () => {
+  const incidents = await Promise.all(
+    (await listIncidents()).map(async ({ id }) => valueOf(await readIncident(store, id, parse))),
+  );
+  const incident = incidents.find((each) => each?.problems.some(({ cause }) => cause === 'pool-unavailable'));
+  const { instances } = await reviewOf(incident?.id ?? '');
+  expect(instances.length).toBeGreaterThan(0);
+  expect(instances.filter(({ downtime }) => downtime === undefined)).toEqual([]);
+});

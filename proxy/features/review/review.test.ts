@@ -296,7 +296,7 @@ describe('the review of an incident', () => {
     expect((await review()).instances.map(({ name }) => name)).toEqual(['on-node-2', 'on-node-3']);
   });
 
-  it('names the instances that depend on an unavailable pool', async () => {
+  it('names the instances that depend on an unavailable pool, except those that were off on purpose', async () => {
     const pool: Problem = {
       ...down('node-2', 0, 150),
       key: 'pool-unavailable/data/node-2',
@@ -304,11 +304,31 @@ describe('the review of an incident', () => {
       cause: 'pool-unavailable',
       text: 'data on node-2 is unavailable',
     };
-    const list = [instance('db', 'node-2', { pools: ['data'] }), instance('mail', 'node-2')];
+    const stopped = { pools: ['data'], status: 'Stopped' };
+    const reason = { kind: 'requested', by: 'ana', atMs: 0 } as const;
+    const list = [
+      instance('db', 'node-2', { pools: ['data'] }),
+      instance('mail', 'node-2'),
+      instance('rebooted', 'node-2', { ...stopped, stoppedWithMember: true }),
+      instance('crashed', 'node-2', { ...stopped, reason: null }),
+      instance('retired', 'node-2', { ...stopped, reason }),
+      instance('template', 'node-2', { ...stopped, reason: { kind: 'never-seen-running' } }),
+      instance('unread', 'node-2', {
+        ...stopped,
+        reason,
+        status: 'Unknown',
+        lastKnown: { status: 'Stopped', atMs: 0 },
+      }),
+    ];
     await start({ incident: { ...INCIDENT, problems: [pool] }, reader: { instances: listing(() => list) } });
-    expect((await review()).instances).toEqual([
-      { project: 'default', name: 'db', member: 'node-2', effect: 'dependent' },
-    ]);
+    expect((await review()).instances).toEqual(
+      ['db', 'rebooted', 'crashed'].map((name) => ({
+        project: 'default',
+        name,
+        member: 'node-2',
+        effect: 'dependent',
+      })),
+    );
   });
 
   it('claims no trigger or exact duration if the start was not observed', async () => {

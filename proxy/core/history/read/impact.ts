@@ -14,6 +14,7 @@ import { isFromSensor } from '#core/domain/problems/sensor-reading.ts';
 import { distinctInstances } from '#core/domain/summary/incident-impact.ts';
 import { mergePeriods } from '#core/domain/summary/intervals.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { AffectedInstance } from '#core/wire/review.ts';
 import type { HistoryReader } from '../history.ts';
@@ -120,6 +121,10 @@ async function readOutageImpact(
   return { ...impact, instances: [...instances.values()] };
 }
 
+/** An instance that stopped with its member waits to be started, and a null reason means that nothing explains its stop. */
+const isOffOnPurpose = ({ status, lastKnown, stoppedWithMember, reason }: Instance): boolean =>
+  (lastKnown?.status ?? status) === 'Stopped' && stoppedWithMember === undefined && reason !== null;
+
 /** Returns the instances that had a problem of their own, or that use a pool or network that failed. */
 export async function readProblemImpact(
   past: Past & PoolPast,
@@ -135,6 +140,7 @@ export async function readProblemImpact(
       affected.push({ project, name, member, effect: isFromSensor(problem) ? 'degraded' : 'problem' });
     if (member === null || code !== `${kind}-unavailable`) continue;
     for (const each of (await unwrap(past.instances(member, since.atMs)))?.value ?? []) {
+      if (isOffOnPurpose(each)) continue;
       const isInProject = project === 'default' || each.project === project;
       if (isInProject && (kind === 'pool' ? each.pools : each.networks)?.includes(name) === true)
         affected.push({ project: each.project, name: each.name, member, effect: 'dependent' });
