@@ -342,6 +342,7 @@ export function registerFieldDescriptions(): void {
     host:
       "The ready member's host, after it has stopped responding. `overdue` means down for longer than a " +
       'reboot takes, and `back` that it has just returned.',
+    warnings: 'Risks of an active run that no gate covers, such as a member that is out of service.',
     storeWarning: 'Present if this state is not stored yet, or could not be compared with the store.',
     commands: 'The commands that the run accepts now.',
   });

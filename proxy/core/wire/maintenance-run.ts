@@ -113,6 +113,7 @@ export const MaintenanceRun = z.object({
   pause: z.nullable(MaintenancePause),
   hold: z.exactOptional(MaintenanceHold),
   host: z.exactOptional(HostDowntime),
+  warnings: z.exactOptional(z.array(z.string())),
   storeWarning: z.exactOptional(z.string()),
   /** The member whose turn it is. Null after the run has ended. */
   current: z.nullable(z.string()),

@@ -22,6 +22,7 @@ import { unreachable } from '../actions/access.ts';
 import type { Requester } from '../actions/stored-run.ts';
 import { auditCommand, auditStart } from './audit.ts';
 import { computeDowntime } from './checks/downtime.ts';
+import { outOfServiceWarnings } from './checks/out-of-service.ts';
 import { buildPlan } from './checks/plan.ts';
 import { acceptedCommands, applyCommand } from './commands.ts';
 import { type ConsentDeps, withConsent } from './consent.ts';
@@ -87,7 +88,9 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
       (run.end !== null || runs.hasFailedWrite(cluster)) &&
       runs.get(cluster).run?.id === id;
     const view = viewOf(runs.displayed(run));
-    const summary = deps.clusters.get(cluster)?.view().snapshot.maintenanceRun;
+    const snapshot = deps.clusters.get(cluster)?.view().snapshot;
+    const summary = snapshot?.maintenanceRun;
+    const warnings = snapshot && view.current !== null ? outOfServiceWarnings(snapshot, view.current) : [];
     // The snapshot can be one step behind or ahead of `run`.
     const isReady =
       view.state === 'running' &&
@@ -97,6 +100,7 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
     return {
       ...view,
       ...(isReady && summary.host && { host: summary.host }),
+      ...(warnings.length > 0 && { warnings }),
       commands: acceptedCommands(run),
       ...(isUnsaved && { storeWarning: NOT_STORED }),
     };
@@ -194,7 +198,7 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
       const written = await runs.commit(withConsent(run, requester, deps), basedOn);
       if (written.ok) {
         auditStart(audit, run);
-        return ok(viewOf(run));
+        return ok(show(run));
       }
       if (written.error.kind !== 'conflict') return err(notRecorded('run', written.error));
       return (await existingOutcome(cluster, request)) ?? err(ACTIVE);

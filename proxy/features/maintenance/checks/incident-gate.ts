@@ -11,6 +11,7 @@ import type { ClusterSnapshot, Failure, Member } from '#core/wire/snapshot.ts';
 import type { Reason, ReasonCode } from '#core/wire/verdict.ts';
 import { absenceOf } from './causes.ts';
 import { notResponding } from './member-reads.ts';
+import { silenceAdvice } from './out-of-service.ts';
 import type { GateResult } from './types.ts';
 
 const GATE = { id: 'incident', label: 'No open incident' };
@@ -48,11 +49,10 @@ export function incidentGate(
   );
   const isExempt = (name: string | null): boolean =>
     outOfService.some(({ server_name }) => server_name === name);
-  const down = members.flatMap(({ server_name: name, status, evacuatedBy }) => {
-    // A member that an operator evacuated may be down. The quorum gate accounts for its vote.
-    if (shapeOf(status) === 'evacuated' && evacuatedBy === undefined) return [];
+  const down = members.flatMap((each) => {
+    const { server_name: name } = each;
     const failure = failures.get(name);
-    return failure === undefined || isExempt(name) ? [] : notResponding(name, failure);
+    return failure === undefined || isExempt(name) ? [] : { ...each, text: notResponding(name, failure) };
   });
   const absences = members
     .filter(
@@ -65,7 +65,11 @@ export function incidentGate(
       ...GATE,
       causes: absences,
       state: 'failed',
-      message: `${summarize(down)} Bring every member back before another one goes down.`,
+      message: [
+        summarize(down.map(({ text }) => text)),
+        'Bring every member back before another one goes down.',
+        ...silenceAdvice(down),
+      ].join(' '),
     };
 
   const situation = situationOf(polled, nowMs);

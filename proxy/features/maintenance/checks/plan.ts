@@ -12,6 +12,7 @@ import type { MaintenancePlan } from '#core/wire/maintenance-run.ts';
 import type { Failure, LxdMember, Member, PoolTotal } from '#core/wire/snapshot.ts';
 import { listNames } from '#features/actions/preview/findings.ts';
 import { clearsByItself, surveyCluster } from './gates.ts';
+import { outOfServiceWarnings } from './out-of-service.ts';
 
 type Roles = Pick<LxdMember, 'server_name' | 'roles'>;
 
@@ -49,9 +50,12 @@ export async function buildPlan(
       ...prediction,
     };
   });
-  const warnings = cluster.monitoring()?.ceph
-    ? []
-    : storageWarnings(cluster.view().snapshot.pools, cluster.monitoring()?.maintenanceChecks);
+  const { snapshot } = cluster.view();
+  const monitoring = cluster.monitoring();
+  const warnings = [
+    ...outOfServiceWarnings(snapshot),
+    ...(monitoring?.ceph ? [] : storageWarnings(snapshot.pools, monitoring?.maintenanceChecks)),
+  ];
   return ok({ observedAtMs: now(), refusal: null, members, ...(warnings.length > 0 && { warnings }) });
 }
 

@@ -13,6 +13,7 @@ import type { Gate } from '#core/wire/maintenance-run.ts';
 import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
 import { absenceOf, quorumCauses } from './causes.ts';
 import { cephRebootGates } from './ceph-gate.ts';
+import { silenceAdvice } from './out-of-service.ts';
 
 type Finding = Omit<Gate, 'id' | 'label'>;
 
@@ -39,11 +40,9 @@ export function rebootGates(situation: RebootSituation): Gate[] {
   const absent = others.filter(
     (member) => isSilent(member) || isEvacuated(member) || (member.status !== 'Online' && !lacksHeartbeats),
   );
-  // A member that an operator evacuated or took out of service may be down. The quorum gate accounts for its vote.
+  // An out-of-service member may be down. The quorum gate accounts for its vote.
   const down = absent.filter(
-    (member) =>
-      !isEvacuated(member) ||
-      (member.evacuatedBy !== undefined && isSilent(member) && !isOutOfService(member.server_name, snapshot)),
+    (member) => !isEvacuated(member) || (isSilent(member) && !isOutOfService(member.server_name, snapshot)),
   );
   const problems = down.map(
     (member) => `${member.server_name} is ${isSilent(member) ? 'not responding' : member.status}.`,
@@ -51,7 +50,11 @@ export function rebootGates(situation: RebootSituation): Gate[] {
   const health: Finding =
     down.length === 0
       ? { state: 'passed', message: 'No other member has failed.' }
-      : { state: 'failed', message: problems.join(' '), causes: down.map(absenceOf) };
+      : {
+          state: 'failed',
+          message: [...problems, ...silenceAdvice(down)].join(' '),
+          causes: down.map(absenceOf),
+        };
   return [
     { id: 'incident', label: 'Other members are up', ...health },
     { id: 'quorum', label: 'Quorum survives', ...checkQuorum(situation, absent, lacksHeartbeats) },

@@ -82,6 +82,7 @@ export function formatRun(run: MaintenanceRun & { downtime?: InstanceDowntime[] 
   return formatLines([
     `Run ${id} is ${state}. ${describeProgress(run)}.`,
     ...(reason === undefined ? [] : [reason]),
+    ...(run.warnings ?? []),
     ...(run.storeWarning === undefined ? [] : [run.storeWarning]),
     ...gateProblems(gates).map(indent),
     '',

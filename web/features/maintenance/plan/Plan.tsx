@@ -17,6 +17,7 @@ import { Message } from '#web/ui/Message.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { planQuery } from '../api/maintenance.ts';
 import { GateList, isBlocking } from '../GateList.tsx';
+import { Warnings } from '../Warnings.tsx';
 import { StartRun } from './StartRun.tsx';
 
 /** The order of a run, with the gates and the evacuation preview of each member. */
@@ -53,6 +54,7 @@ export function Plan({ members }: { members: readonly string[] }) {
               </Notice>
             ),
         )}
+        <Warnings warnings={plan.warnings} />
       </div>
       <ol
         aria-label="Order"

@@ -15,6 +15,7 @@ import { Meter } from '#web/ui/Meter.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { GateList, isBlocking } from '../GateList.tsx';
 import { RUN_STATES } from '../run-state.ts';
+import { Warnings } from '../Warnings.tsx';
 import { headlineOf } from './headline.ts';
 
 type RunHeaderProps = {
@@ -90,6 +91,7 @@ export function RunHeader({ run, stale, nowMs, commands, children }: RunHeaderPr
       )}
       {hasFailed && <RunFailure run={action} inMaintenance />}
       {gates.length > 0 && <GateList gates={gates} />}
+      {!stale && <Warnings warnings={run.warnings} />}
       {run.storeWarning !== undefined && (
         <p role="alert" className="max-w-[90ch] font-medium">
           {run.storeWarning}
