@@ -347,6 +347,8 @@ export function registerFieldDescriptions(): void {
     commands: 'The commands that the run accepts now.',
   });
   describeFields(RunMember, {
+    name: 'Follows a rename during the run.',
+    status: "The member's current status. Present while the run is active and the member list is current.",
     step:
       'A member goes through `waiting`, `gates`, `evacuating`, `ready`, `returning`, `restoring` and ' +
       '`verifying`, and ends as `done` or `skipped`. `ready` lasts until a reboot is detected or an operator ' +

@@ -8,6 +8,9 @@ const name = z.string().check(z.minLength(1), z.maxLength(255));
 const text = z.string().check(z.maxLength(10_000));
 const names = z.array(name).check(z.maxLength(1000));
 
+/** A rename does not update the origin of evacuated instances. Those from these names also move back. */
+const formerNames = z.exactOptional(names);
+
 const InstanceName = z.object({ project: name, name });
 
 /**
@@ -30,9 +33,9 @@ export const Action = z.discriminatedUnion('kind', [
    * Moves instances back after a failed evacuation. The server cannot restore the member in this case,
    * because it is already Online.
    */
-  z.object({ kind: z.literal('move-back'), member: name }),
+  z.object({ kind: z.literal('move-back'), member: name, formerNames }),
   /** If `moveBack` is false, evacuated instances stay on their current members. */
-  z.object({ kind: z.literal('restore'), member: name, moveBack: z.boolean() }),
+  z.object({ kind: z.literal('restore'), member: name, moveBack: z.boolean(), formerNames }),
   /** Omitted fields are unchanged. A null value in `config` removes the key. */
   z.object({
     kind: z.literal('edit-member'),

@@ -73,6 +73,7 @@ export type MaintenanceCommand = z.infer<typeof MaintenanceCommand>;
 
 export const RunMember = z.object({
   name: z.string(),
+  status: z.exactOptional(z.string()),
   step: MaintenanceStep,
   stepSinceMs: z.number(),
   /** The result of the latest check. Empty until the member's turn. */

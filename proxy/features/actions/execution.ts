@@ -64,6 +64,8 @@ export class Execution {
     } else if (action.kind === 'remove-member') {
       trackRemoval(id, this.#write(first));
       await this.#finishRemoval(action.member);
+    } else if (first.optional === true) {
+      void this.#continueAfter(null, [first, ...rest]);
     } else {
       const response = await this.#send(first, rest);
       if (response.ok) {

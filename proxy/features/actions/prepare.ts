@@ -101,10 +101,9 @@ async function buildSteps(
       notOffered({ kind: 'restore', member: action.member, moveBack: false }, server) === null;
     return ok({ steps: stepsOf(action, { restoreFirst }), plan });
   }
-  if (action.kind === 'move-back') {
-    // Rollcall implements move-back itself, so the server cannot validate it. Enforce the preview's refusal
-    // here.
-    if (preview.refusal !== null) return err(unsupported(preview.refusal));
+  // Rollcall implements move-back itself, so the server cannot validate it. Enforce the preview's refusal here.
+  if (action.kind === 'move-back' && preview.refusal !== null) return err(unsupported(preview.refusal));
+  if (action.kind === 'move-back' || 'formerNames' in action) {
     const instances = await acting.instances();
     if (!instances.ok) return err(unreachable(instances.error));
     return ok({ steps: stepsOf(action, { plan: preview.instances, instances: instances.value }), plan });

@@ -58,18 +58,15 @@ const EXPECTED: Record<Exclude<ActionKind, 'move-back'>, Shape> = {
   'change-instances': ['PUT', `instances/${NAME}/state\\?project=${NAME}`, ['action', 'timeout', 'force']],
   'move-instances': ['POST', `instances/${NAME}\\?project=${NAME}&target=${NAME}`, ['name', 'migration']],
 };
-const MOVE_BACK: Shape[] = [
-  EXPECTED['change-instances'],
-  EXPECTED['move-instances'],
-  ['PATCH', `instances/${NAME}\\?project=${NAME}`, ['description', 'config']],
-];
+const SET_ORIGIN: Shape = ['PATCH', `instances/${NAME}\\?project=${NAME}`, ['description', 'config']];
+const MOVE_BACK: Shape[] = [EXPECTED['change-instances'], EXPECTED['move-instances'], SET_ORIGIN];
 const compile = ([method, path, fields]: Shape) => ({ method, path: new RegExp(`^/1\\.0/${path}$`), fields });
 const SHAPES = new Map(Object.entries(EXPECTED).map(([kind, shape]) => [kind, [compile(shape)]])).set(
   'move-back',
   MOVE_BACK.map(compile),
 );
-// A restore also starts the instances that a failed evacuation left stopped.
-SHAPES.get('restore')?.push(compile(EXPECTED['change-instances']));
+// A restore also starts the instances that a failed evacuation left stopped, and updates origins after a rename.
+SHAPES.get('restore')?.push(compile(EXPECTED['change-instances']), compile(SET_ORIGIN));
 
 const DISPLACED = { project: 'a&target=b', name: 'a?b=c', location: 'node-3', status: 'Running' };
 const INPUTS: StepInputs = {
@@ -130,6 +127,7 @@ const hostileAction = (): object => ({
   ...maybe('description', () => any(['', 'spare parts'])),
   ...maybe('failure_domain', name),
   ...maybe('members', () => some(name)),
+  ...maybe('formerNames', () => some(name)),
   ...maybe('groups', () => some(name)),
   ...maybe('roles', () => some(name)),
   ...maybe('config', () => Object.fromEntries(some(() => [name(), any([null, 'x'])]))),

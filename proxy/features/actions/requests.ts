@@ -88,10 +88,10 @@ export const ALLOWED = {
     'instances/*?project=*&target=*',
     z.strictObject({ name: text, migration: z.literal(true) }),
   ),
-  clearOrigin: row(
+  setOrigin: row(
     'PATCH',
     'instances/*?project=*',
-    z.strictObject({ description: text, config: z.strictObject({ [ORIGIN_KEY]: z.literal('') }) }),
+    z.strictObject({ description: text, config: z.strictObject({ [ORIGIN_KEY]: text }) }),
   ),
 };
 

@@ -45,8 +45,13 @@ export function stepsOf(action: Action, inputs: StepInputs = {}): Step[] {
       // state, so a later restore also undoes the first evacuation attempt.
       return restoreFirst ? [restore(action.member, false), evacuate] : [evacuate];
     }
-    case 'restore':
-      return [restore(action.member, action.moveBack), ...startReturned(plan, action.member)];
+    case 'restore': {
+      // A rename does not update the origins, so the server would leave these instances where they are.
+      const origins = instances
+        .filter(({ config }) => action.formerNames?.includes(config[ORIGIN_KEY] ?? ''))
+        .map((each) => setOrigin(each, action.member));
+      return [...origins, restore(action.member, action.moveBack), ...startReturned(plan, action.member)];
+    }
     case 'move-back': {
       const listed = new Map(instances.map((each) => [instanceKey(each), each]));
       const moves = plan.flatMap((row) => moveBack(row, action.member, listed.get(instanceKey(row))));
@@ -102,7 +107,8 @@ const startReturned = (plan: readonly InstancePlan[], member: string): Step[] =>
   startedAfterReturn(plan, member).map((row) => changeState(row, 'start'));
 
 function moveBack(row: InstancePlan, member: string, listed: ListedInstance | undefined): Step[] {
-  const cleanup = listed?.config[ORIGIN_KEY] === undefined ? [] : [clearOrigin(listed)];
+  // Without an origin, a later restore does not move the instance again.
+  const cleanup = listed?.config[ORIGIN_KEY] === undefined ? [] : [setOrigin(listed, '')];
   switch (row.outcome) {
     case 'restarts':
       return [changeState(row, 'stop'), move(row, member), changeState(row, 'start'), ...cleanup];
@@ -115,13 +121,10 @@ function moveBack(row: InstancePlan, member: string, listed: ListedInstance | un
   }
 }
 
-/**
- * Clears the instance's evacuation origin, so that a later restore does not move it again. The description is
- * included because PATCH would otherwise erase it.
- */
-function clearOrigin({ project, name, description }: ListedInstance): Step {
-  const body = { description, config: { [ORIGIN_KEY]: '' } } as const;
-  return { ...buildRequest(ALLOWED.clearOrigin, [name, project], body), optional: true };
+/** The description is included because PATCH would otherwise erase it. */
+function setOrigin({ project, name, description }: ListedInstance, origin: string): Step {
+  const body = { description, config: { [ORIGIN_KEY]: origin } };
+  return { ...buildRequest(ALLOWED.setOrigin, [name, project], body), optional: true };
 }
 
 const isDatabaseRole = (role: string): boolean => isVoter([role]) || isStandby([role]);

@@ -1,6 +1,7 @@
 /** Performs the checks of a run's current step, and starts its action if one is due. */
 
 import { createHash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '#core/cluster/cluster.ts';
 import { DEFAULT_MAINTENANCE_WAIT_MS } from '#core/config/options/maintenance-checks.ts';
 import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
@@ -11,6 +12,7 @@ import { RETENTION_MS } from '../actions/stored-run.ts';
 import { takeBaseline } from './checks/baseline.ts';
 import { evaluateGates, isSettling, clearsByItself } from './checks/gates.ts';
 import { takeInstanceReading } from './checks/instances.ts';
+import { readerOf } from './checks/member-reads.ts';
 import { checkReadiness } from './checks/readiness.ts';
 import { detectReboot, readKernel } from './checks/reboot.ts';
 import type { InstanceReading } from './checks/types.ts';
@@ -19,7 +21,8 @@ import { verifyMember } from './checks/verify.ts';
 import { sponsorOf } from './consent.ts';
 import type { HeartbeatWait } from './heartbeat-wait.ts';
 import { isFullyEvacuated, isFullyRestored, readListing, readPlacement } from './member-state.ts';
-import { type RollingMember, type RollingRun, uncoveredGates } from './run.ts';
+import { underListedNames } from './renames.ts';
+import { type ListedMember, type RollingMember, type RollingRun, uncoveredGates } from './run.ts';
 import type { RunEvent } from './transition.ts';
 
 export type StepContext = {
@@ -57,6 +60,8 @@ export const waitMsOf = (cluster: Cluster): number =>
 
 export async function advance(context: StepContext): Observed {
   const { run, member, cluster, now } = context;
+  const listed = await readMembersIfNeeded(context);
+  if (listed !== null && hasOtherNames(run, listed)) return { kind: 'members-listed', members: listed };
   if (run.request !== null) return followAction(context, run.request);
   if (run.pause !== null && member.step !== 'gates') return null;
   if (run.pause !== null)
@@ -67,7 +72,8 @@ export async function advance(context: StepContext): Observed {
     };
   const upgrade = detectBlockingUpgrade(cluster, now);
   if (upgrade !== null) return { kind: 'halted', reason: 'blocked', message: upgrade };
-  if (await isRemoved(context)) return { kind: 'member-removed' };
+  if (listed?.every(({ server_name }) => server_name !== member.name) === true)
+    return { kind: 'member-removed' };
   switch (member.step) {
     case 'gates':
       return passGates(context);
@@ -95,10 +101,22 @@ const failAfter = (
 const polledStatus = ({ cluster, member }: Pick<StepContext, 'cluster' | 'member'>): string | undefined =>
   cluster.view().snapshot.members.find(({ server_name }) => server_name === member.name)?.status;
 
-async function isRemoved(context: StepContext): Promise<boolean> {
-  if (polledStatus(context) !== undefined) return false;
-  const listing = await readListing(context.cluster, context.member.name);
-  return listing.ok && listing.value === null;
+const hasOtherNames = ({ members }: RollingRun, listed: readonly ListedMember[]): boolean =>
+  !isDeepStrictEqual(underListedNames(members, listed), members);
+
+/**
+ * Polling can lag behind a rename, so a step that acts on the member's name reads the list first. A run that only
+ * waits does so if polling shows a change. Returns null if the list was not read.
+ */
+async function readMembersIfNeeded(context: StepContext): Promise<readonly ListedMember[] | null> {
+  const { run, member, cluster } = context;
+  const isWaiting =
+    run.pause !== null ||
+    run.request !== null ||
+    (member.step === 'ready' && polledStatus(context) !== undefined);
+  if (isWaiting && !hasOtherNames(run, cluster.view().snapshot.members)) return null;
+  const listed = await readerOf(cluster).members();
+  return listed.ok ? listed.value : null;
 }
 
 async function passGates(context: StepContext): Observed {
@@ -107,7 +125,7 @@ async function passGates(context: StepContext): Observed {
   const lostRole = context.lostRole();
   if (lostRole !== null) return { kind: 'consent-lapsed', reason: lostRole };
   if (turn !== null) {
-    const placement = await readPlacement(cluster, name);
+    const placement = await readPlacement(cluster, member);
     if (placement.ok && isFullyEvacuated(placement.value)) return { kind: 'found-evacuated' };
   }
   const action: Action = {
@@ -120,6 +138,8 @@ async function passGates(context: StepContext): Observed {
   const assessment = await assessAction(cluster, action, now);
   const gates = await evaluateGates(cluster, name, now);
   const listing = await readListing(cluster, name);
+  if (turn === null && listing.ok && listing.value?.status === 'Evacuated')
+    return failure(`${name} was evacuated outside this run. Restore it and resume, or skip it.`);
   const canPostpone = turn === null && run.members.some(({ step }) => step === 'waiting');
   if (canPostpone && listing.ok && listing.value?.isLeader === true) return { kind: 'became-leader' };
 
@@ -176,25 +196,26 @@ export async function awaitWork(context: Pick<StepContext, 'run' | 'member' | 'c
 
 async function restore(context: StepContext): Observed {
   const { run, member, cluster } = context;
-  const { name } = member;
+  const { name, formerNames = [] } = member;
   const notYet = (reason: string): RunEvent | null =>
     failAfter(context, Math.max(RETURN_TIMEOUT_MS, waitMsOf(cluster)), reason);
-  const readiness = await checkReadiness(cluster, name);
+  const readiness = await checkReadiness(cluster, name, formerNames);
   if (!readiness.ok) {
     context.heartbeatWait.reset();
     return notYet(readiness.message);
   }
   const attempt = `${name} ${run.attemptSinceMs}`;
   if (!(await context.heartbeatWait.isOver(cluster, attempt, context.now()))) return null;
-  const placement = await readPlacement(cluster, name);
+  const placement = await readPlacement(cluster, member);
   if (!placement.ok) return notYet(`The state of ${name} could not be read: ${placement.error.message}`);
   if (placement.value.isBusy) return notYet(`Another evacuation or restore of ${name} is still running.`);
   if (isFullyRestored(placement.value) && member.turn?.wasEvacuated === true)
     return { kind: 'found-restored' };
+  const target = { member: name, ...(formerNames.length > 0 && { formerNames }) };
   // Some servers set a member back to Online after a failed evacuation, and then reject a restore.
   const action: Action = placement.value.isEvacuated
-    ? { kind: 'restore', member: name, moveBack: true }
-    : { kind: 'move-back', member: name };
+    ? { kind: 'restore', ...target, moveBack: true }
+    : { kind: 'move-back', ...target };
   const reading = await takeReading(context);
   return startAction(context, action, { kind: 'restore-requested', id: actionId(run, action), reading });
 }
@@ -268,7 +289,7 @@ async function followAction(context: StepContext, request: NonNullable<RollingRu
   if (action?.state === 'failed') return failed();
 
   // The result is unknown, so the action must not be sent again. The cluster's state decides.
-  const placement = await readPlacement(cluster, member.name);
+  const placement = await readPlacement(cluster, member);
   if (placement.ok && placement.value.isBusy) return null;
   const isComplete = member.step === 'evacuating' ? isFullyEvacuated : isFullyRestored;
   if (placement.ok && isComplete(placement.value)) return done();

@@ -1,14 +1,18 @@
 /** The pure rules for an operator's commands. */
 
+import { shapeOf } from '#core/domain/members/member-status.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import {
   MAINTENANCE_COMMANDS,
   type MaintenanceCommand,
   type MaintenanceCommandName,
 } from '#core/wire/maintenance-run.ts';
+import { describeLeftover } from './leftover.ts';
 import { isCoveredBy, overridesFor, withOverrides } from './overrides.ts';
+import { namesOf } from './renames.ts';
 import {
   Draft,
+  type ListedMember,
   type RollingMember,
   type RollingRun,
   blockingGates,
@@ -16,6 +20,7 @@ import {
   describeGates,
   isFinished,
 } from './run.ts';
+import { transition } from './transition.ts';
 
 export function acceptedCommands(run: RollingRun): MaintenanceCommandName[] {
   if (run.end !== null) return [];
@@ -24,16 +29,25 @@ export function acceptedCommands(run: RollingRun): MaintenanceCommandName[] {
   );
 }
 
-/** Returns the next state, or the reason why the command does not apply. `by` is the user's name. */
+/**
+ * Returns the next state, or the reason why the command does not apply. `by` is the user's name, and `listed` the
+ * current member list, if it is known.
+ */
 export function applyCommand(
   run: RollingRun,
   { command, member: name, gates = [], causes }: MaintenanceCommand,
   by: string | null,
   nowMs: number,
+  listed: readonly ListedMember[] | null = null,
 ): Result<RollingRun, string> {
-  const draft = Draft.of(run, nowMs);
+  const followed =
+    listed === null ? run : transition(run, { kind: 'members-listed', members: listed }, nowMs);
+  const draft = Draft.of(followed, nowMs);
   if (draft === null) return err('The run has ended.');
-  const target = name === undefined ? draft.member : draft.run.members.find((each) => each.name === name);
+  // A script or an open dialog can still have the name from before a rename.
+  const target = [draft.member, ...draft.run.members].find(
+    (each) => name === undefined || namesOf(each).includes(name),
+  );
   if (target === undefined) return err(`${name} is not part of this run.`);
   const refusal = refusalOf(draft.run, command, target);
   if (refusal !== null) return err(refusal);
@@ -56,10 +70,10 @@ export function applyCommand(
     case 'override':
       return override(draft, [...new Set(gates)], causes, by);
     case 'skip':
-      skip(draft, target, by);
+      skip(draft, target, by, listed);
       break;
     case 'abort':
-      draft.end('aborted', `Aborted the run. ${describeLeftover(draft)}`, by);
+      draft.end('aborted', `Aborted the run. ${describeLeftover(draft, listed)}`, by);
       break;
   }
   return ok(draft.run);
@@ -134,26 +148,26 @@ function override(
   return ok(run);
 }
 
-function skip(draft: Draft, target: RollingMember, by: string | null): void {
+function skip(
+  draft: Draft,
+  target: RollingMember,
+  by: string | null,
+  listed: readonly ListedMember[] | null,
+): void {
   const { run, member } = draft;
   const needsRestore = target.turn !== null && target.step !== 'verifying';
-  draft.log(`Skipped ${target.name}.${needsRestore ? ' It is restored first.' : ''}`, by);
+  const when = run.pause?.kind === 'operator' ? 'first, once the run is resumed' : 'first';
+  const isEvacuated = listed?.some(
+    ({ server_name, status }) => server_name === target.name && shapeOf(status) === 'evacuated',
+  );
+  let effect = '';
+  if (isEvacuated === true) effect = needsRestore ? ` It is restored ${when}.` : ' It stays evacuated.';
+  else if (listed === null && needsRestore) effect = ` If it is still evacuated, it is restored ${when}.`;
+  draft.log(`Skipped ${target.name}.${effect}`, by);
   if (target !== member) return draft.enter('skipped', target);
   // Skipping resolves a pause that the member caused, but not one that an operator requested.
   if (run.pause?.kind !== 'operator') run.pause = null;
   if (!needsRestore) return draft.finishTurn('skipped');
   member.isSkipped = true;
   draft.enter('returning');
-}
-
-function describeLeftover({ run, member: { name, step, turn } }: Draft): string {
-  if (turn === null) return 'The run left no member evacuated.';
-  if (step === 'verifying') return `${name} is restored, but has not passed the verification.`;
-  if (run.request !== null)
-    return step === 'restoring'
-      ? `The restore of ${name} continues.`
-      : `The evacuation of ${name} continues. Restore it afterward.`;
-  return turn.wasEvacuated && (step === 'ready' || step === 'returning')
-    ? `${name} is still evacuated. Restore it when it is ready.`
-    : `${name} may still be partly evacuated. Check its instances.`;
 }

@@ -104,14 +104,12 @@ export function createDriver(deps: DriverDeps): { start(): Promise<void>; stop()
   };
 
   const checkIfDue = async (run: RollingRun, seat: Seat): Promise<void> => {
-    const isIdle =
-      run.pause !== null && run.pause.kind !== 'gate' && run.request === null && seat.ready === null;
     // The gates list every instance, which is too expensive to repeat every second for minutes.
     const isWaitingLong = currentMember(run)?.step === 'gates' && now() - run.attemptSinceMs > SETTLE_MS;
     const interval = run.pause?.kind === 'gate' || isWaitingLong ? PAUSED_CHECK_TICKS : CHECK_TICKS;
     const phase = phaseOf(run);
     const isDue = seat.checked?.phase !== phase || tick - seat.checked.tick >= interval;
-    if (isIdle || seat.isChecking || !isDue) return;
+    if (seat.isChecking || !isDue) return;
     seat.isChecking = true;
     try {
       await check(run.cluster, seat);

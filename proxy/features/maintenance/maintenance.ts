@@ -3,6 +3,7 @@
 import * as z from 'zod/mini';
 import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
+import { isFresh } from '#core/domain/freshness.ts';
 import { SECOND_MS } from '#core/domain/time.ts';
 import { remedyFor } from '#core/history/remedy.ts';
 import type { StoreFailure, StoreResult } from '#core/history/store.ts';
@@ -18,16 +19,19 @@ import type {
   MaintenanceRequest,
   MaintenanceRun,
 } from '#core/wire/maintenance-run.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { unreachable } from '../actions/access.ts';
 import type { Requester } from '../actions/stored-run.ts';
 import { auditCommand, auditStart } from './audit.ts';
 import { computeDowntime } from './checks/downtime.ts';
+import { readerOf } from './checks/member-reads.ts';
 import { outOfServiceWarnings } from './checks/out-of-service.ts';
 import { buildPlan } from './checks/plan.ts';
 import { acceptedCommands, applyCommand } from './commands.ts';
 import { type ConsentDeps, withConsent } from './consent.ts';
 import type { LatestRuns } from './latest-runs.ts';
-import { type RollingRun, currentMember, newRun } from './run.ts';
+import { namesOf, underListedNames } from './renames.ts';
+import { type ListedMember, type RollingRun, currentMember, newRun } from './run.ts';
 import type { RollingStore } from './store.ts';
 import { turnsOf, viewOf } from './views.ts';
 import { within } from './within.ts';
@@ -65,6 +69,8 @@ export type MaintenanceDeps = ConsentDeps & {
 const MAX_WRITE_ATTEMPTS = 5;
 /** A store that hangs delays Pause and Abort only by this long. */
 const STORE_WAIT_MS = 3 * SECOND_MS;
+/** A cluster that hangs delays a command only by this long. */
+const MEMBERS_WAIT_MS = 2 * SECOND_MS;
 const NOT_STORED =
   'This state is not stored yet. It is in effect, but is lost if Rollcall restarts before it can write it to its database.';
 const NOT_COMPARED =
@@ -87,8 +93,11 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
       runs.isUnsaved(cluster) &&
       (run.end !== null || runs.hasFailedWrite(cluster)) &&
       runs.get(cluster).run?.id === id;
-    const view = viewOf(runs.displayed(run));
     const snapshot = deps.clusters.get(cluster)?.view().snapshot;
+    const view = viewOf(
+      runs.displayed(run),
+      snapshot && run.end === null ? polledMembers(snapshot, now()) : null,
+    );
     const summary = snapshot?.maintenanceRun;
     const warnings = snapshot && view.current !== null ? outOfServiceWarnings(snapshot, view.current) : [];
     // The snapshot can be one step behind or ahead of `run`.
@@ -158,6 +167,7 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
     id: string,
     command: MaintenanceCommand,
     requester: Requester,
+    listed: readonly ListedMember[] | null,
   ): MaintenanceResult<RollingRun> => {
     for (let attempt = 1; ; attempt += 1) {
       const found = await find(cluster, id);
@@ -165,7 +175,7 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
       if (found.value === undefined) return err(NOT_FOUND);
       const basedOn = runs.get(cluster.key);
       const run = basedOn.run?.id === id ? basedOn.run : found.value;
-      const next = applyCommand(run, command, requester.name, now());
+      const next = applyCommand(run, command, requester.name, now(), listed);
       if (!next.ok) return err(notApplicable(next.error));
       const isResumed = run.pause !== null && next.value.pause === null;
       const written = await runs.commit(
@@ -195,6 +205,7 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
         requester,
         now(),
       );
+      run.members = underListedNames(run.members, cluster.view().snapshot.members);
       const written = await runs.commit(withConsent(run, requester, deps), basedOn);
       if (written.ok) {
         auditStart(audit, run);
@@ -233,9 +244,10 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
       return ok({ ...show(latest?.id === id ? latest : run), downtime: downtime.value });
     },
     async command(cluster, id, command, requester) {
+      const listed = await readMembersFor(command, cluster);
       const before = cachedRun(cluster);
       const canImpose = before?.id === id && (command.command === 'pause' || command.command === 'abort');
-      const storing = storeCommand(cluster, id, command, requester);
+      const storing = storeCommand(cluster, id, command, requester, listed);
       const stored = canImpose ? await within(STORE_WAIT_MS, storing) : await storing;
       if (stored?.ok === true) {
         auditCommand(audit, stored.value, command, requester);
@@ -245,10 +257,10 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
       const { run } = runs.get(cluster.key);
       if (run?.id !== id) return err(NOT_FOUND);
       const atMs = now();
-      const next = applyCommand(run, command, requester.name, atMs);
+      const next = applyCommand(run, command, requester.name, atMs, listed);
       if (!next.ok) return err(notApplicable(next.error));
       runs.impose(run, (current) => {
-        const applied = applyCommand(current, command, requester.name, atMs);
+        const applied = applyCommand(current, command, requester.name, atMs, listed);
         return applied.ok ? applied.value : current;
       });
       auditCommand(audit, run, command, requester);
@@ -257,10 +269,23 @@ export function createMaintenance(deps: MaintenanceDeps): Maintenance {
   };
 }
 
+const polledMembers = (snapshot: ClusterSnapshot, nowMs: number): readonly ListedMember[] | null =>
+  isFresh(snapshot.parts.members, snapshot, nowMs) ? snapshot.members : null;
+
+/** Asks the cluster, because a script can send its command before polling has seen the script's last change. */
+async function readMembersFor(
+  { command, member }: MaintenanceCommand,
+  cluster: Cluster,
+): Promise<readonly ListedMember[] | null> {
+  if (command !== 'abort' && member === undefined) return null;
+  const listed = await within(MEMBERS_WAIT_MS, readerOf(cluster).members());
+  return listed?.ok === true ? listed.value : null;
+}
+
 const isSameRequest = (run: RollingRun, { members, waitFor }: MaintenanceRequest): boolean =>
   run.waitFor === waitFor &&
   run.members.length === members.length &&
-  run.members.every(({ name }) => members.includes(name));
+  run.members.every((member) => namesOf(member).some((name) => members.includes(name)));
 
 const notRead = (failure: StoreFailure): Rejection => ({
   status: 503,

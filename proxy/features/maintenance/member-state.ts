@@ -7,10 +7,12 @@ import { isLeader } from '#core/domain/database/roles.ts';
 import { shapeOf } from '#core/domain/members/member-status.ts';
 import { OperationSchema } from '#core/lxd/read/operations.ts';
 import { listOf } from '#core/lxd/read/read.ts';
-import { type Result, ok } from '#core/util/result.ts';
+import { type Result, err, ok } from '#core/util/result.ts';
 import type { Failure } from '#core/wire/snapshot.ts';
 import { ORIGIN_KEY, at } from '../actions/requests.ts';
 import { readerOf } from './checks/member-reads.ts';
+import { namesOf } from './renames.ts';
+import type { RollingMember } from './run.ts';
 
 type Placement = {
   isEvacuated: boolean;
@@ -35,16 +37,21 @@ export async function readListing(
   return ok(member === undefined ? null : { status: member.status, isLeader: isLeader(member.roles) });
 }
 
-export async function readPlacement(cluster: Cluster, name: string): Promise<Result<Placement, Failure>> {
+export async function readPlacement(
+  cluster: Cluster,
+  member: RollingMember,
+): Promise<Result<Placement, Failure>> {
+  const { name } = member;
   const reader = readerOf(cluster);
   // Read the operations first, so that an operation that ends in between cannot look finished but incomplete.
   const operations = await reader.read(at`operations?recursion=1`, OperationsByStatus);
   if (!operations.ok) return operations;
   const [listing, instances] = await Promise.all([readListing(cluster, name), reader.instances()]);
   if (!listing.ok) return listing;
+  if (listing.value === null) return err({ kind: 'not-found', message: `${name} is not in the member list` });
   if (!instances.ok) return instances;
   return ok({
-    isEvacuated: listing.value !== null && shapeOf(listing.value.status) === 'evacuated',
+    isEvacuated: shapeOf(listing.value.status) === 'evacuated',
     isBusy: Object.values(operations.value ?? {})
       .flat()
       .some((operation) => !isFinal(operation) && maintenanceOf(operation) !== null),
@@ -52,7 +59,7 @@ export async function readPlacement(cluster: Cluster, name: string): Promise<Res
       ({ location, status }) => location === name && status !== 'Stopped',
     ),
     hasDisplacedInstances: instances.value.some(
-      ({ location, config }) => location !== name && config[ORIGIN_KEY] === name,
+      ({ location, config }) => location !== name && namesOf(member).includes(config[ORIGIN_KEY] ?? ''),
     ),
   });
 }

@@ -13,6 +13,7 @@ import { gatingChecks, httpGate } from './checks/http-gate.ts';
 import { readServer } from './checks/member-reads.ts';
 import { failsProbe, rebootGates } from './checks/reboot-gates.ts';
 import type { LatestRuns } from './latest-runs.ts';
+import { underListedNames } from './renames.ts';
 import { type RollingRun, currentMember, uncoveredGates } from './run.ts';
 import { transition } from './transition.ts';
 import { within } from './within.ts';
@@ -59,15 +60,23 @@ export class ReadyWatch {
     if (this.#isStopped || run === null || member?.name !== name || member.step !== 'ready') return;
     const nowMs = this.#now();
     const { snapshot } = cluster.view();
+    // The run and the snapshot learn of a rename at different times.
+    const [{ name: polledName } = member] = underListedNames([member], snapshot.members);
     const isHandedOver = run.hold === null;
     const isDown =
       unresponsive.includes(name) ||
-      snapshot.members.some((each) => each.server_name === name && failsProbe(each));
+      snapshot.members.some((each) => each.server_name === polledName && failsProbe(each));
     const waitMs = waitMsOf(cluster);
     const checks = isDriver ? this.#httpGates(cluster, isHandedOver && isDown, waitMs) : [];
     const gates = [
       // The member's own shutdown can fail requests to the others, which it may forward or serve as the leader.
-      ...rebootGates({ name, snapshot, unresponsive: isDown ? [] : unresponsive, isHandedOver, nowMs }),
+      ...rebootGates({
+        name: polledName,
+        snapshot,
+        unresponsive: isDown ? [] : unresponsive,
+        isHandedOver,
+        nowMs,
+      }),
       ...checks.filter((gate) => gate !== undefined),
     ];
     const blocking = uncoveredGates(gates, member);

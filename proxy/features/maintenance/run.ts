@@ -3,10 +3,13 @@
 import type { StoredMaintenanceRun } from '#core/history/stored/maintenance-run.ts';
 import type { Gate, MaintenanceRequest } from '#core/wire/maintenance-run.ts';
 import type { MaintenancePause, MaintenanceStep } from '#core/wire/maintenance-summary.ts';
+import type { LxdMember } from '#core/wire/snapshot.ts';
 import { withOverrides } from './overrides.ts';
 
 export type RollingRun = StoredMaintenanceRun;
 export type RollingMember = RollingRun['members'][number];
+
+export type ListedMember = Pick<LxdMember, 'server_name' | 'url' | 'status'>;
 
 export const isFinished = ({ step }: RollingMember): boolean => step === 'done' || step === 'skipped';
 

@@ -4,9 +4,11 @@ import type { Gate } from '#core/wire/maintenance-run.ts';
 import type { MaintenanceStep } from '#core/wire/maintenance-summary.ts';
 import type { Baseline, Reboot, InstanceReading } from './checks/types.ts';
 import { remainingOverrides, withOverrides } from './overrides.ts';
-import { Draft, type RollingRun, blockingGates, describeGates } from './run.ts';
+import { underListedNames } from './renames.ts';
+import { Draft, type ListedMember, type RollingRun, blockingGates, describeGates } from './run.ts';
 
 export type RunEvent =
+  | { kind: 'members-listed'; members: readonly ListedMember[] }
   /** The current member has become the database leader. */
   | { kind: 'became-leader' }
   /** With `isSettling`, blocking gates do not pause the run yet. */
@@ -30,6 +32,7 @@ export type RunEvent =
 
 /** The steps in which each event can occur. Null stands for any step. */
 const STEPS: Readonly<Record<RunEvent['kind'], readonly MaintenanceStep[] | null>> = {
+  'members-listed': null,
   'became-leader': ['gates'],
   'gates-checked': ['gates'],
   'reboot-gates-checked': ['ready'],
@@ -67,7 +70,7 @@ function applies({ run, member }: Draft, { kind }: RunEvent): boolean {
   if (kind === 'action-unsent' || kind === 'action-done' || kind === 'action-failed')
     return run.request !== null;
   // Someone may still be working on the host while the run is paused.
-  if (kind === 'reboot-gates-checked') return true;
+  if (kind === 'reboot-gates-checked' || kind === 'members-listed') return true;
   if (kind === 'member-removed' && run.request !== null) return false;
   return run.pause === null || (kind === 'gates-checked' && run.pause.kind === 'gate');
 }
@@ -77,6 +80,8 @@ function apply(draft: Draft, event: RunEvent): void {
   const { name } = member;
   if ('reading' in event && event.reading !== null) member.turn?.sightings.push(event.reading);
   switch (event.kind) {
+    case 'members-listed':
+      return followRenames(draft, event.members);
     case 'became-leader':
       return postpone(draft);
     case 'reboot-gates-checked':
@@ -131,7 +136,10 @@ function apply(draft: Draft, event: RunEvent): void {
       draft.log(`${name} passed the verification.`);
       return draft.finishTurn(member.isSkipped ? 'skipped' : 'done');
     case 'member-removed':
-      if (member.isSkipped) return draft.finishTurn('skipped');
+      if (member.isSkipped) {
+        draft.log(`${name} is no longer a member of the cluster.`);
+        return draft.finishTurn('skipped');
+      }
       return draft.pause(
         'failure',
         `${name} is no longer a member of the cluster. Skip it or abort the run.`,
@@ -143,6 +151,15 @@ function apply(draft: Draft, event: RunEvent): void {
       return;
     case 'halted':
       return draft.pause(event.reason, event.message);
+  }
+}
+
+function followRenames(draft: Draft, listed: readonly ListedMember[]): void {
+  const followed = underListedNames(draft.run.members, listed);
+  for (const [index, member] of draft.run.members.entries()) {
+    const { name } = member;
+    Object.assign(member, followed[index]);
+    if (member.name !== name) draft.log(`${name} was renamed to ${member.name}.`);
   }
 }
 

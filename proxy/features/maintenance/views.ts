@@ -4,7 +4,7 @@ import type { MaintenanceRun } from '#core/wire/maintenance-run.ts';
 import type { MaintenanceSummary } from '#core/wire/maintenance-summary.ts';
 import type { Turn } from './checks/types.ts';
 import { acceptedCommands } from './commands.ts';
-import { type RollingMember, type RollingRun, currentMember } from './run.ts';
+import { type ListedMember, type RollingMember, type RollingRun, currentMember } from './run.ts';
 
 /** Clients take the step `ready` of a running run as permission to reboot, so a hold must show as another step. */
 const shownStep = (
@@ -15,7 +15,9 @@ const shownStep = (
     ? { step: 'gates', stepSinceMs: hold.sinceMs }
     : { step, stepSinceMs };
 
-export function viewOf(run: RollingRun): MaintenanceRun {
+/** With the current member list, the view has the status of each member. */
+export function viewOf(run: RollingRun, listed: readonly ListedMember[] | null = null): MaintenanceRun {
+  const statuses = new Map(listed?.map(({ server_name, status }) => [server_name, status]));
   const { id, requester, waitFor, startedAtMs, end, pause, hold, log } = run;
   return {
     id,
@@ -29,7 +31,16 @@ export function viewOf(run: RollingRun): MaintenanceRun {
     current: end === null ? (currentMember(run)?.name ?? null) : null,
     members: run.members.map((member) => {
       const { name, gates, evidence, kernelBefore, kernelAfter } = member;
-      return { name, ...shownStep(run, member), gates, evidence, kernelBefore, kernelAfter };
+      const status = statuses.get(name);
+      return {
+        name,
+        ...(status !== undefined && { status }),
+        ...shownStep(run, member),
+        gates,
+        evidence,
+        kernelBefore,
+        kernelAfter,
+      };
     }),
     commands: acceptedCommands(run),
     log,

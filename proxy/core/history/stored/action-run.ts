@@ -15,8 +15,13 @@ const Action = z.discriminatedUnion('kind', [
     mode: z.enum(['auto', 'stop', 'migrate', 'live-migrate', 'refresh-migrate']),
     retry: z.exactOptional(z.boolean()),
   }),
-  z.object({ kind: z.literal('move-back'), member: text }),
-  z.object({ kind: z.literal('restore'), member: text, moveBack: z.boolean() }),
+  z.object({ kind: z.literal('move-back'), member: text, formerNames: z.exactOptional(z.array(text)) }),
+  z.object({
+    kind: z.literal('restore'),
+    member: text,
+    moveBack: z.boolean(),
+    formerNames: z.exactOptional(z.array(text)),
+  }),
   z.object({
     kind: z.literal('edit-member'),
     member: text,

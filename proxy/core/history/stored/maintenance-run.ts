@@ -29,6 +29,10 @@ const Baseline = z.object({
 
 const Member = z.object({
   name: text,
+  /** Identifies the member after a rename. Missing until the run has seen it in a member list. */
+  url: z.exactOptional(text),
+  /** Its earlier names in this run that no other member has taken. */
+  formerNames: z.exactOptional(z.array(text)),
   step: z.enum([
     'waiting',
     'gates',

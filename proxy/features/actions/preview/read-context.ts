@@ -17,7 +17,7 @@ import type { Action } from '#core/wire/action.ts';
 import type { InstanceUsage } from '#core/wire/instance-usage.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Acting } from '../acting.ts';
-import { at } from '../requests.ts';
+import { ORIGIN_KEY, at } from '../requests.ts';
 import type { Context, Visibility } from './findings.ts';
 import { withBackups } from './read-backups.ts';
 import { type Read, readMembers, withMemoryUsage } from './read-capacity.ts';
@@ -82,7 +82,7 @@ export async function readContext(
   ]);
   const isInvolved = (instance: PlacementInstance): boolean =>
     isAffected(action, instance) || otherMembers.includes(instance.location);
-  const located = withLocations(listed, base.snapshot);
+  const located = withLocations(listed, base.snapshot).map((each) => withCurrentOrigin(action, each));
   const instances = server.apiExtensions.has('container_backup')
     ? await withBackups(acting, action, located, isInvolved)
     : located;
@@ -99,6 +99,14 @@ export async function readContext(
     operations,
     volumes,
   };
+}
+
+/** The action also brings back the instances that left the member under a former name. */
+function withCurrentOrigin(action: Action, instance: PlacementInstance): PlacementInstance {
+  const { config } = instance;
+  return 'formerNames' in action && action.formerNames?.includes(config[ORIGIN_KEY] ?? '') === true
+    ? { ...instance, config: { ...config, [ORIGIN_KEY]: action.member } }
+    : instance;
 }
 
 function isAffected(action: Action, { project, name, location, config }: PlacementInstance): boolean {

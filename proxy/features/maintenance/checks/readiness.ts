@@ -9,7 +9,11 @@ import { readBackups } from '#features/actions/preview/read-backups.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
 import type { StepCheck } from './types.ts';
 
-export async function checkReadiness(cluster: Cluster, member: string): Promise<StepCheck> {
+export async function checkReadiness(
+  cluster: Cluster,
+  member: string,
+  formerNames: readonly string[] = [],
+): Promise<StepCheck> {
   const server = await readServer(cluster, member);
   if (!server.ok)
     return failed(`${notResponding(member, server.error)} Check that its host and daemon are running.`);
@@ -23,18 +27,23 @@ export async function checkReadiness(cluster: Cluster, member: string): Promise<
       `${member} is running, but ${leader} cannot reach it yet. If this lasts, check the cluster network.`,
     );
   const resources = await checkResources(cluster, member);
-  return resources.ok ? checkDisplaced(cluster, member) : resources;
+  return resources.ok ? checkDisplaced(cluster, member, [member, ...formerNames]) : resources;
 }
 
 /**
  * An obstacle can appear after the gates have passed: `lxc export` stores a backup, or the evacuation fills a
  * target's pool. Only one that was seen delays the restore, because this check cannot be overridden.
  */
-async function checkDisplaced(cluster: Cluster, member: string): Promise<StepCheck> {
+async function checkDisplaced(
+  cluster: Cluster,
+  member: string,
+  origins: readonly string[],
+): Promise<StepCheck> {
   const reader = readerOf(cluster);
   const instances = await reader.instances();
   const displaced = (instances.ok ? instances.value : []).filter(
-    ({ location, config }) => location !== member && config['volatile.evacuate.origin'] === member,
+    ({ location, config }) =>
+      location !== member && origins.includes(config['volatile.evacuate.origin'] ?? ''),
   );
   const inError = displaced.filter(({ status }) => status === 'Error').map(qualifiedName);
   if (inError.length > 0)

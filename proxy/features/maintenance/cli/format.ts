@@ -5,9 +5,16 @@ import { HOST_LABELS, holdReason } from '#core/domain/maintenance/maintenance-ru
 import { formatPreciseDuration } from '#core/domain/text/duration.ts';
 import { formatUtcTimestamp } from '#core/domain/text/utc.ts';
 import { escapeControlCharacters, formatLines } from '#core/util/escape-control-characters.ts';
-import type { Gate, InstanceDowntime, MaintenancePlan, MaintenanceRun } from '#core/wire/maintenance-run.ts';
+import type {
+  Gate,
+  InstanceDowntime,
+  MaintenancePlan,
+  MaintenanceRun,
+  RunMember,
+} from '#core/wire/maintenance-run.ts';
 import type { MaintenanceStep } from '#core/wire/maintenance-summary.ts';
 import { plannedInterruptions } from '../rules/interruptions.ts';
+import { describeStoppedMember } from '../rules/stopped-member.ts';
 
 const STEPS: Record<MaintenanceStep, string> = {
   waiting: 'waiting',
@@ -45,13 +52,14 @@ function describeProgress(run: MaintenanceRun): string {
   const member = members[index];
   if (member === undefined)
     return `${members.filter(({ step }) => step === 'done').length} of ${members.length} members done`;
-  return `${member.name} (${index + 1} of ${members.length}): ${describeStep(run, member.name, member.step)}`;
+  return `${member.name} (${index + 1} of ${members.length}): ${describeStep(run, member)}`;
 }
 
-function describeStep(run: MaintenanceRun, name: string, step: MaintenanceStep): string {
+function describeStep(run: MaintenanceRun, member: RunMember): string {
+  const { name, step } = member;
   if (name === run.current && holdReason(run) !== null) return 'do not reboot';
   if (name === run.current && run.host !== undefined) return HOST_LABELS[run.host];
-  return step === 'ready' && run.state !== 'running' ? 'evacuated' : STEPS[step];
+  return step === 'ready' && run.state !== 'running' ? describeStoppedMember(member) : STEPS[step];
 }
 
 /** The progress, followed by the gates that the run waits for. */
@@ -68,10 +76,10 @@ export function formatRun(run: MaintenanceRun & { downtime?: InstanceDowntime[] 
   const gates = members.find(({ name }) => name === current)?.gates ?? [];
   // The last entry of an aborted run names the member that is still evacuated.
   const reason = pause?.message ?? (state === 'aborted' ? log.at(-1)?.text : undefined);
-  const memberRows = members.map(({ name, step, stepSinceMs }) => [
-    name,
-    describeStep(run, name, step),
-    step === 'waiting' ? '' : formatUtcTimestamp(stepSinceMs),
+  const memberRows = members.map((member) => [
+    member.name,
+    describeStep(run, member),
+    member.step === 'waiting' ? '' : formatUtcTimestamp(member.stepSinceMs),
   ]);
   const downtimeRows = downtime.map((instance) => [
     `${instance.project}/${instance.name}`,

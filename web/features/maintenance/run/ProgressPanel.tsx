@@ -1,6 +1,7 @@
 import { HOST_LABELS, STEP_LABELS } from '~domain/maintenance/maintenance-run.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { formatDuration } from '~domain/text/duration.ts';
+import { describeStoppedMember } from '~features/maintenance/rules/stopped-member.ts';
 import type { MaintenanceCommand, MaintenanceRun, RunMember } from '~wire/maintenance-run.ts';
 import { MemberLink } from '#web/core/components/MemberLink.tsx';
 import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
@@ -29,13 +30,14 @@ function notesOf({ evidence, kernelBefore, kernelAfter, gates }: RunMember): str
   return notes.join(' ');
 }
 
-function labelOf({ step }: RunMember, { state, hold, host }: MaintenanceRun): string {
+function labelOf(member: RunMember, { state, hold, host }: MaintenanceRun): string {
+  const { step } = member;
   if (step === 'done' || step === 'skipped') return STEP_LABELS[step];
   if (step === 'waiting') return state === 'aborted' ? 'not started' : STEP_LABELS.waiting;
   if (state === 'running' && hold !== undefined) return 'evacuated, not ready';
   if (state === 'running') return host === undefined ? STEP_LABELS[step] : HOST_LABELS[host];
   // "Ready for maintenance" would be misleading for a run that has stopped.
-  return `${RUN_STATES[state].label}: ${step === 'ready' ? 'evacuated' : STEP_LABELS[step]}`;
+  return `${RUN_STATES[state].label}: ${step === 'ready' ? describeStoppedMember(member) : STEP_LABELS[step]}`;
 }
 
 type ProgressPanelProps = {

@@ -7,6 +7,7 @@ type PauseKind = NonNullable<MaintenanceRun['pause']>['kind'];
 
 const memberAt = (name: string, step: Step): RunMember => ({
   name,
+  status: step === 'ready' ? 'Evacuated' : 'Online',
   step,
   stepSinceMs: 0,
   gates: [],
@@ -46,4 +47,10 @@ it.each<[string, PauseKind, string]>([
 ])('skipping %s during a pause of the kind %s says that the run %s', (member, kind, effect) => {
   const skip = confirmationOf(runAt('ready', 'waiting', kind), { command: 'skip', member });
   expect(skip?.effects.at(-1)).toContain(effect);
+});
+
+it('does not say that a member stays evacuated if it was restored by hand', () => {
+  const members = [{ ...memberAt('a', 'ready'), status: 'Online' }];
+  const abort = confirmationOf({ ...runAt('ready', 'waiting', 'operator'), members }, { command: 'abort' });
+  expect(abort?.effects.join(' ')).not.toContain('a stays evacuated');
 });

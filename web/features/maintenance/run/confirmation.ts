@@ -1,3 +1,4 @@
+import { isEvacuated } from '~features/maintenance/rules/stopped-member.ts';
 import type { Gate, MaintenanceCommand, MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { MaintenanceStep } from '~wire/maintenance-summary.ts';
 
@@ -19,6 +20,8 @@ export function confirmationOf(run: MaintenanceRun, command: MaintenanceCommand)
   const member = run.members.find((each) => each.name === name);
   if (member === undefined) return null;
   const step = name === run.current && run.hold !== undefined ? 'ready' : member.step;
+  // A member returns to the gates to repeat its evacuation. The first one records the kernel.
+  const isUntouched = step === 'waiting' || (step === 'gates' && member.kernelBefore === null);
   // Continuing ends a pause at a gate, but no other.
   const isHeld = run.pause !== null && run.pause.kind !== 'gate';
   if (command.command === 'continue' && run.waitFor === 'reboot')
@@ -53,8 +56,8 @@ export function confirmationOf(run: MaintenanceRun, command: MaintenanceCommand)
       title: `Skip ${name}`,
       submitLabel: 'Skip member',
       effects: [
-        step === 'waiting' || step === 'gates'
-          ? `${name} will not be evacuated in this run.`
+        isUntouched
+          ? `${name} ${isEvacuated(member) ? 'stays evacuated' : 'will not be evacuated in this run'}.`
           : `If ${name} is still evacuated, Rollcall restores it first. Make sure that no work is in progress on the host.`,
         staysPaused
           ? 'The run stays paused, and does nothing until you resume it.'
@@ -69,7 +72,7 @@ export function confirmationOf(run: MaintenanceRun, command: MaintenanceCommand)
       submitLabel: 'Abort run',
       effects: [
         'The run ends and cannot be resumed. Aborting changes nothing on the cluster: an evacuation or restore in progress continues.',
-        OUT_OF_SERVICE.has(step)
+        OUT_OF_SERVICE.has(step) && isEvacuated(member)
           ? `${name} stays evacuated until you restore it from its page. To have the run restore it, skip the member instead.`
           : 'A member that is evacuated by then stays evacuated until you restore it from its page.',
       ],
