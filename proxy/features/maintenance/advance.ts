@@ -202,7 +202,7 @@ async function restore(context: StepContext): Observed {
   const readiness = await checkReadiness(cluster, name, formerNames);
   if (!readiness.ok) {
     context.heartbeatWait.reset();
-    return notYet(readiness.message);
+    return readiness.needsOperator === true ? failure(readiness.message) : notYet(readiness.message);
   }
   const attempt = `${name} ${run.attemptSinceMs}`;
   if (!(await context.heartbeatWait.isOver(cluster, attempt, context.now()))) return null;

@@ -1,7 +1,7 @@
 /** Says what an aborted run leaves behind. The members' status decides, because anyone can change it. */
 
 import { shapeOf } from '#core/domain/members/member-status.ts';
-import { namesWithBe } from '#core/domain/problems/phrases.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
 import type { Draft, ListedMember } from './run.ts';
 
 /** `listed` is null if the member list could not be read. */
@@ -12,7 +12,9 @@ export function describeLeftover(draft: Draft, listed: readonly ListedMember[] |
       shapeOf(status) === 'evacuated' && (own === null || server_name !== draft.member.name),
   );
   if (others.length === 0) return own ?? 'The run left no member evacuated.';
-  return `${own === null ? '' : `${own} `}${namesWithBe(others)} evacuated.`;
+  const names = nameList(others.map(({ server_name }) => server_name));
+  const sentence = `${names} ${others.length === 1 ? 'is' : 'are'} evacuated.`;
+  return own === null ? sentence : `${own} ${sentence}`;
 }
 
 /** Returns null if the run has not changed its current member. */

@@ -1,5 +1,13 @@
 import { expect, it } from 'vitest';
-import { TOLERANT_POLLING, serve, service, sim, statusOf, useHarness } from '#testing/actions-harness.ts';
+import {
+  TOLERANT_POLLING,
+  serve,
+  service,
+  sim,
+  statusOf,
+  useHarness,
+  writes,
+} from '#testing/actions-harness.ts';
 import {
   placements,
   readyAt,
@@ -8,6 +16,7 @@ import {
   settled,
   startRun,
   startWithInstances,
+  stateRequest,
 } from '#testing/maintenance-harness.ts';
 import { waitFor } from '#testing/wait-for.ts';
 
@@ -15,8 +24,11 @@ useHarness(TOLERANT_POLLING);
 
 const RESTORED = ['on-node-1 Running node-1', 'on-node-2 Running node-x', 'on-node-3 Running node-3'];
 
-async function pauseAtNode2(members = ['node-2']): Promise<string> {
-  await startWithInstances({ version: 'lxd-5.21' });
+async function pauseAtNode2(
+  members = ['node-2'],
+  version: 'lxd-5.0' | 'lxd-5.21' = 'lxd-5.21',
+): Promise<string> {
+  await startWithInstances({ version });
   const id = await startRun(members);
   await readyAt(id, 'node-2');
   await send(id, { command: 'pause' });
@@ -31,6 +43,20 @@ it('restores a member that was renamed during a pause, with its instances', asyn
   expect(await settled(id)).toMatchObject({ state: 'done', members: [{ name: 'node-x', step: 'skipped' }] });
   expect(await placements()).toEqual(RESTORED);
   await waitFor(async () => expect(await statusOf('node-x')).toBe('Online'));
+});
+
+it('restores a renamed LXD 5.0 member only after a restart of its daemon', async () => {
+  const id = await pauseAtNode2(['node-2'], 'lxd-5.0');
+  await sim.control.rename('node-2', 'node-x');
+  await send(id, { command: 'continue', member: 'node-x' });
+  await send(id, { command: 'resume' });
+  expect((await settled(id)).pause?.message).toContain('Restart the daemon of node-x');
+  expect(await writes()).toEqual([stateRequest('node-2')]);
+  await sim.control.stop('node-x');
+  await sim.control.start('node-x');
+  await send(id, { command: 'resume' });
+  expect(await settled(id)).toMatchObject({ state: 'done' });
+  expect(await placements()).toEqual(RESTORED);
 });
 
 it('moves the instances back to a renamed member that was restored by hand', async () => {

@@ -10,7 +10,7 @@ import { situationOf } from '#core/domain/problems/situation.ts';
 import type { ClusterSnapshot, Failure, Member } from '#core/wire/snapshot.ts';
 import type { Reason, ReasonCode } from '#core/wire/verdict.ts';
 import { absenceOf } from './causes.ts';
-import { notResponding } from './member-reads.ts';
+import { notResponding, restartForNewName } from './member-reads.ts';
 import { silenceAdvice } from './out-of-service.ts';
 import type { GateResult } from './types.ts';
 
@@ -141,11 +141,7 @@ export function withStaleNames(
     .map((each) => each.server_name)
     .filter((name) => (ownNames.get(name) ?? name) !== name);
   if (stale.length === 0) return gate;
-  const advice = summarize(
-    stale.map(
-      (name) => `Restart the daemon of ${name}, which still uses its old name ${ownNames.get(name)}.`,
-    ),
-  );
+  const advice = summarize(stale.map((name) => restartForNewName(name, ownNames.get(name))));
   return {
     ...GATE,
     causes: [...(gate.causes ?? []), ...stale.map((name) => `old-name ${name}`)],

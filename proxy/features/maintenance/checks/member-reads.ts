@@ -83,6 +83,9 @@ export async function readUptime(
 export const notResponding = (member: string, { kind }: Failure): string =>
   `${member} is not responding (${failureLabel(kind)}).`;
 
+export const restartForNewName = (member: string, oldName: string | undefined): string =>
+  `Restart the daemon of ${member}, which still uses its old name ${oldName}.`;
+
 export const failed = (message: string): StepCheck => ({ ok: false, message });
 
 /** The certificate has no access, or the project was deleted. Retrying would not help. */

@@ -11,7 +11,7 @@ export function outOfServiceWarnings(snapshot: ClusterSnapshot, current?: string
   );
   if (members.length === 0) return [];
   return [
-    `${namesWithBe(members)} out of service (evacuated and silenced). Each turn takes one more member down.`,
+    `${namesWithBe(members)} out of service (evacuated and silenced). The run continues without ${members.length === 1 ? 'it' : 'them'}.`,
   ];
 }
 

@@ -6,7 +6,14 @@ import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { isRunning, isStartProtected } from '#core/domain/placement/instance.ts';
 import { listNames } from '#features/actions/preview/findings.ts';
 import { readBackups } from '#features/actions/preview/read-backups.ts';
-import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
+import {
+  checkResources,
+  failed,
+  notResponding,
+  readServer,
+  readerOf,
+  restartForNewName,
+} from './member-reads.ts';
 import type { StepCheck } from './types.ts';
 
 export async function checkReadiness(
@@ -17,6 +24,14 @@ export async function checkReadiness(
   const server = await readServer(cluster, member);
   if (!server.ok)
     return failed(`${notResponding(member, server.error)} Check that its host and daemon are running.`);
+  // Up to LXD 5.0.2, a restore under the old name stops an instance and then fails to move it.
+  const { serverName } = server.value;
+  if (serverName !== member)
+    return {
+      ok: false,
+      message: `${restartForNewName(member, serverName)} Then resume.`,
+      needsOperator: true,
+    };
   const members = await readerOf(cluster, member).members();
   if (!members.ok) return failed(`${member} cannot read the cluster database yet: ${members.error.message}`);
   // The status Evacuated hides missing heartbeats, and instances cannot move to a member that the others

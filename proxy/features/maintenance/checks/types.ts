@@ -52,8 +52,11 @@ export type Reboot = {
   kernel: string;
 };
 
-/** The result of a check that can be repeated until it passes. `message` gives the reason and the fix. */
-export type StepCheck = { ok: true } | { ok: false; message: string };
+/**
+ * The result of a check that can be repeated until it passes. `message` gives the reason and the fix. With
+ * `needsOperator`, waiting does not help.
+ */
+export type StepCheck = { ok: true } | { ok: false; message: string; needsOperator?: true };
 
 /** The times of one member's turn, on the proxy's clock. */
 export type Turn = {
