@@ -104,7 +104,7 @@ export async function readContext(
 /** The action also brings back the instances that left the member under a former name. */
 function withCurrentOrigin(action: Action, instance: PlacementInstance): PlacementInstance {
   const { config } = instance;
-  return 'formerNames' in action && action.formerNames?.includes(config[ORIGIN_KEY] ?? '') === true
+  return 'formerNames' in action && action.formerNames.includes(config[ORIGIN_KEY] ?? '')
     ? { ...instance, config: { ...config, [ORIGIN_KEY]: action.member } }
     : instance;
 }
