@@ -7,7 +7,8 @@ export const InstanceRef = z.object({ project: z.string(), name: z.string() });
 export type InstanceRef = z.infer<typeof InstanceRef>;
 
 /**
- * - `stopped`: the instance stopped without a request, or an operation, evacuation or restore left it stopped.
+ * - `stopped`: the instance stopped without a request, or a failed start, another operation, an evacuation or a
+ *   restore left it stopped.
  * - `not-restarted`: it was running before its member restarted, and did not come back.
  * - `error`: its status is Error although its member is healthy.
  * - `restart-loop`: it restarts repeatedly without a request.
@@ -43,7 +44,7 @@ export const InstanceProblem = z.extend(InstanceRef, {
   operation: z.exactOptional(
     z.object({ description: z.string(), by: z.nullable(z.string()), error: z.nullable(z.string()) }),
   ),
-  /** The server's last attempt to start the instance by itself, from its warning. */
+  /** The last attempt to start the instance since it went down, by a user or by the server itself. */
   failedStart: z.exactOptional(z.object({ atMs: z.number(), error: z.string() })),
   /** An unavailable pool or network that the instance uses. */
   needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),

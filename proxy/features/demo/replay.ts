@@ -30,6 +30,7 @@ export function createReplay(past: DemoTimeline): Replay {
     now: () => current.snapshot.observedAtMs,
     operations: () => [],
     read: ignore,
+    readStartError: async () => null,
   });
   const maintenance = createMaintenanceTracker({
     members: [],

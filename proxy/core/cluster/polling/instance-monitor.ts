@@ -14,6 +14,7 @@ import {
   type WantedReading,
   trackInstanceStates,
 } from '../transitions/instance-tracker.ts';
+import type { ReadStartError } from '../transitions/start-logs.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
 import { PUBLISH_DELAY_MS } from './snapshot-publisher.ts';
 
@@ -37,6 +38,7 @@ export type InstanceMonitorDeps = {
   details: MemberDetails;
   operations: Operations;
   polls(): Pick<ClusterPolls, 'readInstance' | 'refreshUnknown' | 'instancesRequestedAtMs'>;
+  readStartError: ReadStartError;
   monitoring?: (() => MonitoringConfig | undefined) | undefined;
   publishWithin(ms: number): void;
   clock: Clock;
@@ -135,6 +137,11 @@ export function createInstanceMonitor(deps: InstanceMonitorDeps): InstanceMonito
     now: clock.nowMs,
     operations: operations.all,
     read,
+    async readStartError(instance) {
+      const error = await deps.readStartError(instance);
+      if (!signal.aborted) publishWithin(PUBLISH_READS_MS);
+      return error;
+    },
   });
 
   return {

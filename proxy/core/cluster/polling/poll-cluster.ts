@@ -12,6 +12,7 @@ import type { LxdClient } from '#core/lxd/client.ts';
 import type { CostlyRequests } from '#core/lxd/costly-requests.ts';
 import type { Endpoints } from '#core/lxd/endpoints.ts';
 import { IDENTITIES_EXTENSION } from '#core/lxd/read/grant.ts';
+import { fetchStartError } from '#core/lxd/read/start-log.ts';
 import { fetchUserName } from '#core/lxd/read/user-name.ts';
 import type { UserKeys } from '#core/lxd/user-keys.ts';
 import { requestCheck } from '#core/outbound/check.ts';
@@ -159,6 +160,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     ...deps,
     operations,
     polls: () => clusterPolls,
+    async readStartError(instance) {
+      const [origin] = candidates();
+      return origin ? fetchStartError(client, origin, instance, { deadlineMs: LOOKUP_MS, signal }) : null;
+    },
     publishWithin: (ms) => publisher.publishWithin(ms),
     signal,
   });

@@ -220,7 +220,12 @@ export function deriveInstanceFindings(
           ? (by.downSince ?? problem.cause) !== undefined
           : problem.cause?.failed === true && hasUnplannedReboot(host?.disruption?.outage);
       const needs = missingResource(instance, host);
-      const failedStart = failedStartOf(problem, previous?.failedStart, { instance, host, warnings });
+      const attempts = [previous?.failedStart, states.failedRetry(problem)];
+      const attempt = failedStartOf(problem, attempts, { instance, host, warnings });
+      const failedStart = attempt && {
+        ...attempt,
+        error: states.explainStart(problem, attempt.atMs, attempt.error) ?? attempt.error,
+      };
       return {
         ...problem,
         member: instance.location,

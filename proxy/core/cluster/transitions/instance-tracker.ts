@@ -39,6 +39,7 @@ import type { Instance } from '#core/wire/instance.ts';
 import type { Operation } from '#core/wire/operation.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
+import { type FailedStarts, trackFailedStarts } from './failed-starts.ts';
 import { type Freezes, trackFreezes } from './freezes.ts';
 import { keepNotes } from './instance-notes.ts';
 import { trackRenames, underNewNames } from './instance-renames.ts';
@@ -54,6 +55,7 @@ import {
 } from './open-interruptions.ts';
 import { type RestartLoops, createRestartLoops } from './restart-loops.ts';
 import { trackReturns } from './returns.ts';
+import { type ExplainStart, type ReadStartError, createStartLogs, withStartLog } from './start-logs.ts';
 
 export type InstanceStatesDeps = {
   /** The snapshot from which polling starts. */
@@ -65,6 +67,7 @@ export type InstanceStatesDeps = {
   operations(): readonly Operation[];
   /** Schedules a read of each instance, no earlier than its `fromMs`. */
   read(wanted: readonly WantedReading[]): void;
+  readStartError: ReadStartError;
 };
 
 export type WantedReading = { instance: InstanceRef; fromMs: number };
@@ -76,6 +79,8 @@ export type InstanceStates = MemberEvidence & {
   records: Records;
   loops: RestartLoops;
   freezes: Pick<Freezes, 'explain'>;
+  failedRetry: FailedStarts['failedRetry'];
+  explainStart: ExplainStart;
   /** The instances that have been frozen for too long, as of the last call of `advance`. */
   frozen(): readonly InstanceProblem[];
   /** Passes the records and the reasons on to the instance list. Call it after the last change to them. */
@@ -115,6 +120,8 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   let isComparisonDue = false;
   const renames = trackRenames((instance) => indexOperations(deps.operations())(instance).some(isMove));
   const returns = trackReturns(records, renames.hasLeft);
+  const explainStart = createStartLogs(deps.readStartError);
+  const failedStarts = trackFailedStarts(records, deps.operations, explainStart);
   const notes = keepNotes(saved?.list ?? []);
 
   const observer = (snapshot: ClusterSnapshot, previous: Readings): Observe => {
@@ -139,6 +146,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         canDecide: isFresh(parts.members, snapshot, nowMs),
         hidesGuestReboots: hidesGuestReboots(cluster),
         isLooping: loops.problems.has(id),
+        isStartInDoubt: failedStarts.isInDoubt(id),
         databaseGap,
         seesOperations: seesOperations(snapshot),
       };
@@ -157,7 +165,11 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
     }
   };
 
-  const advanceRecords = (snapshot: ClusterSnapshot, observe: Observe, operationsOf: OperationsOf): void => {
+  const advanceRecords = (
+    snapshot: ClusterSnapshot,
+    observe: Observe,
+    operationsOf: OperationsOf,
+  ): WantedReading[] => {
     const names = new Set(snapshot.members.map(({ server_name }) => server_name));
     const wanted: WantedReading[] = [];
     const unlisted = new Map<string, number>();
@@ -175,7 +187,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       if (operations.length > 0 || mayHaveEnded)
         record = { ...record, evidence: withOperations(record, operations) };
       if (observed.instance === undefined) returns.keep(record);
-      record = nextRecord(record, observed);
+      record = nextRecord(withStartLog(record, explainStart), observed);
       if (isFinished(record)) {
         const hasKeptRunning = record.state.is === 'running' && record.state.result === 'keptRunning';
         const result = displaced.get(id);
@@ -194,7 +206,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       if (fromMs !== undefined) wanted.push({ instance: record, fromMs });
     }
     unlistedAtMs = unlisted;
-    deps.read(wanted);
+    return wanted;
   };
 
   return {
@@ -208,6 +220,8 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
     records,
     loops,
     freezes,
+    failedRetry: failedStarts.failedRetry,
+    explainStart,
     frozen: () => frozen,
     commit() {
       instances.setRecords([...records.values()], renames.hasLeft);
@@ -241,7 +255,8 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         if (!isRestartRequested) loops.count({ ...ref, member: location ?? '' }, action, nowMs);
       }
       freezes.onEvent(id, event, nowMs);
-      if (isStart || STOP_EVENTS.has(action)) applyEvent(records, ref, event, readings, nowMs);
+      if (isStart || STOP_EVENTS.has(action))
+        failedStarts.screen(id, event, nowMs, () => applyEvent(records, ref, event, readings, nowMs));
     },
     nameActor(label, name) {
       for (const [id, record] of records) {
@@ -280,6 +295,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       if (list !== compared || isComparisonDue) openRecords(snapshot, previous);
       compared = list;
       applyShutdowns(records, snapshot, instances.byMember, readings);
+      const wanted = failedStarts.advance(readings, nowMs);
       loops.expire(nowMs);
       const operations = deps.operations();
       const operationsOf = indexOperations(operations);
@@ -293,7 +309,9 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       });
       const observe = observer(snapshot, previous);
       lost = [];
-      if (records.size > 0) advanceRecords(snapshot, observe, operationsOf);
+      deps.read(
+        records.size === 0 ? wanted : [...wanted, ...advanceRecords(snapshot, observe, operationsOf)],
+      );
       return observe;
     },
   };

@@ -159,7 +159,8 @@ function describeStop(problems: Alike, time: FormatTime): string {
   if (params.operation !== undefined) {
     const [requestor, error] = [textParam(first, 'requestor'), textParam(first, 'error')];
     const operation = `a ${textParam(first, 'operation')}${requestor && ` by ${requestor}`}`;
-    return `${names} went down on ${place} ${start}, because ${operation} ${error ? `failed: "${error}"` : 'did not finish'}.`;
+    const verb = params.operation === 'start' ? 'stayed down' : 'went down';
+    return `${names} ${verb} on ${place} ${start}, because ${operation} ${error ? `failed: "${error}"` : 'did not finish'}.`;
   }
   if (params.outOfMemory !== undefined) return `${names} ran out of memory and stopped on ${place} ${start}.`;
   return witnessed

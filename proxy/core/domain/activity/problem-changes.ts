@@ -94,7 +94,7 @@ const problemKey = (problem: InstanceProblem): string => `${problem.kind}/${qual
 /** An operation, an evacuation or healing explains a stop, which the phrase for its kind would misstate. */
 function startPhrase({ kind, cause, operation }: InstanceProblem): string {
   if (kind === 'stopped' && operation)
-    return `was still stopped after its ${operationNoun(operation.description)}`;
+    return `was still stopped after its ${operationNoun(operation.description)}${operation.error === null ? '' : ' failed'}`;
   return kind === 'error' || cause === undefined || cause.kind === 'outage'
     ? INSTANCE_PROBLEM_PHASES[kind]
     : `was still stopped ${afterCause(cause.kind, cause.member, cause.failed === true)}`;

@@ -14,7 +14,7 @@ import {
   type StopEvidence,
   isUndecided,
 } from './interruption.ts';
-import { firstStopOf, isCurrent, isRequested } from './stop-evidence.ts';
+import { firstStopOf, isCurrent, isOfFailedStart, isRequested } from './stop-evidence.ts';
 
 /** The server lists the instances of an offline member as Error, whatever their state. */
 export const isStatusMasked = ({ instance, host }: InstanceObservation): boolean =>
@@ -32,7 +32,9 @@ export const awaitsRestore = (disruption: Disruption): boolean =>
 const earliestStopMs = ({ evidence, lastRunningAtMs }: InstanceRecord): number =>
   evidence.stop?.seenAtMs ?? lastRunningAtMs ?? Infinity;
 
-export function stoppedSince({ evidence, noticedAtMs }: InstanceRecord): Since {
+export function stoppedSince(record: InstanceRecord): Since {
+  const { evidence, noticedAtMs } = record;
+  if (isOfFailedStart(record)) return { atMs: noticedAtMs, witnessed: true };
   const stop = firstStopOf(evidence);
   return { atMs: stop?.seenAtMs ?? evidence.seenDownAtMs ?? noticedAtMs, witnessed: stop !== undefined };
 }

@@ -24,11 +24,12 @@ const isAbout = ({ type, project, entity_url, location }: Warning, instance: Ins
 
 /**
  * Only a warning has the error, because the instance's log is often empty. It stays open after a manual start, so it
- * counts only if it is newer than the last start, the stop and the boot. `known` outlives a warning that is deleted.
+ * counts only if it is newer than the last start, the stop and the boot. `known` are the failures that Rollcall knows
+ * of otherwise, which outlive a warning that is deleted.
  */
 export function failedStartOf(
   { since, lastRunningAtMs = since.atMs }: Pick<InstanceProblem, 'since' | 'lastRunningAtMs'>,
-  known: InstanceProblem['failedStart'],
+  known: readonly InstanceProblem['failedStart'][],
   {
     instance,
     host,
@@ -36,12 +37,11 @@ export function failedStartOf(
   }: { instance: Instance; host: Member | undefined; warnings: readonly Warning[] },
 ): InstanceProblem['failedStart'] {
   const warning = warnings.find((each) => isAbout(each, instance));
-  const found = warning
-    ? {
-        atMs: warning.lastSeenAtMs ?? 0,
-        error: abridge(warning.last_message.replaceAll(/\s+/g, ' ').trim(), MAX_ERROR_CHARS),
-      }
-    : known;
+  const warned = warning && {
+    atMs: warning.lastSeenAtMs ?? 0,
+    error: abridge(warning.last_message.replaceAll(/\s+/g, ' ').trim(), MAX_ERROR_CHARS),
+  };
+  const [found] = [...known, warned].filter((each) => each !== undefined).toSorted((a, b) => b.atMs - a.atMs);
   const earliestMs = Math.max(
     Math.min(lastRunningAtMs, since.afterMs ?? since.atMs),
     instance.lastUsedAtMs ?? 0,
@@ -65,7 +65,7 @@ export function delayingInstance(
     // Incus 7 starts the others first. See `bulkStartInstances` in cmd/incusd/instances.go.
     (cluster.product !== 'incus' || instance.placement?.hasBootOrder === true) &&
     missingResource(instance, host) === undefined &&
-    failedStartOf(outage, undefined, { instance, host, warnings }) === undefined;
+    failedStartOf(outage, [], { instance, host, warnings }) === undefined;
   const delaying = hosted.find(({ status, lastUsedAtMs, autostartDelayS }) => {
     if (!isRunningStatus(status) || lastUsedAtMs === null || autostartDelayS === undefined) return false;
     const nextStartAtMs = lastUsedAtMs + autostartDelayS * 1000 + GRACE_MS.lateEvent;

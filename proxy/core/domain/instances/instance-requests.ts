@@ -30,9 +30,21 @@ const FREEZING = /^(?:Snapshotting|Backing up|Creating|Copying) (?:instance|cont
 export const isStopRequest = ({ description }: Pick<Operation, 'description'>): boolean =>
   STOP_REQUEST.test(description);
 
-/** Returns a noun such as `restart` for an operation that can stop an instance. */
+/** Unlike a rebuild, it says that the instance should stay stopped. */
+export const isPlainStop = ({ description }: Pick<Operation, 'description'>): boolean =>
+  description === 'Stopping instance';
+
+export const isCreation = ({ description }: Pick<Operation, 'description'>): boolean =>
+  description === 'Creating instance';
+
+/** With the API extension `instance_create_start`, `lxc launch` starts the instance as part of its creation. */
+export const isStart = (operation: Pick<Operation, 'description'>): boolean =>
+  operation.description === 'Starting instance' || isCreation(operation);
+
+/** Returns a noun such as `restart` for an operation that can leave an instance stopped. */
 export const operationNoun = (description: string): string =>
-  DETOURS.find(([pattern]) => pattern.test(description))?.[1] ?? 'stop';
+  DETOURS.find(([pattern]) => pattern.test(description))?.[1] ??
+  (isStart({ description }) ? 'start' : 'stop');
 
 /** The source of a copy to another member has a migration too, but as a `websocket` operation. */
 export const isMove = (operation: Operation): boolean =>

@@ -32,7 +32,7 @@ export type StopEvidence = {
   requestedAtMs?: number;
   /** The requestor of that event, or of the operation whose purpose is the stop. */
   requestedBy?: string;
-  /** Any other operation that was under way at the stop. */
+  /** Any other operation that was under way at the stop, or the latest attempt if the record is of a failed start. */
   operation?: OperationEvidence;
   /** An operation whose purpose is the stop. An evacuation has none. */
   stopOperationAtMs?: number;
@@ -93,7 +93,7 @@ export type InstanceRecord = InstanceRef & {
   origin?: string;
   /** Identifies the interruption. */
   noticedAtMs: number;
-  /** The last reading as running. Null if the instance is in Error but was not running. */
+  /** The last reading as running. Null if the instance was not running, but is in Error or has failed to start. */
   lastRunningAtMs: number | null;
   /** Its start time before the interruption, which is unchanged if it kept running. */
   lastUsedAtMs: number | null;
@@ -118,6 +118,8 @@ export type InstanceObservation = {
   /** Whether the server reports a reboot from inside a virtual machine as a shutdown. */
   hidesGuestReboots: boolean;
   isLooping: boolean;
+  /** Whether a start can still fail, or has just failed. The instance runs for a moment before a late failure. */
+  isStartInDoubt: boolean;
   databaseGap: DatabaseGap | null;
   /** Whether the certificate sees the operations on instances. */
   seesOperations: boolean;

@@ -137,6 +137,7 @@ it.each<[keyof typeof READINGS, keyof typeof EVIDENCE, keyof typeof HOSTS, numbe
       canDecide: true,
       hidesGuestReboots: false,
       isLooping: false,
+      isStartInDoubt: false,
       seesOperations: true,
       databaseGap: null,
     });

@@ -1,6 +1,7 @@
 /**
- * The transitions of an instance. One that was running is expected to run until it has a lasting reason not
- * to, such as a user's stop. Everything else only excuses it for a time. Paths refer to the source of LXD 6.9.
+ * The transitions of an instance. One that was running or has failed to start is expected to run until it has a
+ * lasting reason not to, such as a user's stop. Everything else only excuses it for a time. Paths refer to the source
+ * of LXD 6.9.
  */
 
 import type { Disruption } from '#core/wire/disruption.ts';
@@ -25,11 +26,21 @@ import {
   outcomeOf,
 } from './interruption.ts';
 import { awaitsStop, isMarkVoid } from './shutdown.ts';
-import { isStopIntended, operationOf, readableFromMs, restartOf, withReading } from './stop-evidence.ts';
+import {
+  isOfFailedStart,
+  isStopIntended,
+  operationOf,
+  readableFromMs,
+  restartOf,
+  withReading,
+} from './stop-evidence.ts';
 
 type Listed = InstanceObservation & { instance: Instance };
 
 const isByWork = ({ by }: InstanceRecord): boolean => by !== undefined && by.kind !== 'outage';
+
+const isExpectedToRun = (record: InstanceRecord): boolean =>
+  record.lastRunningAtMs !== null || isOfFailedStart(record);
 
 const isHealed = ({ by, member }: InstanceRecord, { instance, disruptionOf }: Listed): boolean =>
   by?.kind === 'outage' && instance.location !== member && disruptionOf(member)?.healed === true;
@@ -132,7 +143,7 @@ function runningOperation(record: InstanceRecord, { nowMs }: Listed): InstanceRe
 
 /** Returns what excuses the instance for now. */
 function excuseOf(record: InstanceRecord, observed: Listed): InstanceState | undefined {
-  const { by, lastRunningAtMs } = record;
+  const { by } = record;
   const disruption = observed.disruptionOf(by?.member);
   if (
     by &&
@@ -144,7 +155,7 @@ function excuseOf(record: InstanceRecord, observed: Listed): InstanceState | und
     return { is: 'excused', reason: { kind: 'planned-work', member: by.member } };
   const cannotBeJudged =
     isStatusMasked(observed) ||
-    (lastRunningAtMs === null && awaitsItsHost(observed)) ||
+    (!isExpectedToRun(record) && awaitsItsHost(observed)) ||
     (disruption !== undefined && !isByWork(record) && mayStartWithHost(record, disruption, observed));
   if (cannotBeJudged) return { is: 'excused' };
   const reason = isByWork(record) ? undefined : runningOperation(record, observed);
@@ -186,7 +197,7 @@ const mayBeForcedByUser = ({ evidence }: InstanceRecord, { seesOperations }: Lis
 /** Returns the reason for a stop whose request was not seen. */
 function unrequestedReason(record: InstanceRecord, observed: Listed): InstanceReason | undefined {
   const { evidence, lastRunningAtMs, by } = record;
-  if (observed.instance.status === 'Error') return undefined;
+  if (observed.instance.status === 'Error' || isOfFailedStart(record)) return undefined;
   if (lastRunningAtMs === null) return { kind: 'never-seen-running' };
   if (observed.instance.ephemeral) return { kind: 'ephemeral' };
   const hasOtherCause =
@@ -201,7 +212,8 @@ function graceMs(record: InstanceRecord, observed: Listed): number {
   const { stop, withMember } = record.evidence;
   if (instance.unresponsive) return GRACE_MS.stop;
   if (instance.status === 'Error') return GRACE_MS.error;
-  if (isLooping || isHealed(record, observed)) return GRACE_MS.start;
+  // Whoever requested the start has seen its error, and may be about to try again or to delete the instance.
+  if (isLooping || isHealed(record, observed) || isOfFailedStart(record)) return GRACE_MS.start;
   // The member's disruption has already allowed for the start. If the member is gone, the list has yet to follow.
   if (isByHost(record) || (isByWork(record) && observed.host !== undefined)) return 0;
   const isMarked = stop && withMember && !isMarkVoid(stop.seenAtMs, observed.host, observed.databaseGap);
@@ -311,26 +323,27 @@ function hasSucceededLate({ by, state }: InstanceRecord, { host, instance }: Lis
 
 /** Whether a decision still holds. `before` is the record without the latest reading. */
 function isSettled(before: InstanceRecord, record: InstanceRecord, observed: Listed): boolean {
-  const { state, lastRunningAtMs } = record;
+  const { state } = record;
   if (state.is === 'idle') return outcomeOf(state.reason) !== 'stopped' || !isOverturned(before, record);
   if (hasSucceededLate(record, observed)) return false;
   const diagnosis = diagnosisOf(record);
   if (diagnosis === undefined || (isMarkedLate(before, record) && diagnosis.cause === undefined))
     return false;
-  return lastRunningAtMs !== null || missingResource(observed.instance, observed.host) === undefined;
+  return isExpectedToRun(record) || missingResource(observed.instance, observed.host) === undefined;
 }
 
-/** An open problem keeps its start when the status changes between Stopped and Error. */
+/** An open problem keeps its start when the status changes between Stopped and Error, and has the latest error. */
 function revised(record: InstanceRecord, observed: Listed): InstanceState {
   const { state } = record;
   const { status, unresponsive } = observed.instance;
   if (!('diagnosis' in state) || isStatusMasked(observed) || (status !== 'Stopped' && status !== 'Error'))
     return state;
   const is = unresponsive ? 'unreadable' : 'down';
-  if ((state.diagnosis.kind === 'error') === (status === 'Error')) return { ...state, is };
+  const diagnosis = state.diagnosis.operation ? withOperation(state.diagnosis, record) : state.diagnosis;
+  if ((diagnosis.kind === 'error') === (status === 'Error')) return { ...state, is, diagnosis };
   const reason = unrequestedReason(record, observed);
   if (reason !== undefined) return { is: 'idle', atMs: observed.nowMs, reason };
-  return { ...state, is, diagnosis: { ...state.diagnosis, kind: diagnose(record, observed).kind } };
+  return { ...state, is, diagnosis: { ...diagnosis, kind: diagnose(record, observed).kind } };
 }
 
 function nextState(before: InstanceRecord, record: InstanceRecord, observed: Listed): InstanceState {
@@ -342,8 +355,8 @@ function nextState(before: InstanceRecord, record: InstanceRecord, observed: Lis
     reason,
   });
   if (awaitsStop(record, observed) && isUndecided(record)) return { is: 'excused' };
-  if (isRunningStatus(instance.status) && readAtMs >= readableFromMs(evidence))
-    return running(record, observed);
+  const isUp = isRunningStatus(instance.status) && !observed.isStartInDoubt;
+  if (isUp && readAtMs >= readableFromMs(evidence)) return running(record, observed);
   if (isByUser(record)) return idle(requested(record));
   if (isSettled(before, record, observed)) return revised(record, observed);
   const excuse = excuseOf(record, observed);

@@ -15,7 +15,7 @@ import {
   type InstanceRecord,
   isUndecided,
 } from './interruption.ts';
-import { isRequested, restartOf } from './stop-evidence.ts';
+import { isOfFailedStart, isRequested, restartOf } from './stop-evidence.ts';
 
 /**
  * Returns when the first instance stopped, or null unless Rollcall saw every one stop. `records` and `instances` are
@@ -26,7 +26,9 @@ export function shutdownOf(
   instances: readonly Instance[],
   { since: { atMs: outageAtMs }, contact }: Outage,
 ): number | null {
-  const open = records.filter((each) => isUndecided(each) && !isRequested(each.evidence));
+  const open = records.filter(
+    (each) => isUndecided(each) && !isRequested(each.evidence) && !isOfFailedStart(each),
+  );
   const stops = open.flatMap(({ evidence, by }) => {
     const isCurrent = by === undefined || (by.kind === 'outage' && by.outageAtMs === outageAtMs);
     return isCurrent && restartOf(evidence) === undefined ? (evidence.stop?.seenAtMs ?? []) : [];

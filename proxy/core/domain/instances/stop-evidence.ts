@@ -10,6 +10,8 @@ import {
   hasRequestor,
   hasSucceeded,
   isEffectiveStop,
+  isPlainStop,
+  isStart,
   isStopRequest,
   operationNoun,
 } from './instance-requests.ts';
@@ -44,12 +46,13 @@ export function withEvent(evidence: StopEvidence, event: LifecycleEvent, nowMs: 
 
 /** The first event of a user arrives before Rollcall has looked up their name. */
 export function withActorName(evidence: StopEvidence, label: string, name: string): StopEvidence {
-  const { requestedBy, start } = evidence;
-  if (requestedBy !== label && start?.by !== label) return evidence;
+  const { requestedBy, start, operation } = evidence;
+  if (requestedBy !== label && start?.by !== label && operation?.by !== label) return evidence;
   return {
     ...evidence,
     ...(requestedBy === label && { requestedBy: name }),
     ...(start?.by === label && { start: { ...start, by: name } }),
+    ...(operation?.by === label && { operation: { ...operation, by: name } }),
   };
 }
 
@@ -69,7 +72,7 @@ function coversStop(
   return (operation.updatedAtMs ?? 0) + GRACE_MS.stop >= (evidence.stop?.seenAtMs ?? lastRunningAtMs ?? 0);
 }
 
-function toEvidence(operation: Operation): OperationEvidence {
+export function toEvidence(operation: Operation): OperationEvidence {
   const { id, description, createdAtMs, err, status } = operation;
   const result = !isFinal(operation) ? 'running' : hasSucceeded(operation) ? 'done' : 'failed';
   const by = actorOfOperation(operation);
@@ -86,8 +89,25 @@ function toEvidence(operation: Operation): OperationEvidence {
 /** A move consists of several operations. It runs while any of them does, and has failed if any of them has. */
 const PRECEDENCE: readonly OperationEvidence['result'][] = ['running', 'failed', 'unknown', 'done'];
 
+/** Whether the interruption began with a start that failed. */
+export const isOfFailedStart = ({ evidence: { operation } }: InstanceRecord): boolean =>
+  operation !== undefined && isStart(operation);
+
+/** A later stop takes the failed start back, although the server replies that the instance is already stopped. */
+function withLaterStop({ evidence, project }: InstanceRecord, listed: readonly Operation[]): StopEvidence {
+  const startedAtMs = evidence.operation?.atMs ?? 0;
+  const stop = listed
+    .filter((each) => isPlainStop(each) && (each.project ?? 'default') === project)
+    .map(toEvidence)
+    .findLast(({ atMs }) => atMs > startedAtMs);
+  return stop
+    ? { ...evidence, stopOperationAtMs: stop.atMs, ...(stop.by && { requestedBy: stop.by }) }
+    : evidence;
+}
+
 /** `listed` are the known operations that can stop the instance. */
 export function withOperations(record: InstanceRecord, listed: readonly Operation[]): StopEvidence {
+  if (isOfFailedStart(record)) return withLaterStop(record, listed);
   const { operation: known, ...evidence } = record.evidence;
   const covering = listed.filter((each) => coversStop(record, each));
   const others = covering.filter((each) => !isEffectiveStop(each)).map(toEvidence);

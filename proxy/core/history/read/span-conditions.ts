@@ -4,7 +4,13 @@ import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import { downtimeOf } from '#core/domain/instances/downtime.ts';
 import { isRunningStatus } from '#core/domain/instances/instance.ts';
 import { outcomeOf } from '#core/domain/instances/interruption.ts';
-import { isGuestReboot, isRequested, operationOf, restartOf } from '#core/domain/instances/stop-evidence.ts';
+import {
+  isGuestReboot,
+  isOfFailedStart,
+  isRequested,
+  operationOf,
+  restartOf,
+} from '#core/domain/instances/stop-evidence.ts';
 import type { InstanceSpan, SpanCause, SpanEnding } from '#core/wire/instance-history.ts';
 import type { Interruption } from './transitions.ts';
 
@@ -36,6 +42,9 @@ export function verdictOf(
       : { condition: 'planned', cause: { kind: 'planned-work', member: by.member } };
   const operation = diagnosis ? diagnosis.operation : operationOf(evidence);
   if (diagnosis === undefined && state.is === 'idle') return { condition: 'stopped' };
+  // It was stopped on purpose until its start failed, and a prompt retry leaves it at that.
+  if (isOfFailedStart(record) && (diagnosis === undefined || fromMs < diagnosis.since.atMs))
+    return { condition: 'stopped' };
   if (operation) {
     const { description, by: requestor, error } = operation;
     const cause: SpanCause = { kind: 'operation', description, by: requestor, error };

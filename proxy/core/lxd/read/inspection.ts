@@ -64,7 +64,7 @@ const SnapshotNames = responseListOf(z.string()).transform((urls) => urls.map(sn
 
 const CreationTime = z.object({ created_at: instant.pipe(z.number()) }).transform((each) => each.created_at);
 
-const pathOf = ({ project, name }: InstanceRef, part: string): string =>
+export const pathOf = ({ project, name }: InstanceRef, part: string): string =>
   `/1.0/instances/${encodeURIComponent(name)}/${part}?project=${encodeURIComponent(project)}`;
 
 /** The server measures the instance's disks for this request. */

@@ -12,7 +12,7 @@ import { type ReadResult, instant, read, text } from './read.ts';
 
 /** Limits the stored resource paths, because an operation can affect hundreds of instances. */
 const MAX_SUBJECTS = 20;
-/** A bulk stop, restart or freeze is the only evidence that it was requested for each of its instances. */
+/** A bulk change of state is the only evidence that it was requested for each of its instances. */
 const MAX_BULK_SUBJECTS = 1000;
 /** Limit for free-text fields. */
 const MAX_CHARS = 500;
@@ -69,7 +69,9 @@ export const OperationSchema = z
       ...new Set([...resources, ...actsOn(metadata)].map((url) => url.split('?', 1)[0] ?? '')),
     ].slice(
       0,
-      /^(?:Stopping|Restarting|Freezing) /.test(operation.description) ? MAX_BULK_SUBJECTS : MAX_SUBJECTS,
+      /^(?:Starting|Stopping|Restarting|Freezing) /.test(operation.description)
+        ? MAX_BULK_SUBJECTS
+        : MAX_SUBJECTS,
     ),
     ...instanceProject([...actsOn(metadata), ...resources]),
     requestor:

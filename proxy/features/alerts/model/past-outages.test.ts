@@ -50,6 +50,7 @@ class Hosts extends Scenario {
       isListed: () => this.canListInstances,
       operations: () => [],
       read() {},
+      readStartError: async () => null,
     });
     const serverOf = () => ({ part: { ...ok(), observedAtMs: this.nowMs }, value: serverFacts() });
     const withDisruptions = trackDisruptions({ ...shared, wasKilled, serverOf, states });

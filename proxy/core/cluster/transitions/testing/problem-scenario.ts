@@ -36,6 +36,9 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
     members: threeHealthy(),
     operations: [] as Operation[],
     warnings: [] as Warning[],
+    /** The first error of every container's log, and the instances whose log has been read. */
+    startError: null as string | null,
+    logReads: [] as string[],
     watch: undefined as WatchRules | undefined,
     dismissed: new Map<string, string | null>(),
     oomKillAtMs: null as number | null,
@@ -83,6 +86,10 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
       operations: () => world.operations,
       read(wanted) {
         for (const each of wanted) if (each.fromMs <= world.nowMs) read(each.instance);
+      },
+      async readStartError({ name }) {
+        world.logReads.push(name);
+        return world.startError;
       },
     });
     const withDisruptions = trackDisruptions({
