@@ -12,7 +12,7 @@ it('covers all cluster sizes, schedule lengths and kinds of step in 200 seeds', 
   expect(new Set(scenarios.map(({ setup }) => setup.members))).toEqual(new Set([1, 2, 3, 4, 5, 6, 7]));
   const schedules = scenarios.map(({ steps }) => steps.filter(({ kind }) => kind !== 'quiet'));
   expect(new Set(schedules.map((steps) => steps.length))).toEqual(new Set([2, 3, 4, 5, 6, 7]));
-  expect(new Set(schedules.flat().map(({ kind }) => kind)).size).toBe(37);
+  expect(new Set(schedules.flat().map(({ kind }) => kind)).size).toBe(38);
 });
 
 it('adds one clock step to each schedule in the clock profile', () => {

@@ -9,7 +9,7 @@ import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts
 
 export type Kind = Exclude<
   Step['kind'],
-  'quiet' | 'unwatch' | 'restore' | 'command' | 'upgrade' | 'incomplete-lists' | `clock-${string}`
+  'quiet' | 'unwatch' | 'restore' | 'command' | 'change' | 'upgrade' | 'incomplete-lists' | `clock-${string}`
 >;
 
 /** A seed of the profile `clock` is that of `main` with one step of Rollcall's clock. */
@@ -69,7 +69,10 @@ const GATEWAY_SHARE = 0.1;
 /** The seeds up to this one must cause no violation, and most failures of a member behind a gateway cause one. */
 export const LAST_TESTED_SEED = 50;
 
-/** The share of seeds with a command that should start its instance again, and the share of those that fail. */
+/**
+ * The share of seeds with a command that should start its instance again, and the share of those that fail.
+ * A change between a stop and a start has the same shares.
+ */
 const COMMAND_SHARE = 0.25;
 const FAILING_SHARE = 0.7;
 
@@ -135,6 +138,7 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
     steps.push(...quietStepsOf(seed, setup), ...commandOf(seed, setup, focus, steps));
     steps.push(...upgradeOf(seed, setup, focus, steps));
     steps.push(...omissionOf(seed, setup, steps));
+    steps.push(...changeOf(seed, setup, focus, steps));
     setup.instances = withSlowStops(seed, setup, steps);
   }
   if (limits.profile === 'clock') steps.push(clockStepOf(seed, setup, steps));
@@ -156,6 +160,17 @@ function commandOf(seed: number, setup: Setup, focus: InstanceSetup | undefined,
   const command = oneOf(random, ['restart', 'restore'] as const);
   const fails = variant < FAILING_SHARE;
   return instance ? [{ kind: 'command', atS, command, fails, instance: instance.id, forS }] : [];
+}
+
+/** Has its own random sequence, like `commandOf`. */
+function changeOf(seed: number, setup: Setup, focus: InstanceSetup | undefined, steps: Step[]): Step[] {
+  const random = seededRandom(hashOf(`change/${seed}`));
+  if (random() >= COMMAND_SHARE || steps.length >= MAX_STEPS) return [];
+  const { atS, forS, instance, variant } = drawFor(random, setup, focus, steps);
+  const change = oneOf(random, ['edit', 'rebuild', 'replace'] as const);
+  const fails = variant < FAILING_SHARE ? oneOf(random, ['early', 'late'] as const) : null;
+  const stoppedS = oneOf(random, [0, 3, 40]);
+  return instance ? [{ kind: 'change', atS, change, fails, instance: instance.id, stoppedS, forS }] : [];
 }
 
 /** Has its own random sequence, like `commandOf`. */

@@ -84,7 +84,21 @@ export type WorkloadStep =
   | { kind: 'instance-reboots'; instance: string }
   | { kind: 'pool-fills' | 'pool-runs-out' | 'pool-unavailable'; member: string; forS: number };
 
+/**
+ * Stops an instance, changes it, and starts it after `stoppedS`. If that fails, the operator tries again after `forS`.
+ * A start that fails `late` has run the instance for a moment.
+ */
+export type ChangeStep = {
+  kind: 'change';
+  change: 'edit' | 'rebuild' | 'replace';
+  fails: 'early' | 'late' | null;
+  instance: string;
+  stoppedS: number;
+  forS: number;
+};
+
 export type OperatorStep =
+  | ChangeStep
   | { kind: 'stop' | 'start' | 'rename' | 'delete'; instance: string }
   | { kind: 'command'; command: 'restart' | 'restore'; fails: boolean; instance: string; forS: number }
   | { kind: 'move'; instance: string; member: string }

@@ -35,6 +35,7 @@ export type MemberTruth = {
  * - `failed-work`: an evacuation or restore stopped it and then failed, or did not start it again.
  * - `host`: it stopped with its host.
  * - `died`: it stopped by itself, or a command failed to start it again.
+ * - `start-failed`: it was stopped on purpose or is new, and a user has failed to start it.
  * - `killed`: its QEMU process was killed, and the server did not notice.
  * - `hung`: its QEMU process does not respond.
  * - `paused`: QEMU paused it, because its pool ran out of space.
@@ -45,6 +46,7 @@ export type StopCause =
   | 'failed-work'
   | 'host'
   | 'died'
+  | 'start-failed'
   | 'killed'
   | 'hung'
   | 'paused';

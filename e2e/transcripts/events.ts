@@ -55,6 +55,17 @@ export const EVENTS: Readonly<Record<string, Event>> = {
   'failed-restart': event('The restart of a container fails', [
     { kind: 'command', command: 'restart', fails: true, atS: 10, instance: 'ci-runner', forS: 120 },
   ]),
+  'failed-start': event('A container is stopped and rebuilt, and then fails to start', [
+    {
+      kind: 'change',
+      change: 'rebuild',
+      fails: 'early',
+      atS: 10,
+      instance: 'gitlab',
+      stoppedS: 40,
+      forS: 120,
+    },
+  ]),
   reboot: event('A host is rebooted', [reboot('node-2', 45)]),
   'slow-reboot': event('A host is rebooted, and one instance takes 27 s to stop', [reboot('node-3', 40)], {
     instances: INSTANCES.map((each) => (each.id === 'postgres' ? { ...each, stopS: 27 } : each)),

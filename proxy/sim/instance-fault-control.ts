@@ -141,10 +141,16 @@ export function instanceFaults(cluster: Cluster) {
       ({ seconds, ...ref }) => void instances.update(instanceNamed(instances, ref), { stopS: seconds }),
     ),
     setStartError: faultWith(
-      'Makes every start of an instance fail with `error`. An empty string resets it.',
+      'Makes every start of an instance fail with `error`. An empty string resets it. `log` is the error in `lxc.log`. With `failsLate`, the server stops the instance again, as after the failure of a proxy device.',
       { ...shop, error: 'Failed to mount the root disk' },
-      z.strictObject({ ...InstanceRef.shape, error: Text }),
-      ({ error, ...ref }) => void instances.update(instanceNamed(instances, ref), { startError: error }),
+      z.strictObject({
+        ...InstanceRef.shape,
+        error: Text,
+        log: Text.optional(),
+        failsLate: z.boolean().optional(),
+      }),
+      ({ error, log, failsLate, ...ref }) =>
+        void instances.update(instanceNamed(instances, ref), { startError: error, startLog: log, failsLate }),
     ),
     setLastStart: faultWith(
       "Sets the time of an instance's last start, without a restart.",

@@ -11,10 +11,17 @@ import * as changes from './handlers/changes.ts';
 import * as cluster from './handlers/cluster.ts';
 import { deleteGroup, patchGroup, postGroups, putGroup } from './handlers/groups.ts';
 import { getIdentity, getOwnIdentity, patchIdentity, postIdentities } from './handlers/identities.ts';
-import { patchInstance, postInstance, putInstance, putInstanceState } from './handlers/instance-changes.ts';
+import {
+  patchInstance,
+  postInstance,
+  postInstanceRebuild,
+  putInstance,
+  putInstanceState,
+} from './handlers/instance-changes.ts';
 import {
   getInstance,
   getInstanceBackups,
+  getInstanceLog,
   getInstances,
   getInstanceSnapshot,
   getInstanceSnapshots,
@@ -138,6 +145,8 @@ const routes: readonly Route[] = [
     delete: deleteNotFound,
   },
   { path: '/1.0/instances/*/backups', get: getInstanceBackups },
+  { path: '/1.0/instances/*/logs/lxc.log', get: getInstanceLog },
+  { path: '/1.0/instances/*/rebuild', post: postInstanceRebuild },
   { path: '/1.0/instances/*/snapshots', get: getInstanceSnapshots },
   { path: '/1.0/instances/*/snapshots/*', get: getInstanceSnapshot },
   { path: '/1.0/instances/*/state', get: getInstanceState, put: putInstanceState },

@@ -65,6 +65,7 @@ it.each<[string, number, Fault]>([
   ['a partition', 36, { member: { isPartitioned: true } }],
   ['a dead instance', 8, { stopped: 'died' }],
   ['a dead instance without events', 120, { stopped: 'died', areEventsLost: true }],
+  ['a failed start', 46, { stopped: 'start-failed' }],
   ['a hung VM', 120, { stopped: 'hung' }],
   ['a daemon that dies during an evacuation', 6, { member: { isDaemonUp: false, evacuation: 'running' } }],
   ['a dead daemon that was healed unseen', 6, { member: { isDaemonUp: false, evacuation: 'healed' } }],
@@ -76,6 +77,7 @@ it.each<[string, number, Fault]>([
 it.each<[string, Fault]>([
   ['a requested stop', { stopped: 'requested' }],
   ['an evacuated member that is down', { member: { isDaemonUp: false, evacuation: 'done' } }],
+  ['a failed start without events', { stopped: 'start-failed', areEventsLost: true }],
   ['a failure while Rollcall is stopped', { stopped: 'died', isRollcallStopped: true }],
 ])('expects no report of %s', (_title, fault) => {
   expect(outagesWith(fault)).toMatchObject([{ dueMs: Infinity }]);

@@ -51,7 +51,7 @@ export type Outage = Span & {
   dueMs: number;
   /** How much later than the truth an observed start or end may be. */
   lagMs: number;
-  /** Set if a notice is enough, because the instance is not watched. */
+  /** Set if the status may stay OK, because the instance is not watched, or its failed start left no trace. */
   isNotice?: boolean;
   /** Set for the kind `instance`. */
   instance?: InstanceSetup;
@@ -199,9 +199,11 @@ function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { ve
     const { unplanned } = part;
     const [first] = during(frames, unplanned ?? part);
     const state = first && instanceIn(first, id);
-    if (!state?.stopped) return [];
+    if (!first || !state?.stopped) return [];
     // The server restarts an instance with default settings, so its host is not back without it.
     const isWorkload = state.stopped === 'host' && watch === null && autostart === null;
+    // Only its operation shows a failed start, and the server forgets that after a few seconds.
+    const isHidden = state.stopped === 'start-failed' && !receivesEvents(frames, first.atMs);
     return [
       {
         ...part,
@@ -209,9 +211,10 @@ function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { ve
         label: id,
         names,
         member: state.member,
-        dueMs: unplanned ? instanceDueMs(frames, id, unplanned, state.stopped, eventMs) : Infinity,
+        dueMs:
+          unplanned && !isHidden ? instanceDueMs(frames, id, unplanned, state.stopped, eventMs) : Infinity,
         lagMs: INSTANCE_EVENT_MS,
-        isNotice: !isWatched(instance) && !isWorkload,
+        isNotice: isHidden || (!isWatched(instance) && !isWorkload),
         instance,
         cause: state.stopped,
       },

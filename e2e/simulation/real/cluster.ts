@@ -59,6 +59,7 @@ export async function prepareRealCluster(
       case 'restore':
         return (await workload.restore(step.member)) ? keep : null;
       case 'command':
+      case 'change':
       case 'upgrade':
       case 'partition':
       case 'block':

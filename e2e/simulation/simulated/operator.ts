@@ -7,6 +7,7 @@ import type { Member } from '#sim/member.ts';
 import type { Cluster } from '#sim/request.ts';
 import { handleRequest } from '#sim/routes.ts';
 import type { Client } from '#sim/trust.ts';
+import type { ChangeStep } from '../scenario.ts';
 import { idOf } from './read-truth.ts';
 
 const CLIENT: Client = {
@@ -69,6 +70,27 @@ export class Operator {
         ? { path: '/state', body: { action: command } }
         : { path: '', body: { restore: 'snap0' } };
     return this.isRunning(id) && this.#onInstance(id, { method: 'PUT', ...call });
+  }
+
+  /** Takes a stopped instance. Its replacement has the same name and settings. */
+  async change(id: string, change: ChangeStep['change']): Promise<void> {
+    const { instances, world } = this.#cluster;
+    const old = this.find(id);
+    const member = old && world.get(old.memberId);
+    if (!old || !member || isUp(old) || !this.canManage(member)) return;
+    if (change === 'edit')
+      await this.#onInstance(id, {
+        method: 'PATCH',
+        path: '',
+        body: { config: { 'limits.processes': '500' } },
+      });
+    else if (change === 'rebuild') await this.#onInstance(id, { method: 'POST', path: '/rebuild', body: {} });
+    else if (old.name === id) {
+      const { 'volatile.uuid': _uuid, [ORIGIN]: _origin, ...config } = old.config;
+      const { name, project, type, pool, startError } = old;
+      instances.remove(old);
+      instances.update(instances.create({ name, project, type, member, pool, config }), { startError });
+    }
   }
 
   rename(id: string): Promise<boolean> {

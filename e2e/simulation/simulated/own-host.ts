@@ -27,6 +27,6 @@ export function removesOwnHost(step: ClusterStep, { member, instance }: OwnHostT
   return (
     'instance' in step &&
     step.instance === instance &&
-    ['stop', 'rename', 'delete', 'qemu-hangs'].includes(step.kind)
+    ['stop', 'change', 'rename', 'delete', 'qemu-hangs'].includes(step.kind)
   );
 }

@@ -20,6 +20,17 @@ type EvacuationStep = Extract<ClusterStep, { kind: 'evacuate' }>;
 const SLOW_RESPONSE_MS = 1500;
 const MAX_REPAIR_ROUNDS = 120;
 
+type StartFailure = { error: string; log?: string; failsLate?: boolean };
+
+const NO_ROOT_DISK: StartFailure = { error: 'Failed to mount the root disk' };
+const CHANGE_ERRORS: Readonly<Record<'early' | 'late', StartFailure>> = {
+  early: {
+    error: 'Failed running: lxd forkstart /var/lib/lxd/containers lxc.conf: exit status 1',
+    log: 'No such file or directory - Failed to exec "/sbin/init"',
+  },
+  late: { error: 'Error occurred when starting proxy device: bind: address already in use', failsLate: true },
+};
+
 const nothingToUndo: Undo = async () => {};
 const permanent = (wasPossible: boolean): Undo | null => (wasPossible ? nothingToUndo : null);
 
@@ -256,6 +267,17 @@ export class SimulatedCluster implements TestedCluster {
           if (operator.find(id)?.stopCause === 'died') await operator.start(id);
         };
       }
+      case 'change': {
+        if (!(await operator.stop(id))) return null;
+        await operator.change(id, step.change);
+        await sleep(this.#cluster.clock, step.stoppedS * 1000);
+        const allowStarts = step.fails && (await this.#failStarts(id, CHANGE_ERRORS[step.fails]));
+        await operator.start(id);
+        return async () => {
+          await allowStarts?.();
+          if (operator.find(id)?.stopCause === 'start-failed') await operator.start(id);
+        };
+      }
       case 'move': {
         const target = this.#member(step.member);
         return permanent(target !== undefined && (await operator.move(id, target)));
@@ -294,11 +316,10 @@ export class SimulatedCluster implements TestedCluster {
     };
   }
 
-  #failStarts(id: string): Promise<Undo | null> {
+  #failStarts(id: string, failure: StartFailure = NO_ROOT_DISK): Promise<Undo | null> {
     return this.#switchOn(`start-fails/${id}`, async (on) => {
       const instance = this.#operator.find(id);
-      if (instance)
-        await this.#control.setStartError({ ...instance, error: on ? 'Failed to mount the root disk' : '' });
+      if (instance) await this.#control.setStartError({ ...instance, ...(on ? failure : { error: '' }) });
     });
   }
 

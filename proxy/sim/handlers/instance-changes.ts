@@ -48,7 +48,15 @@ export function putInstanceState(request: SimRequest): SimResponse {
     isAnonymous && member ? noRequestor(member, request.cluster) : requestorOf(request.client, world.version);
   return operate(request, instance, verb, (current) => {
     const error = status === 'Running' && !isUp(current) ? startError(current, request.cluster) : '';
-    if (error !== '') return error;
+    if (error !== '') {
+      const { stopCause = 'requested', failsLate, lastUsedAtMs } = current;
+      const failed = instances.update(current, {
+        stopCause: change.action === 'start' && stopCause === 'requested' ? 'start-failed' : stopCause,
+        lastUsedAtMs: failsLate ? request.cluster.clock.nowMs() : lastUsedAtMs,
+      });
+      if (failsLate) instances.emit('stopped', failed, { requestor });
+      return error;
+    }
     if (current.stopCause === 'paused' && !change.force)
       return 'The instance cannot be cleanly shutdown as in Error status';
     if (change.action === 'restart' && !isUp(current)) return 'The instance is already stopped';
@@ -118,6 +126,14 @@ export function putInstance(request: SimRequest): SimResponse {
     return error;
   };
   return operate(request, instance, 'Restoring', restore, { noun: 'snapshot' });
+}
+
+/** `POST /1.0/instances/{name}/rebuild`. The instance keeps its identity. */
+export function postInstanceRebuild(request: SimRequest): SimResponse {
+  const instance = instanceOf(request);
+  if (!instance) return instanceNotFound();
+  if (isUp(instance)) return failure(400, 'Instance must be stopped to be rebuilt');
+  return operate(request, instance, 'Rebuilding', () => '');
 }
 
 const Rename = z.object({ name: z.string().min(1) });

@@ -85,6 +85,14 @@ export const getInstance = (request: SimRequest): Promise<SimResponse> =>
 export const getInstanceState = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(request, (instance) => success(apiState(instance, request.cluster)));
 
+/** `GET /1.0/instances/{name}/logs/lxc.log`, which is plain text. */
+export const getInstanceLog = (request: SimRequest): Promise<SimResponse> =>
+  forwardToInstance(request, ({ name, startLog }) => {
+    const time = new Date(request.cluster.clock.nowMs()).toISOString().replaceAll(/[^\d.]/g, '');
+    const line = `lxc ${name} ${time} ERROR    start - ../src/lxc/start.c:start:2197 - ${startLog}\n`;
+    return { httpStatus: 200, body: startLog === undefined ? '' : line };
+  });
+
 export const getInstanceBackups = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(request, (instance) =>
     listOf(request, `/1.0/instances/${instance.name}/backups`, backupsOf(instance), (backup) => backup),

@@ -12,9 +12,18 @@ export type InstanceType = (typeof instanceTypes)[number];
 /**
  * Why an instance stopped, which the API does not expose. A stop by an evacuation or restore is `planned`,
  * and becomes `failed-work` if that operation fails or the restore leaves the instance stopped. A VM is `killed`
- * if the server did not notice its end, and `paused` if its pool ran out of space.
+ * if the server did not notice its end, and `paused` if its pool ran out of space. A stop on request becomes
+ * `start-failed` if a user then fails to start the instance.
  */
-export type StopCause = 'requested' | 'planned' | 'failed-work' | 'host' | 'died' | 'killed' | 'paused';
+export type StopCause =
+  | 'requested'
+  | 'planned'
+  | 'failed-work'
+  | 'host'
+  | 'died'
+  | 'killed'
+  | 'paused'
+  | 'start-failed';
 
 /** Returns the mean of a value between two times. A counter's mean is per second. */
 export type Curve = (fromMs: number, toMs: number) => number;
@@ -37,7 +46,7 @@ export type Instance = {
   type: InstanceType;
   /** The actual status. The API reports Error instead while the member is unreachable. */
   status: InstanceStatus;
-  /** Undefined unless the instance was running and is now stopped. */
+  /** Undefined unless the instance is stopped, and was running or has failed to start. */
   stopCause?: StopCause | undefined;
   /** Set while the QEMU process of a running VM does not respond. */
   isHung?: boolean;
@@ -77,6 +86,10 @@ export type Instance = {
   oomKills: number;
   /** If not empty, every start fails with this error. */
   startError: string;
+  /** The error that a failed start writes to `lxc.log`. */
+  startLog?: string | undefined;
+  /** Set if that start fails only once the instance runs, so that the server has to stop it again. */
+  failsLate?: boolean | undefined;
   /** The period in which scheduled snapshots fail. */
   snapshotFailure?: { fromMs: number; toMs: number };
   /** The names of the backups that the server stores. */
