@@ -21,7 +21,12 @@ const isAftermath = (record: ProblemRecord): boolean =>
 
 /** Keeps the record of each outage that has the more accurate start. `records` must be in their most serious phase. */
 export function withoutRepeats(records: readonly ProblemRecord[]): ProblemRecord[] {
-  const all = records.filter((each) => !isAftermath(each));
+  const starts = Map.groupBy(records, ({ key, since }) => `${key} ${since.atMs}`);
+  // A fault that is watched again gets a second record with the same start.
+  const isResumed = ({ key, since, seenAtMs, end }: ProblemRecord): boolean =>
+    end?.outcome === 'unmonitored' &&
+    starts.get(`${key} ${since.atMs}`)?.some((each) => each.seenAtMs > seenAtMs) === true;
+  const all = records.filter((each) => !isAftermath(each) && !isResumed(each));
   const recordsOf = indexByKey(all);
   const replaced = new Map<ProblemRecord, ProblemRecord[]>();
   for (const past of all.filter(isRetrospective)) {

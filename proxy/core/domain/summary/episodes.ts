@@ -127,7 +127,9 @@ export function episodeOfIncident(
   const problems = incident.problems
     .flatMap((problem): EpisodeProblem[] => {
       const { key, subject, cause, severity: level, startedAtMs, endedAtMs, witnessed, flaps } = problem;
-      const record = byKey.get(key)?.findLast((each) => overlaps(each, startedAtMs, endedAtMs ?? Infinity));
+      const own = byKey.get(key)?.filter((each) => overlaps(each, startedAtMs, endedAtMs ?? Infinity)) ?? [];
+      // If the subject was watched again later, that record overlaps too, but belongs to another incident.
+      const record = own.findLast(({ end }) => end?.atMs === endedAtMs) ?? own.at(-1);
       const params = record?.params ?? {};
       const code =
         [...(record ? [record.code] : []), ...CODES].find(
