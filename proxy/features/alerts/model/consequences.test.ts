@@ -247,7 +247,7 @@ it('silences what a member causes, except a quorum loss', () => {
   expect(cluster.run(30)).toEqual([]);
   expect(cluster.state.incident?.problems).toMatchObject([{ silenced: true }]);
   expect(cluster.state.incident?.history.at(-1)?.text).toBe(
-    'A silence withholds the messages: node-1 is unreachable.',
+    'A silence withholds the messages until 03:22:07 UTC: node-1 is unreachable.',
   );
   cluster.silence(600, { member: 'node-2' });
   expect(cluster.stop('node-2').run(20)).toMatchObject([{ alert: { level: 'critical' } }]);

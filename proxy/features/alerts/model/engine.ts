@@ -3,12 +3,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EditEvidence } from '#core/domain/edits/latest-edit.ts';
 import { isFresh } from '#core/domain/freshness.ts';
-import { nameList } from '#core/domain/problems/phrases.ts';
 import { asUnobserved } from '#core/domain/problems/record.ts';
-import { silenceFinder } from '#core/domain/problems/silence.ts';
 import { type Situation, situationOf } from '#core/domain/problems/situation.ts';
 import { trackProblems } from '#core/domain/problems/tracker.ts';
-import { paragraph } from '#core/domain/text/clause.ts';
 import type { StoredAlert } from '#core/history/stored/alert-records.ts';
 import type { IncidentState, TrackedProblem } from '#core/history/stored/incident-state.ts';
 import type { Alert, Silence } from '#core/wire/alerts.ts';
@@ -35,13 +32,12 @@ import {
 import { isNotified } from './problem-update.ts';
 import { keepsAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
-import { activeSilences } from './silences.ts';
+import { silenceEntries } from './silence-entries.ts';
 import type { Changes } from './tracked-problem.ts';
 import { track } from './tracking.ts';
 import {
   type Report,
   type Wording,
-  clausesOf,
   describeAcknowledgment,
   describeResolution,
   wordAcknowledgment,
@@ -141,24 +137,6 @@ function checkAcknowledgment({ incident, open, ended, nowMs }: Dispatch): Incide
   return withEntry({ ...incident, acknowledgment: null }, { atMs: nowMs, kind: 'updated', text });
 }
 
-function noteSilence(
-  incident: Incident,
-  before: IncidentState,
-  state: IncidentState,
-  { silences, nowMs: atMs }: Context,
-): Incident {
-  const silencedIn = ({ problems }: IncidentState) =>
-    problems.filter(({ isOpen, isSilenced, follows }) => isOpen && isSilenced && follows === null);
-  const noted = new Set(silencedIn(before).map(({ key }) => key));
-  const added = silencedIn(state).filter(({ key, status }) => !noted.has(key) && status === 'present');
-  const [clause] = clausesOf(added);
-  if (clause === undefined) return incident;
-  const silenceOf = silenceFinder(state.problems, activeSilences(silences, state.cluster, atMs));
-  const authors = nameList([...new Set(added.flatMap((each) => silenceOf(each)?.by ?? []))]);
-  const text = paragraph(`A silence${authors && ` by ${authors}`} withholds the messages: ${clause.text}.`);
-  return withEntry(incident, { atMs, kind: 'silenced', text });
-}
-
 /** Records and notifies the changes. `state` already contains the updated problems. */
 function apply(
   before: IncidentState,
@@ -176,7 +154,7 @@ function apply(
     nowMs,
   );
   if (record === null) return outcomeOf(before, state);
-  const noted = noteSilence(record.incident, before, state, context);
+  const noted = silenceEntries(before, state, context.silences, nowMs).reduce(withEntry, record.incident);
   const current = dispatchOf({ ...state, ended: record.ended }, noted, situation, context);
   const incident =
     noted.endedAtMs === null

@@ -51,27 +51,37 @@ const accountFor = ({ open, ended, situation }: Report): Account =>
   accountOfTracked([...ended, ...open.map(asObserved)], situation);
 
 /**
- * Returns the account that supplies the title and the next step, or null if that is the whole one. It omits silenced
- * problems, except those of members that explain an outage of the cluster, or whose awaited recovery is the news.
+ * Returns the part of the incident that a message is about. It omits silenced problems, except those of members that
+ * explain an outage of the cluster, or whose awaited recovery is reported.
  */
-function unsilencedAccount(report: Report, news?: News): Account | null {
-  const problems = [...report.open, ...report.ended];
-  if (problems.every(({ isSilenced }) => isSilenced)) return null;
-  const isOutage = (each: TrackedProblem): boolean => isClusterOutage(each) && !each.isSilenced;
-  // The message about the end of a cluster's outage, and the resolution, still describe that outage.
-  const isReported = ({ key }: TrackedProblem): boolean =>
-    report.incident.endedAtMs !== null || news?.has(key) === true;
-  const isClusterDown = [...report.open, ...report.ended.filter(isReported)].some(isOutage);
+function withoutSilenced(report: Report, news?: News): Report {
+  const isOutage = (each: TrackedProblem): boolean =>
+    isClusterOutage(each) && (!each.isSilenced || each.notified.length > 0);
+  // The message about the end of a problem, and the resolution, still describe that problem.
+  const reported = report.ended.filter(({ key }) => report.incident.endedAtMs !== null || news?.has(key));
+  const isClusterDown = [...report.open, ...reported].some(isOutage);
   const recovered = new Set(
-    report.ended
-      .filter(({ key, isSilenced, notified }) => isSilenced && notified.length > 0 && news?.has(key))
+    reported
+      .filter(({ isSilenced, notified }) => isSilenced && notified.length > 0)
       .map(({ subject }) => subject.member),
   );
-  const isKept = ({ isSilenced, subject }: TrackedProblem): boolean =>
-    !isSilenced || recovered.has(subject.member) || (isClusterDown && subject.kind === 'member');
+  const isKept = (each: TrackedProblem): boolean =>
+    !each.isSilenced ||
+    recovered.has(each.subject.member) ||
+    (isClusterDown && (each.subject.kind === 'member' || isOutage(each)));
   const [open, ended] = [report.open.filter(isKept), report.ended.filter(isKept)];
-  const isWhole = open.length === report.open.length && ended.length === report.ended.length;
-  return isWhole ? null : accountFor({ ...report, open, ended });
+  const keptCount = open.length + ended.length;
+  // An acknowledgment is sent even if everything is silenced.
+  const isWhole = keptCount === 0 || keptCount === report.open.length + report.ended.length;
+  return isWhole ? report : { ...report, open, ended };
+}
+
+/** Names the open problems that `told` omits, because they can be the reason that the incident goes on. */
+function describeSilenced(report: Report, told: Report): string {
+  const keys = new Set(told.open.map(({ key }) => key));
+  const omitted = report.open.filter(({ key, follows }) => !keys.has(key) && follows === null);
+  const states = listStates(omitted);
+  return states && `Silenced: ${states}.`;
 }
 
 const contextOf = (
@@ -85,10 +95,30 @@ const contextOf = (
   news,
 });
 
-function describeState(account: Account, report: Report, title: Title | null, news: News): string {
+/** `whole` is the account of `report`. `told` has the facts of the text, and `advised` supplies its next step. */
+type Accounts = { whole: Account; told: Account; advised: Account; silenced: string };
+
+function accountsFor(report: Report, news: News): Accounts {
+  const whole = accountFor(report);
+  const accountOfPart = (part: Report): Account => (part === report ? whole : accountFor(part));
+  const told = withoutSilenced(report, news);
+  return {
+    whole,
+    told: accountOfPart(told),
+    advised: accountOfPart(withoutSilenced(told)),
+    silenced: describeSilenced(report, told),
+  };
+}
+
+function describeState(
+  { told, advised, silenced }: Accounts,
+  report: Report,
+  title: Title | null,
+  news: News,
+): string {
   const context = contextOf(report, title, news);
-  const recentEdit = describeRecentEdit(account.open, report.editEvidence, context);
-  return describeAccount(account, { ...context, recentEdit }, unsilencedAccount(report) ?? account);
+  const recentEdit = describeRecentEdit(told.open, report.editEvidence, context);
+  return paragraph(describeAccount(told, { ...context, recentEdit }, advised), silenced);
 }
 
 const shortName = (name: string): string =>
@@ -109,17 +139,13 @@ function titleFor(
 }
 
 function word(report: Report, label: string | null, news: News, lead = ''): Wording {
-  const account = accountFor(report);
-  const unsilenced = unsilencedAccount(report, news);
-  const [text, title] = titleFor(unsilenced ?? account, report, label, news);
-  // A text that has more subjects than the title cannot refer to it with a pronoun.
-  const above = title && unsilenced ? { ...title, startsWithName: false } : title;
-  const body = paragraph(lead, describeState(account, report, above, news));
-  const { nextStep } = unsilencedAccount(report) ?? account;
+  const accounts = accountsFor(report, news);
+  const [text, title] = titleFor(accounts.told, report, label, news);
+  const body = paragraph(lead, describeState(accounts, report, title, news));
   return {
     title: text,
     text: body || describeSpan(report.incident),
-    account: { ...account, nextStep },
+    account: { ...accounts.whole, nextStep: accounts.advised.nextStep },
     news,
   };
 }
@@ -147,24 +173,25 @@ export function wordState(report: Report, news: News): Wording {
   return word(report, isResolved ? 'resolved' : null, news);
 }
 
+const openPartOf = (report: Report): Account => accountFor({ ...report, ended: [] });
+
 /** Describes the problems that have ended, followed by those that are still open. */
 export function wordEnd(report: Report, keys: ReadonlySet<string>): Wording {
   const wording = wordState(report, keys);
   if (report.incident.endedAtMs !== null) return wording;
   const own = accountFor({ ...report, open: [], ended: report.ended.filter(({ key }) => keys.has(key)) });
-  const remaining = { ...report, ended: [] };
-  const rest = accountFor(remaining);
+  const told = withoutSilenced(report, keys);
   const context = contextOf(report);
-  const open = describeAccount(rest, context, unsilencedAccount(remaining) ?? rest);
+  const open = describeAccount(openPartOf(told), context, openPartOf(withoutSilenced(told)));
   return {
     ...wording,
-    text: paragraph(describeEnded(own, context), open) || wording.text,
+    text: paragraph(describeEnded(own, context), open, describeSilenced(report, told)) || wording.text,
   };
 }
 
 /** Unlike a message, an alert has no title. */
 export const describeAlert = (report: Report, news: News): string =>
-  describeState(accountFor(report), report, null, news);
+  describeState(accountsFor(report, news), report, null, news);
 
 /**
  * An outage that is over when it is found is announced as resolved, unless `outlook` has a reservation. The outages
@@ -175,7 +202,7 @@ export function wordPastOutages(report: Report, outlook: string): [began: Wordin
   const account = accountFor(past);
   const [worst] = groupAlike(account.ended, (each) => predicateOf(each, 'present'));
   const happened = worst ? clauseOfAlike(worst, predicateOf(worst[0], 'present'), shortList).text : '';
-  const open = report.open.length === 0 ? null : titleOf(accountFor({ ...report, ended: [] }));
+  const open = report.open.length === 0 ? null : titleOf(openPartOf(report));
   const isOver = open === null && outlook === '';
   const news = new Set(report.ended.map(({ key }) => key));
   const [endTitle, ending] = titleFor(account, report, isOver ? 'resolved' : null, undefined);
@@ -209,10 +236,16 @@ export const wordReminder = (report: Report): Wording =>
   word(report, 'reminder', undefined, 'The incident is not acknowledged.');
 
 /** Returns a clause for each group of problems that are in the same state, or that ended alike. */
-export function clausesOf(problems: readonly (TrackedProblem | EndedProblem)[]): Clause[] {
+function clausesOf(problems: readonly (TrackedProblem | EndedProblem)[]): Clause[] {
   const groups = groupAlike(problems.filter((each) => !isSideEffect(each)).flatMap(toAccountProblem));
   return groups.slice(0, MAX_CLAUSES).map((group) => clauseOfAlike(group));
 }
+
+/** Returns an empty text if all of the problems are side effects. */
+export const listStates = (problems: readonly TrackedProblem[]): string =>
+  clausesOf(problems)
+    .map(({ text }) => text)
+    .join('; ');
 
 export const describeChanges = (problems: readonly (TrackedProblem | EndedProblem)[]): string =>
   paragraph(...clausesOf(problems).map((clause) => `${leading(clause)}.`));

@@ -64,7 +64,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
         .filter(
           ({ kind }) => (!changes && !isLoading) || ['acknowledged', 'flapping', 'silenced'].includes(kind),
         )
-        .map(historyEntry),
+        .map((each) => historyEntry(each, links)),
       ...(notes.data ?? [])
         // A deleted note stays while it is being edited, so that its editor can show the conflict.
         .filter((note) => !note.deleted || readDraft(`${cluster} ${note.id} revision`) !== null)

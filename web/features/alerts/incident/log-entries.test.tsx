@@ -4,7 +4,7 @@ import { MINUTE } from '~domain/testing/snapshots.ts';
 import type { ReviewLogEntry } from '~wire/review.ts';
 import { incidentOf } from '#web/testing/incidents.ts';
 import { renderHtml, renderText } from '#web/testing/render-component.tsx';
-import { type LogLinks, earlierEntry, noteEntry } from './log-entries.tsx';
+import { type LogLinks, earlierEntry, historyEntry, noteEntry } from './log-entries.tsx';
 
 const LINKS: LogLinks = { time: (atMs) => `minute ${atMs / MINUTE}`, pathOf: () => '/' };
 
@@ -31,6 +31,12 @@ it('has a button only for differences that are shortened, and prints them in ful
   expect(html).toMatch(/<button[^>]*aria-expanded="false"/);
   expect(html).toMatch(/print:inline">a, &lt;b&gt;</);
   expect(renderHtml(bodyOf({ parts: [{ text: 'a', difference: true }] }))).not.toContain('<button');
+});
+
+it("gives the end of a silence on the page's clock, and leaves its reason as written", () => {
+  const text = 'A silence withholds the messages until 00:09:00 UTC: h2 is offline. Reason: "00:05:00 UTC"';
+  const { body } = historyEntry({ atMs: MINUTE, kind: 'silenced', text }, LINKS);
+  expect(renderText(body)).toMatch(/until minute 9: .*00:05:00 UTC/);
 });
 
 it.each([

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { type Reportable, deliveriesByEntry } from '~domain/account/deliveries.ts';
 import { describeLead } from '~domain/summary/lead-up.ts';
 import { capitalize } from '~domain/text/clause.ts';
+import { reformatTimestamps } from '~domain/text/utc.ts';
 import type { Note } from '~wire/history.ts';
 import type { Delivery, IncidentEntry, IncidentSummary } from '~wire/incident.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
@@ -77,8 +78,12 @@ export const otherChangesEntry = ({ toMs, label, detail }: OtherChanges, path: s
   isUntimed: true,
 });
 
-export const historyEntry = ({ atMs, kind, text }: IncidentEntry): LogEntry => ({
-  ...entryOf(atMs, <UntrustedText text={text} full />),
+export const historyEntry = ({ atMs, kind, text }: IncidentEntry, { time }: LogLinks): LogEntry => ({
+  // The comment of an acknowledgment is not quoted, and must stay as it was written.
+  ...entryOf(
+    atMs,
+    <UntrustedText text={kind === 'silenced' ? reformatTimestamps(text, atMs, time) : text} full />,
+  ),
   kind,
 });
 
