@@ -30,6 +30,21 @@ it('counts an outage once if the instance was missing from a list during it', ()
   expect(lengthsWith(0)).toEqual([78_000]);
 });
 
+it('measures an outage from its start to its end, also across a data gap', () => {
+  const spans: InstanceSpan[] = [
+    down(0, 60_000),
+    { fromMs: 60_000, toMs: 130_000, state: 'unknown', status: null, member: 'node-1', condition: 'unknown' },
+    {
+      ...down(130_000, 199_000),
+      ending: { kind: 'started' },
+      downtime: { startedAtMs: 0, witnessed: true, endedAtMs: 199_000 },
+    },
+  ];
+  expect(outagesOf(spans).map((outage) => lengthOfOutage(outage, 300_000))).toEqual([
+    { minMs: 199_000, maxMs: 199_000 },
+  ]);
+});
+
 it('separates the outages of a deleted instance and its successor', () => {
   expect(lengthsWith(64_000)).toEqual([63_000, 14_000]);
 });

@@ -73,17 +73,13 @@ export function availabilityOf(spans: readonly InstanceSpan[]): number | null {
   return upMs + downMs === 0 ? null : upMs / (upMs + downMs);
 }
 
+/** A recorded downtime has the bounds of the instance's problem, so this agrees with its incident and its messages. */
 export function lengthOfOutage(outage: InstanceOutage, rangeEndMs: number): Length {
-  const { downtime, cause, fromMs, toMs, knownMs, isLowerBound } = outage;
+  const { downtime, toMs, knownMs, isLowerBound } = outage;
   if (downtime === undefined) return { minMs: knownMs, maxMs: isLowerBound ? null : knownMs };
   const { minMs, maxMs } = boundsOf(downtime, toMs);
-  // An instance can have run during a data gap, unless its host was down or evacuated.
-  const mayHaveRun =
-    cause?.kind !== 'host' &&
-    cause?.kind !== 'planned-work' &&
-    (downtime.endedAtMs ?? toMs) - fromMs - knownMs >= MIN_DOUBT_MS;
   const isEndUnknown = downtime.endedAtMs === null && toMs < rangeEndMs;
-  return { minMs: mayHaveRun ? Math.min(minMs, knownMs) : minMs, maxMs: isEndUnknown ? null : maxMs };
+  return { minMs, maxMs: isEndUnknown ? null : maxMs };
 }
 
 /** `rangeEndMs` is the end of the spans. */

@@ -50,7 +50,8 @@ export function OutagesPanel({ cluster, instance, history, nowMs, tools }: Outag
     outages.length === 0 &&
       (availability === null ? 'The instance was not seen running in this time range.' : 'No outages.'),
     bounds.fromMs > history.fromMs && `The history covers only ${formatDuration(toMs - bounds.fromMs)}.`,
-    unknownMs >= 1000 && `The state was unknown for ${formatDuration(unknownMs)}, which is not counted.`,
+    unknownMs >= 1000 &&
+      `The state was unknown for ${formatDuration(unknownMs)}, which does not count toward availability.`,
     history.unreadable > 0 && 'Some stored records could not be read.',
   ].filter((note) => note !== false);
   const down = downtime && `, ${downtime} down`;
