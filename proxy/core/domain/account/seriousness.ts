@@ -14,9 +14,15 @@ export const isTotalOutage = (problem: Ranked): boolean =>
 const weightOf = (problem: Ranked): number =>
   isClusterOutage(problem) ? 3 : isMemberOutage(problem) ? 2 : Number(problem.causedBy === undefined);
 
+/** A member that was not probed makes the status Unknown, but matters less than any fault that was seen. */
+const rankOf = (problem: Ranked): number =>
+  problem.severity === 'unknown' && problem.subject.kind === 'member' && !isMemberOutage(problem)
+    ? LEVEL_RANK.notice
+    : LEVEL_RANK[problem.severity];
+
 /** Sorts the most serious problem first, and a cause before its consequences. */
 export const compareSeriousness = (a: Ranked, b: Ranked): number =>
-  LEVEL_RANK[b.severity] - LEVEL_RANK[a.severity] || weightOf(b) - weightOf(a);
+  rankOf(b) - rankOf(a) || weightOf(b) - weightOf(a);
 
 export const worstSeverity = (items: readonly { severity: Severity }[]): Severity =>
   items.reduce<Severity>(

@@ -97,10 +97,11 @@ describe('the incident list', () => {
       severity: 'degraded',
       currentSeverity: null,
       endedAtMs: NOW_MS,
-      row,
+      pastTitle: 'h3 failed, and 5 instances were down',
+      row: { ...row, cause: 'h3 failed · quorum was lost' },
     } as const;
     expect(textOf({ resolved: [resolved] })).toMatch(
-      /No incident is open1 was resolved.*h3 failed03:07:07 UTC5 mina, b, c \+2$/,
+      /No incident is open1 was resolved.*h3 failed, and 5 instances were down · quorum was lost03:07:07 UTC5 mina, b, c \+2$/,
     );
   });
 
