@@ -27,14 +27,11 @@ it.each(['slack', 'webhook'] as const)(
           'Silenced: node-4 is unreachable.',
         ]);
     }
-    expect(
-      JSON.stringify(
-        cluster
-          .start('node-4')
-          .run(20)
-          .map(({ text }) => text),
-      ),
-    ).not.toContain('node-4');
+    const resolution = cluster.start('node-4').run(20);
+    // A webhook gets no message without an alert, unless it asks for updates.
+    expect(resolution.map(({ text }) => text)).toEqual(
+      type === 'slack' ? [expect.stringMatching(/Silenced: node-4 is back\.$/)] : [],
+    );
   },
 );
 

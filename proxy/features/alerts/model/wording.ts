@@ -76,11 +76,15 @@ function withoutSilenced(report: Report, news?: News): Report {
   return isWhole ? report : { ...report, open, ended };
 }
 
-/** Names the open problems that `told` omits, because they can be the reason that the incident goes on. */
+/** Names the problems that `told` omits, because they can be the reason that the incident goes on, or ends only now. */
 function describeSilenced(report: Report, told: Report): string {
-  const keys = new Set(told.open.map(({ key }) => key));
-  const omitted = report.open.filter(({ key, follows }) => !keys.has(key) && follows === null);
-  const states = listStates(omitted);
+  const part = report.incident.endedAtMs === null ? 'open' : 'ended';
+  const keys = new Set(told[part].map(({ key }) => key));
+  const states = listStates(
+    report[part].filter(
+      (each) => !keys.has(each.key) && each.follows === null && each.outcome !== 'superseded',
+    ),
+  );
   return states && `Silenced: ${states}.`;
 }
 
