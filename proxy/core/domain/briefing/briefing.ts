@@ -9,6 +9,7 @@ import { accountOfRecords, currentAccount } from '../account/recorded.ts';
 import { NO_SPARE_VOTER, spareVotersOf } from '../account/spare-voters.ts';
 import { titleOf } from '../account/title.ts';
 import { clauseOfAlike, inState } from '../account/topics.ts';
+import { describeErrors } from '../account/why-down.ts';
 import { evacuationBehind } from '../maintenance/maintenance.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import type { Detected } from '../problems/finding.ts';
@@ -156,13 +157,15 @@ function ownItem(
       detail: paragraph(KINDS[first.code].detail?.(group, situation) ?? reason.text, voters),
     };
   }
+  const isResource = first.subject.kind === 'pool' || first.subject.kind === 'network';
   const isOneInstance = isInstanceOutage(first) && tally(down).total === 1;
   return {
     ...item,
     title,
     detail: KINDS[first.code].detail?.(group, situation) ?? describeWhyDown(account).join(' '),
     instances: isOneInstance ? [] : [...down, ...item.instances],
-    evidence: facts.evidence,
+    // The overview shows the detail of its first item only, and the next step refers to the error.
+    evidence: [...facts.evidence, ...(isResource ? describeErrors(account.open) : [])],
   };
 }
 

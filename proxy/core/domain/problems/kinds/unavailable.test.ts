@@ -32,6 +32,7 @@ describe.each([
   it('has the warning of the server in place of general advice', () => {
     const item = itemWith(resource, warning);
     expect(item?.detail).toContain('"It is broken"');
+    expect(item?.evidence.join()).toContain('"It is broken"');
     expect(item?.nextStep?.text).toMatch(/^Fix the cause on node-2/);
   });
 
