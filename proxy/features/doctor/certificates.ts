@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { toDay } from '#core/config/certificates.ts';
 import type { ClusterConfig, TlsConfig } from '#core/config/config.ts';
 import { expiresSoon, validityProblem } from '#core/config/options/tls.ts';
+import { EXPIRY_RUNBOOK, RENEWAL_RUNBOOK } from '#core/domain/access/cluster-certificate.ts';
 import { CERTIFICATE_NOTICE_MS } from '#core/domain/problems/kinds/certificates.ts';
 import { DAY_MS } from '#core/domain/time.ts';
 import { INVOCATION } from '#core/util/invocation.ts';
@@ -44,8 +45,11 @@ export const examineClusterCertificate = (name: string, notAfterMs: number, nowM
   checkExpiry(reporterFor(name, name), 'cluster-certificate', notAfterMs, nowMs, {
     label: 'the cluster certificate',
     whenExpired:
-      ': Rollcall still works because it checks only the fingerprint, but other clients may reject it',
-    renew: 'renew it (lxc or incus cluster update-certificate), then update the fingerprint in Rollcall',
+      ': Rollcall still works because it checks only the fingerprint, but other members and clients may reject it',
+    renew:
+      notAfterMs > nowMs
+        ? `renew it (lxc or incus cluster update-certificate) before it expires: see ${RENEWAL_RUNBOOK}`
+        : `replace it: see ${EXPIRY_RUNBOOK}`,
   });
 
 type ExpiryMessages = { label: string; whenExpired: string; renew: string };

@@ -6,6 +6,7 @@ import { isVoter } from '../database/roles.ts';
 import { adviceFor, isHostUp } from '../members/unreachable.ts';
 import { membersToUpgrade } from '../members/upgrade-roles.ts';
 import { instanceRefOf, textParam } from '../problems/kind.ts';
+import { certificateAdvice } from '../problems/kinds/certificates.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
@@ -173,7 +174,7 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
 
   const specificStepOf = (problem: AccountProblem): NextStep | null => {
     const { code, subject } = problem;
-    const advice = situation && upgradeAdvice(problem, situation);
+    const advice = situation && (certificateAdvice(problem, situation) ?? upgradeAdvice(problem, situation));
     if (advice !== null) return { text: advice, action: null };
     if (isMemberOutage(problem)) return outageStep(problem, hosts);
     if (code === 'quorum-lost') return quorumStep(voters, account);

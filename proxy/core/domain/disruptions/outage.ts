@@ -27,7 +27,7 @@ export const shutDownAtOf = (disruption: Disruption | undefined): number | undef
 export const hasRejoinedSince = ({ status, statusSince }: Member, sinceMs: number): boolean =>
   status === 'Online' && statusSince.witnessed && statusSince.atMs > sinceMs + GRACE_MS.lateEvent;
 
-const wasAccepted = (failure: Probe['failure'] | undefined): boolean =>
+export const wasAccepted = (failure: Probe['failure'] | undefined): boolean =>
   failure?.kind === 'tls-timeout' || failure?.wasSent === true;
 
 /** Whether not even the host's kernel accepts a connection. */

@@ -192,7 +192,7 @@ testReasons(
         'the cluster certificate expires in 3 days',
         { certificates: { clientNotAfterMs: NOW_MS + 31 * DAY, serverNotAfterMs: NOW_MS + 3 * DAY } },
         'degraded',
-        'The cluster certificate expires in 3 d.',
+        'The cluster certificate expires in 3 d, after which the members reject each other.',
       ],
       [
         'the client certificate has expired',

@@ -1,5 +1,6 @@
 /** Detects and words each phase of a member's outage. */
 
+import { rejectsOwnMembers } from '#core/domain/access/cluster-certificate.ts';
 import { changedCertificate } from '#core/domain/access/trust.ts';
 import { isRunning } from '#core/domain/activity/operation.ts';
 import { memberCondition, allReportedOffline } from '#core/domain/conditions.ts';
@@ -172,15 +173,18 @@ export const offlineYetAnswering: ProblemKind = {
   label: 'no heartbeat',
   detail: ({ first }) =>
     first.params.isPartitioned ? 'It responds to Rollcall, but cannot read the cluster database.' : undefined,
-  sentence({ first, members }, { product }) {
+  sentence({ first, members }, { product, snapshot, nowMs }) {
     if (first.params.isPartitioned)
       return `${namesWithBe(members)} reachable, but cannot read the cluster database.`;
     if (first.state === 'recovering')
       return `${namesWithBe(members)} back, waiting for ${singularOrPlural(members, 'its', 'their')} next heartbeat.`;
     const { operation, clocksAgree } = first.params;
-    const why = operation
+    const suspected = operation
       ? `a daemon that is stopping may be waiting for the operation "${operation}"`
       : `heartbeats do not arrive${clocksAgree ? '' : ', or a clock is wrong'}`;
+    const why = rejectsOwnMembers(snapshot, nowMs)
+      ? 'heartbeats fail with an expired cluster certificate'
+      : suspected;
     return `${product} reports that ${namesWithBe(members)} offline, but ${singularOrPlural(members, 'it is', 'they are')} reachable: ${why}.`;
   },
   nextStep({ subject: { member }, params: { operation, isPartitioned, clocksAgree } }) {
