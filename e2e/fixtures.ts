@@ -34,6 +34,7 @@ export { expectAccessible, expectAccessibleInBothThemes } from './fixtures/acces
 export { checkedStep, expectNoLeakedValues } from './fixtures/browser-errors.ts';
 export { qualifiedName } from '../proxy/core/domain/instances/instance-name.ts';
 export type { Sim } from '../proxy/sim/sim.ts';
+export { sendRequest } from '../proxy/sim/testing/client.ts';
 export { holdableClock } from '../proxy/sim/testing/holdable-clock.ts';
 export type { Dashboard } from './fixtures/dashboard.ts';
 export { startUnenrolledCluster } from './fixtures/enrollment.ts';

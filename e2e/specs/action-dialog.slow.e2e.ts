@@ -1,7 +1,7 @@
 /** The action dialog: its instance table, its guards against a changed preview, and edits. */
 
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoHorizontalScroll, sendRequest, test } from '../fixtures.ts';
 import { type ActionRequest, openMemberAction } from '../fixtures/action-dialog.ts';
 
 test.use({
@@ -177,9 +177,12 @@ test.describe('on LXD 6', () => {
     await submit.click();
     await expect(dialog).toBeHidden();
     expect(new Set(starts.map(({ etag }) => etag)).size).toBe(2);
-    const forwarded = await page.request.get('/lxd/prod/1.0/cluster/members/node-2');
-    expect(await forwarded.json()).toMatchObject({
+    const path = '/1.0/cluster/members/node-2';
+    expect((await sendRequest(`${sim.endpoints[0]}${path}`, { client: sim.admin })).json).toMatchObject({
       metadata: { description: 'Rack 7', config: { 'user.mine': '2', 'user.theirs': '1' } },
+    });
+    expect(await (await page.request.get(`/lxd/prod${path}`)).json()).toMatchObject({
+      metadata: { config: { 'user.theirs': expect.stringMatching(/^\[hidden:/) } },
     });
   });
 });

@@ -72,6 +72,9 @@ function metadataOf(path: string): unknown {
   }
   if (/^\/1\.0\/operations\/[^?]/.test(path)) return JOIN_TOKEN;
   if (path.startsWith('/1.0/operations')) return { running: [JOIN_TOKEN, UNPACKING, SECRET], [SECRET]: [] };
+  const configured = { config: { 'user.ipmi-password': SECRET } };
+  if (/^\/1\.0\/cluster\/(?:members|groups)\/[^/]+$/.test(path)) return configured;
+  if (/^\/1\.0\/cluster\/(?:members|groups)(?:\?|$)/.test(path)) return [configured];
   const warning = { last_message: `Invalid config: Invalid raw.lxc line: ${SECRET}` };
   if (/^\/1\.0\/warnings\/[^?]/.test(path)) return warning;
   return path.startsWith('/1.0/warnings') ? [warning] : [];

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { ClusterCalls } from '#core/cluster/calls.ts';
 import { JOIN_TOKEN, SECRET } from '#core/lxd/redact/testing/frames.ts';
+import { createUserKeys } from '#core/lxd/user-keys.ts';
 import { ok } from '#core/util/result.ts';
 import { error } from '#sim/testing/client.ts';
 import { versions } from '#sim/versions.ts';
@@ -12,6 +13,7 @@ import { type Forwarder, createForwarder } from './forwarder.ts';
 
 const MEMBERS = '/1.0/cluster/members?recursion=1';
 const TTL_MS = 2000;
+const USER_KEYS = createUserKeys('a private key', ['user.rack']);
 
 let upstream: Upstream;
 let forwarder: Forwarder;
@@ -20,7 +22,10 @@ let nowMs = 0;
 let time: TestTime;
 const forwarderOf = (ask: ClusterCalls['get']): Forwarder => {
   const view = { seq: 0, snapshot: upstream.snapshot, changes: [], events: [], flapping: [] };
-  return createForwarder({ cluster: { get: ask, view: () => view }, now: () => nowMs });
+  return createForwarder({
+    cluster: { get: ask, view: () => view, userKeys: () => USER_KEYS },
+    now: () => nowMs,
+  });
 };
 const start = async (options: UpstreamOptions = {}): Promise<void> => {
   nowMs = 0;
@@ -75,6 +80,24 @@ describe('request forwarding', () => {
     expect(await get('/1.0/cluster/members/node-3/state')).toMatchObject({
       json: { metadata: { sysinfo: {} } },
     });
+  });
+
+  it.each([
+    [MEMBERS, true],
+    ['/1.0/cluster/members/node-2', false],
+    ['/1.0/cluster/groups?recursion=1', true],
+    ['/1.0/cluster/groups/default', false],
+  ])('hides the user.* values that pages hide in %s, and drops the ETag', async (url, isList) => {
+    await start();
+    const config = { 'user.ipmi': SECRET, 'user.rack': 'B2', 'scheduler.instance': 'manual' };
+    const wrap = (fields: object): object => (isList ? [fields] : fields);
+    const body = Buffer.from(JSON.stringify({ type: 'sync', metadata: wrap({ description: 'a', config }) }));
+    const answer = { status: 200, contentType: 'application/json', etag: 'abc', date: null, body, ms: 1 };
+    const response = await forwarderOf(async () => ok(answer)).forward(requestFor(url));
+    expect(response.etag).toBeNull();
+    expect(JSON.parse(response.body.toString()).metadata).toEqual(
+      wrap({ description: 'a', config: { ...config, 'user.ipmi': expect.stringMatching(/^\[hidden:/) } }),
+    );
   });
 
   it('encodes names', async () => {

@@ -12,7 +12,7 @@ export type ForwardResponse = { status: number; body: Buffer; etag: string | nul
 
 export type Forwarder = { forward(request: ForwardRequest): Promise<ForwardResponse> };
 
-export type ForwarderDeps = { cluster: Pick<Cluster, 'view' | 'get'>; now(): number };
+export type ForwarderDeps = { cluster: Pick<Cluster, 'view' | 'get' | 'userKeys'>; now(): number };
 
 /**
  * Member names are validated against the member list, so `maxEntries` is reached only while that list is
@@ -39,7 +39,8 @@ export function createForwarder({ cluster, now }: ForwarderDeps): Forwarder {
     const age = ageMs === undefined ? {} : { ageMs };
     const redaction = REDACTIONS[resource.kind];
     if (redaction === undefined) return { status, body, etag, ...age };
-    const redacted = redactBody(body, redaction);
+    // The ETag is dropped too, because it is a digest against which a guess of a secret could be tested.
+    const redacted = redactBody(body, redaction, cluster.userKeys());
     return redacted === null
       ? envelope(502, `the server returned an unexpected response for ${path}`)
       : { status, body: redacted, etag: null, ...age };

@@ -11,6 +11,8 @@ export type Parameter = 'recursion' | 'filter' | 'all-projects' | 'target' | 'ty
  */
 const PLAIN_PAIR = /^[^=%?#]+=(?:[A-Za-z0-9._~!$'()*+,;:@/=-]|%[0-9A-Fa-f]{2})*$/;
 const MAX_FILTER = 512;
+/** Incus matches a filter as a regular expression, which would reveal a hidden value character by character. */
+const CONFIG_FIELD = /\bconfig\./i;
 
 const EVENT_TYPES = ['lifecycle', 'operation'];
 
@@ -20,8 +22,10 @@ const PARSERS: Record<Parameter, (value: string) => Result<string, string>> = {
   // it to list members.
   recursion: (value) =>
     /^[012]$/.test(value) ? ok(value === '0' ? '' : '1') : err('recursion must be 0, 1 or 2'),
-  filter: (value) =>
-    value.length > MAX_FILTER ? err(`filter is longer than ${MAX_FILTER} characters`) : ok(value),
+  filter(value) {
+    if (value.length > MAX_FILTER) return err(`filter is longer than ${MAX_FILTER} characters`);
+    return CONFIG_FIELD.test(value) ? err('filter cannot test config, which has hidden values') : ok(value);
+  },
   // As in LXD, any other value means false.
   'all-projects': (value) => ok(/^(?:true|1|yes|on)$/i.test(value) ? 'true' : ''),
   target: (value) => optionalName(value, 'target is not a valid member name'),

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { JOIN_TOKEN, SECRET, UNPACKING } from '#core/lxd/redact/testing/frames.ts';
+import { createUserKeys } from '#core/lxd/user-keys.ts';
 import { REDACTIONS, redactBody } from './response.ts';
 
-const redact = (kind: 'server' | 'operations' | 'operation', json: unknown): unknown => {
+const USER_KEYS = createUserKeys('a private key');
+
+const redact = (kind: 'server' | 'operations' | 'operation' | 'members', json: unknown): unknown => {
   const redaction = REDACTIONS[kind];
   if (redaction === undefined) throw new Error(`${kind} is forwarded as it is`);
-  const redacted = redactBody(Buffer.from(JSON.stringify(json)), redaction);
+  const redacted = redactBody(Buffer.from(JSON.stringify(json)), redaction, USER_KEYS);
   return redacted === null ? null : JSON.parse(redacted.toString());
 };
 const envelope = (metadata: unknown) => ({
@@ -115,7 +118,12 @@ describe('envelope redaction', () => {
 
   it('rejects invalid JSON', () => {
     const redaction = (metadata: unknown): object => ({ metadata });
-    expect(redactBody(Buffer.from('{"type":"sync"'), redaction)).toBeNull();
-    expect(redactBody(Buffer.alloc(0), redaction)).toBeNull();
+    expect(redactBody(Buffer.from('{"type":"sync"'), redaction, USER_KEYS)).toBeNull();
+    expect(redactBody(Buffer.alloc(0), redaction, USER_KEYS)).toBeNull();
   });
+});
+
+it('rejects a list of members if it cannot hide the values of one', () => {
+  expect(redact('members', envelope([{ config: null }, {}]))).toEqual(envelope([{ config: null }, {}]));
+  expect(redact('members', envelope([{}, { config: { 'user.ipmi': [SECRET] } }]))).toBeNull();
 });

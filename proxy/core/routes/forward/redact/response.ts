@@ -2,18 +2,23 @@
 
 import { z } from 'zod';
 import { UUID, redactOperation } from '#core/lxd/redact/operation.ts';
+import type { UserKeys } from '#core/lxd/user-keys.ts';
 import { withoutRejectedValues } from '#core/wire/rejected-values.ts';
 import type { Resource } from '../allow-list.ts';
 
 /** Returns the redacted metadata, or null if it does not have the shape expected for the endpoint. */
-type Redaction = (metadata: unknown) => object | null;
+type Redaction = (metadata: unknown, userKeys: UserKeys) => object | null;
 
 /** Responses from endpoints that are not listed are forwarded unchanged. */
 export const REDACTIONS: Partial<Record<Resource['kind'], Redaction>> = {
   server: redactServer,
+  members: redactEach(hideUserValues),
+  member: hideUserValues,
+  groups: redactEach(hideUserValues),
+  group: hideUserValues,
   operations: redactOperations,
   operation: redactOperation,
-  warnings: redactWarnings,
+  warnings: redactEach(redactWarning),
   warning: redactWarning,
 };
 
@@ -46,7 +51,7 @@ const Fields = z.record(z.string(), z.unknown());
  * Redacts the body's metadata, or removes it from an error response. Returns null if the envelope or metadata
  * is invalid.
  */
-export function redactBody(body: Buffer, redaction: Redaction): Buffer | null {
+export function redactBody(body: Buffer, redaction: Redaction, userKeys: UserKeys): Buffer | null {
   let json: unknown;
   try {
     json = JSON.parse(body.toString('utf8'));
@@ -56,7 +61,7 @@ export function redactBody(body: Buffer, redaction: Redaction): Buffer | null {
   const envelope = Envelope.safeParse(json);
   if (!envelope.success) return null;
   const isError = envelope.data.type === 'error';
-  const metadata = isError ? null : redaction(Metadata.safeParse(json).data?.metadata);
+  const metadata = isError ? null : redaction(Metadata.safeParse(json).data?.metadata, userKeys);
   if (metadata === null && !isError) return null;
   return Buffer.from(`${JSON.stringify({ ...envelope.data, metadata })}\n`);
 }
@@ -104,10 +109,25 @@ function redactWarning(metadata: unknown): object | null {
   };
 }
 
+const Configured = z.looseObject({ config: z.record(z.string(), z.string()).nullish() });
+
+/** Members have `user.*` keys, and so do the cluster groups of Incus. */
+function hideUserValues(metadata: unknown, userKeys: UserKeys): object | null {
+  const fields = Configured.safeParse(metadata).data;
+  if (fields === undefined) return null;
+  return fields.config ? { ...fields, config: userKeys.hide(fields.config) } : fields;
+}
+
 const List = z.array(z.unknown()).nullable();
 
-/** Without recursion, the items are paths. */
-function redactWarnings(metadata: unknown): object | null {
-  const list = List.safeParse(metadata);
-  return list.success ? (list.data ?? []).map((item) => redactWarning(item) ?? item) : null;
+/** Without recursion, the items are paths. One invalid item makes the list invalid, so that none is missing. */
+function redactEach(redactItem: Redaction): Redaction {
+  return (metadata, userKeys) => {
+    const list = List.safeParse(metadata);
+    if (!list.success) return null;
+    const items = (list.data ?? []).map((item) =>
+      typeof item === 'string' ? item : redactItem(item, userKeys),
+    );
+    return items.includes(null) ? null : items;
+  };
 }

@@ -7,7 +7,10 @@ import { OperationSchema } from '#core/lxd/read/operations.ts';
 import { WarningSchema } from '#core/lxd/read/warnings.ts';
 import { redactFrame } from '#core/lxd/redact/event.ts';
 import { OPERATION_FRAME, UNPACKING } from '#core/lxd/redact/testing/frames.ts';
+import { createUserKeys } from '#core/lxd/user-keys.ts';
 import { REDACTIONS, redactBody } from './response.ts';
+
+const KEYS = createUserKeys('a private key');
 
 const ERROR = 'Invalid config: Invalid raw.lxc line: lxc.environment PASSWORD:hunter2';
 const operation = { ...UNPACKING, err: ERROR };
@@ -21,11 +24,11 @@ it.each<[string, () => unknown]>([
   ['a warning', () => WarningSchema.parse(warning)],
   ['the response to an action', () => parseWriteResponse(rejection, 400, 'LXD')],
   ['a forwarded event', () => redactFrame(frame)],
-  ['a forwarded operation', () => REDACTIONS.operation?.(operation)],
-  ['forwarded operations', () => REDACTIONS.operations?.({ failure: [operation] })],
-  ['a forwarded warning', () => REDACTIONS.warning?.(warning)],
-  ['forwarded warnings', () => REDACTIONS.warnings?.([warning])],
-  ['a forwarded error', () => redactBody(Buffer.from(rejection), () => null)?.toString()],
+  ['a forwarded operation', () => REDACTIONS.operation?.(operation, KEYS)],
+  ['forwarded operations', () => REDACTIONS.operations?.({ failure: [operation] }, KEYS)],
+  ['a forwarded warning', () => REDACTIONS.warning?.(warning, KEYS)],
+  ['forwarded warnings', () => REDACTIONS.warnings?.([warning], KEYS)],
+  ['a forwarded error', () => redactBody(Buffer.from(rejection), () => null, KEYS)?.toString()],
 ])('keeps the key but not the value in %s', (_name, receive) => {
   const text = JSON.stringify(receive());
   expect(text).toContain('raw.lxc');
