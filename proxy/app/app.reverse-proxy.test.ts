@@ -122,6 +122,19 @@ describe.each<[string, Headers]>([
   });
 });
 
+it.each([
+  ['http://board.example:8080', 'Serve HTTPS'],
+  [PUBLIC, `Open "${PUBLIC}"`],
+])('an HTTP page is told that its request came over HTTPS, with the publicUrl %s', async (publicUrl, fix) => {
+  const { logIn } = await start(publicUrl);
+  const origin = 'http://board.example:8080';
+  const answer = await logIn({ host: 'board.example:8080', 'x-forwarded-proto': 'https', origin });
+  const { message } = ApiError.parse(answer.json());
+  expect(answer.statusCode).toBe(403);
+  for (const part of [origin, 'plain HTTP', fix]) expect(message).toContain(part);
+  expect(message).not.toContain('matches neither');
+});
+
 it('a tunnel past the reverse proxy still logs in over HTTP', async () => {
   const { app, logIn } = await start(PUBLIC);
   const host = 'localhost:9001';

@@ -5,8 +5,8 @@ import { createInstallation } from './testing/installation.ts';
 
 const OWN = { cert: 'own.crt', key: 'own.key' };
 
-/** Returns the findings about names that a certificate for old.example.org and 192.0.2.7 lacks. */
-async function uncoveredNames(tls: typeof OWN, settings: object) {
+/** Returns the findings for a site with a certificate for old.example.org and 192.0.2.7. */
+async function examineWith(tls: typeof OWN, settings: object) {
   const installation = await createInstallation();
   onTestFinished(() => installation.dispose());
   const { certPem, keyPem } = await selfSigned({
@@ -20,8 +20,11 @@ async function uncoveredNames(tls: typeof OWN, settings: object) {
   await installation.write(tls.cert, certPem);
   await installation.write(tls.key, keyPem);
   await installation.write('rollcall.yaml', JSON.stringify({ listen: '0.0.0.0:8484', tls, ...settings }));
-  return (await installation.examine()).filter(({ what }) => what.includes('does not cover'));
+  return installation.examine();
 }
+
+const uncoveredNames = async (tls: typeof OWN, settings: object) =>
+  (await examineWith(tls, settings)).filter(({ what }) => what.includes('does not cover'));
 
 test('warns once about a name in publicUrl that the certificate lacks, and names the command', async () => {
   expect(await uncoveredNames(OWN, { publicUrl: 'https://new.example.org:8484' })).toMatchObject([
@@ -57,4 +60,12 @@ test("does not suggest that setup can add a name to the user's certificate", asy
   expect(await uncoveredNames(OWN, { hosts: ['new.example.org'] })).toMatchObject([
     { finding: 'warning', remedy: expect.not.stringContaining('setup') },
   ]);
+});
+
+test.each([
+  ['http://old.example.org:8080', [{ finding: 'warning', remedy: expect.stringContaining('remove tls') }]],
+  ['https://old.example.org:8080', []],
+])('checks that pages at %s can log in to the HTTPS port', async (publicUrl, expected) => {
+  const findings = await examineWith(OWN, { publicUrl });
+  expect(findings.filter(({ check }) => check === 'public-url')).toMatchObject(expected);
 });

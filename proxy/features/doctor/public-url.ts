@@ -4,6 +4,7 @@ import type { Problem } from '#core/config/problems.ts';
 import {
   checkAddress,
   checkCoverage,
+  checkScheme,
   isSelfSigned,
   readHostAddresses,
   setupCommandFor,
@@ -33,7 +34,7 @@ export function examineSettingsAndPublicUrl(
   const warnings = settings.warnings.filter((warning) => !isDuplicate(warning)).map(withCommand);
   return [
     ...examineSettings({ ...settings, warnings }),
-    ...[checkAddress(config, readHostAddresses(), setup), coverage]
+    ...[checkAddress(config, readHostAddresses(), setup), coverage, checkScheme(config)]
       .filter((concern) => concern !== null)
       .map(({ level, what, remedy }) => reporter[level]('public-url', what, remedy)),
   ];

@@ -30,12 +30,21 @@ export function registerOtherOriginReport(app: FastifyInstance): void {
 }
 
 function explain({ headers: { origin, host }, secure, server: { publicOrigin } }: FastifyRequest): string {
+  if (secure && /^(?:http|ws):/i.test(origin ?? '')) return explainPlainHttp(origin, publicOrigin);
   const hostText = `the Host header ${quote(host)}${secure ? ' over HTTPS' : ''}`;
   const mismatch =
     publicOrigin === null
       ? `does not match ${hostText}`
       : `matches neither ${hostText} nor publicUrl ${quote(publicOrigin)}`;
   return `The request's origin ${quote(origin)} ${mismatch}. Behind a reverse proxy, set publicUrl to the address that users open, or forward the Host header with its port.`;
+}
+
+/** Such an origin is refused whatever `publicUrl` and the Host header are. */
+function explainPlainHttp(origin: string | undefined, publicOrigin: string | null): string {
+  const fix = publicOrigin?.startsWith('https:')
+    ? `Open ${quote(publicOrigin)} instead.`
+    : 'Serve HTTPS in the reverse proxy, and set publicUrl to that address. To keep HTTP, run Rollcall on 127.0.0.1 without tls, and let the proxy forward the request as HTTP.';
+  return `The page at ${quote(origin)} uses plain HTTP, but its request reached Rollcall as HTTPS, which accepts logins and changes only from HTTPS pages. ${fix}`;
 }
 
 /** The headers are untrusted input, so they are truncated and escaped. */

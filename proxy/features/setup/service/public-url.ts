@@ -118,6 +118,17 @@ export function checkCoverage(settings: UrlSettings, setup: string): UrlConcern 
   };
 }
 
+/** Requests that arrive over HTTPS must have an HTTPS origin, even if `publicUrl` names another. */
+export function checkScheme({ publicUrl, tls }: UrlSettings): UrlConcern | null {
+  if (tls === null || !publicUrl?.startsWith('http:')) return null;
+  return {
+    level: 'warning',
+    what: 'publicUrl uses plain HTTP, but Rollcall serves HTTPS, which accepts logins and changes only from HTTPS pages',
+    remedy:
+      'set publicUrl to an https:// address, and serve HTTPS in any reverse proxy; to keep HTTP, remove tls, listen on 127.0.0.1, and give the proxy an http:// upstream',
+  };
+}
+
 /** `configOption` is the value of `--config`. Among several clusters, setup needs the name of any one. */
 export function setupCommandFor({ clusters }: Config, configOption: string | undefined): string {
   return [

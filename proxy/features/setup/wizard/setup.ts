@@ -8,7 +8,13 @@ import { clusterVariablesIn } from '#core/config/environment.ts';
 import { DEFAULT_FILE } from '#core/config/parse-config.ts';
 import { isLoopback } from '#core/config/values.ts';
 import { type Installation, providesService } from '../service/installation.ts';
-import { checkAddress, checkCoverage, readHostAddresses, setupCommandFor } from '../service/public-url.ts';
+import {
+  checkAddress,
+  checkCoverage,
+  checkScheme,
+  readHostAddresses,
+  setupCommandFor,
+} from '../service/public-url.ts';
 import { CONFIG_FILE } from '../service/unit.ts';
 import { planActions } from './actions.ts';
 import { planChannel, planHeartbeat } from './alerts.ts';
@@ -139,7 +145,7 @@ function reportUrl(setup: Setup): { isUrlOutdated: boolean } {
   const config = readConfig(setup);
   const command = setupCommandFor(config, setup.given.values.config);
   const address = checkAddress(config, readHostAddresses(), command);
-  for (const concern of [address, checkCoverage(config, command)])
+  for (const concern of [address, checkCoverage(config, command), checkScheme(config)])
     if (concern !== null) setup.dialog.section('Check the address', [`${concern.what};`, concern.remedy]);
   return { isUrlOutdated: address?.level === 'warning' };
 }
