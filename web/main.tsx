@@ -13,6 +13,7 @@ import { guardDoubleClicks } from './app/double-clicks.ts';
 import { preloadPagesOnIntent } from './app/preload-pages.ts';
 import { appRoutes } from './app/routes.tsx';
 import { captureDisplayToken } from './core/api/display-token.ts';
+import { discardDraftsOfOthers } from './core/api/drafts.ts';
 import { leaveRemovedCluster } from './core/api/leave-removed-cluster.ts';
 import { createLive } from './core/api/live.ts';
 import { openPolledStream } from './core/api/polled-stream.ts';
@@ -62,6 +63,11 @@ live.subscribe(() => {
   const connection = live.connection();
   if (connection.state === 'lost')
     void leaveRemovedCluster(queryClient, clock.nowMs() - (connection.sinceMs ?? -Infinity));
+});
+live.subscribe(() => {
+  const viewer = live.viewer();
+  // An editor may already show one of the drafts.
+  if (viewer !== null && discardDraftsOfOthers(viewer)) location.reload();
 });
 watchBrowser(live, clock);
 guardDoubleClicks(queryClient);

@@ -15,6 +15,8 @@ import {
   test,
 } from '../fixtures.ts';
 
+const TIMELINE = '/clusters/prod/timeline';
+
 const sessionOf = (page: Page) => ({
   button: page.getByRole('banner').getByRole('button', { name: 'Logged in' }),
   menu: page.getByRole('group', { name: 'Session' }),
@@ -109,6 +111,37 @@ test.describe('with accounts', () => {
       await expect(other.names.first()).toBeVisible();
     },
   );
+
+  const writeDraft = async (page: Page): Promise<void> => {
+    await openAs(page, 'ana', TIMELINE);
+    await expect(sessionOf(page).button).toContainText('ana');
+    await page.getByRole('button', { name: 'Add note' }).click();
+    await page.getByRole('textbox', { name: 'Note text' }).fill('not for ben');
+    await page.reload();
+    await expect(page.getByRole('textbox', { name: 'Note text' })).toHaveValue('not for ben');
+  };
+  const storedIn = (page: Page): Promise<string> => page.evaluate(() => JSON.stringify(sessionStorage));
+
+  for (const where of ['this tab', 'another tab'])
+    test(`a draft ends with a logout in ${where}`, { tag: '@slow' }, async ({ page }) => {
+      await writeDraft(page);
+      const tab = where === 'this tab' ? page : await page.context().newPage();
+      if (tab !== page) await tab.goto('/clusters/prod');
+      await logOut(tab, 'Log out');
+      await expect(loginPageOf(page).title).toBeVisible();
+      expect(await storedIn(page)).not.toContain('not for ben');
+    });
+
+  test('a draft ends if the user changes without a logout', { tag: '@slow' }, async ({ page }) => {
+    await writeDraft(page);
+    await page.goto('/healthz');
+    await page.context().clearCookies();
+    await openAs(await page.context().newPage(), 'ben');
+    await page.goto(TIMELINE);
+    await expect(sessionOf(page).button).toContainText('ben');
+    await expect(page.getByRole('region', { name: 'Notes', exact: true })).toContainText('No notes');
+    expect(await storedIn(page)).not.toContain('not for ben');
+  });
 
   test(
     "logging out everywhere ends another browser's session",

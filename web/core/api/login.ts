@@ -4,6 +4,7 @@ import { withBasePath } from '../url/base-path.ts';
 import { LOG_IN_PATH } from '../url/log-in.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
+import { discardDrafts } from './drafts.ts';
 
 const SESSION_PATH = withBasePath('/api/session');
 
@@ -25,5 +26,6 @@ export const logIn = () =>
  */
 export async function logOut(which: 'here' | 'everywhere'): Promise<void> {
   await send<SessionResponse>('DELETE', which === 'here' ? SESSION_PATH : withBasePath('/api/sessions'));
+  discardDrafts();
   location.assign(withBasePath(LOG_IN_PATH));
 }

@@ -5,6 +5,7 @@ import { withBasePath, pagePath } from '../url/base-path.ts';
 import { logInPath } from '../url/log-in.ts';
 import { apiPaths } from '../url/paths.ts';
 import { ProxyFailure, get } from './client.ts';
+import { discardDrafts } from './drafts.ts';
 
 /**
  * Besides a missing session, these codes cover trusted headers that identify no valid user, and display links
@@ -27,7 +28,10 @@ export function redirectToLogin(): void {
   else openLoginForm();
 }
 
-const openLoginForm = (): void => location.replace(withBasePath(logInPath(pagePath() + location.search)));
+function openLoginForm(): void {
+  discardDrafts();
+  location.replace(withBasePath(logInPath(pagePath() + location.search)));
+}
 
 let isRedirectSuspended = false;
 

@@ -1,13 +1,12 @@
 /** Stores note drafts in `sessionStorage`, so that they survive an automatic page reload. */
 
 import { useState } from 'react';
-
-const keyOf = (name: string): string => `rollcall draft ${name}`;
+import { draftKey } from '#web/core/api/drafts.ts';
 
 /** Returns null if there is no draft. */
 export function readDraft(name: string): string | null {
   try {
-    return sessionStorage.getItem(keyOf(name));
+    return sessionStorage.getItem(draftKey(name));
   } catch {
     return null;
   }
@@ -15,8 +14,8 @@ export function readDraft(name: string): string | null {
 
 export function saveDraft(name: string, text: string | null): void {
   try {
-    if (text === null) sessionStorage.removeItem(keyOf(name));
-    else sessionStorage.setItem(keyOf(name), text);
+    if (text === null) sessionStorage.removeItem(draftKey(name));
+    else sessionStorage.setItem(draftKey(name), text);
   } catch {
     // Storage is unavailable. Editing still works, but the draft is lost on reload.
   }
