@@ -174,3 +174,33 @@ test.describe('on a touch screen', () => {
     await expect(notes.items).toHaveCount(0);
   });
 });
+
+test.describe('after a lost response', () => {
+  test.use({ failedRequestsExpected: true });
+
+  test(
+    'a retry after a reload adds no note, but a new submission does',
+    { tag: '@slow' },
+    async ({ page }) => {
+      const notes = await open(page, '?range=15m');
+      await page.route(
+        (url) => url.pathname.endsWith('/notes') && url.search === '',
+        async (route) => {
+          await route.fetch();
+          await route.abort();
+        },
+        { times: 1 },
+      );
+      await notes.write.click();
+      await notes.text.fill('Power cycled');
+      await notes.save.click();
+      await expect(notes.panel.getByRole('alert')).not.toBeEmpty();
+      await page.reload();
+      await notes.save.click();
+      await expect(notes.text).toBeHidden();
+      await expect(notes.items).toHaveCount(1);
+      await write(notes, 'Power cycled');
+      await expect(notes.items).toHaveCount(2);
+    },
+  );
+});

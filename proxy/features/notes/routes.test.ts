@@ -1,6 +1,8 @@
 import type { FastifyInstance, InjectOptions } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DAY, MINUTE, NOW_MS } from '#core/domain/testing/snapshots.ts';
+import { incidentRecords } from '#core/history/read/incidents.ts';
+import { ALIAS_KIND } from '#core/history/stored/incident-records.ts';
 import { unavailable } from '#core/history/testing/unavailable.ts';
 import { ApiError } from '#core/wire/api.ts';
 import { MAX_NOTE_LENGTH, Note, NotesResponse, RevisionsResponse } from '#core/wire/history.ts';
@@ -279,7 +281,25 @@ it('returns 503 with the reason if the store fails', async () => {
   await broken.close();
 });
 
+const addIncident = (id: string, cluster = 'prod') =>
+  history.store.putRecords(
+    incidentRecords({
+      id,
+      cluster,
+      title: 'node-1 is offline',
+      severity: 'critical',
+      currentSeverity: null,
+      startedAtMs: NOW_MS - MINUTE,
+      endedAtMs: NOW_MS,
+      acknowledgment: null,
+      problems: [],
+      history: [],
+    }),
+    NOW_MS,
+  );
+
 it("lists an incident's notes whatever their time, with those of its range and none of another incident", async () => {
+  await Promise.all([addIncident('a'), addIncident('b')]);
   const own = await add({ ...DRAFT, fromMs: NOW_MS - 3 * DAY, incident: 'a' });
   const [ofRange, other] = [await add(), await add({ ...DRAFT, incident: 'b' })];
   const edited = await send('PUT', `${BASE}/${own.id}`, { ...DRAFT, fromMs: own.fromMs, revision: 1 });
@@ -287,14 +307,34 @@ it("lists an incident's notes whatever their time, with those of its range and n
   expect(await list()).toEqual([ofRange, other]);
 });
 
-it('adds the same text to an incident once, also with another time', async () => {
-  const first = await add({ ...DRAFT, incident: 'a' });
-  expect(await add({ ...DRAFT, fromMs: NOW_MS - 1, incident: 'a' })).toEqual(first);
-  expect(await list()).toEqual([first]);
+it('adds an identical note to an incident for each submission', async () => {
+  await addIncident('a');
+  for (const key of [{}, {}, { 'idempotency-key': 'one' }, { 'idempotency-key': 'two' }])
+    await send('POST', BASE, { ...DRAFT, incident: 'a' }, { ...WRITE_HEADERS, ...key });
+  expect(await list()).toHaveLength(4);
 });
 
-it('adds a text to an incident again after another note', async () => {
-  const texts = ['Power cycled', 'Replaced the PSU', 'Power cycled'];
-  for (const text of texts) await add({ ...DRAFT, text, incident: 'a' });
-  expect((await list()).map(({ text }) => text)).toEqual(texts);
+it('adds a note once if its request is retried after a restart', async () => {
+  const submit = () => send('POST', BASE, DRAFT, { ...WRITE_HEADERS, 'idempotency-key': 'one' });
+  const first = await submit();
+  await app.close();
+  nowMs += DAY / 2;
+  app = await makeApp({ history, now: () => nowMs });
+  const retry = await submit();
+  expect([retry.statusCode, retry.json()]).toEqual([201, first.json()]);
+  expect(await list()).toEqual([first.json()]);
+});
+
+it.each(['missing', 'of-lab'])('rejects a note for the incident %s', async (incident) => {
+  await addIncident('of-lab', 'lab');
+  const answer = await send('POST', BASE, { ...DRAFT, incident });
+  expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([404, 'unknown-incident']);
+  expect(await list()).toEqual([]);
+});
+
+it('adds a note for a merged incident to the one that remains', async () => {
+  await addIncident('a');
+  const alias = { kind: ALIAS_KIND, id: 'merged', atMs: NOW_MS, untilMs: null, body: { incident: 'a' } };
+  await history.store.putRecords([alias], NOW_MS);
+  expect(await add({ ...DRAFT, incident: 'merged' })).toMatchObject({ incident: 'a' });
 });

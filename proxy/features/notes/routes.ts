@@ -3,11 +3,14 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '#core/cluster/clusters.ts';
+import { readIncident } from '#core/history/read/incidents.ts';
+import { createRecordParser } from '#core/history/read/record-parser.ts';
 import { remedyFor } from '#core/history/remedy.ts';
-import type { StoreFailure, HistoryStore } from '#core/history/store.ts';
+import type { StoreFailure, StoreResult, HistoryStore } from '#core/history/store.ts';
 import type { Audit } from '#core/http/audit.ts';
 import { viewerOf } from '#core/http/plugins/authorize.ts';
 import { apiError } from '#core/http/plugins/errors.ts';
+import { readIdempotencyId } from '#core/http/plugins/idempotency.ts';
 import { historyUnavailable } from '#core/http/request/at.ts';
 import { resolveCluster } from '#core/http/request/cluster.ts';
 import { jsonBody, sendWithEtag } from '#core/http/request/conditional.ts';
@@ -19,6 +22,7 @@ import { ApiError } from '#core/wire/api.ts';
 import type { AuditKind } from '#core/wire/audit.ts';
 import { Note, NotesResponse, RevisionsResponse } from '#core/wire/history.ts';
 import { NoteConflict, NoteDraft, NoteEdit } from '#core/wire/note-draft.ts';
+import { findSubmittedNote, saveSubmission } from './submissions.ts';
 
 const NoteParams = z.object({ cluster: z.string(), id: z.string() });
 const NotesQuery = z.object({
@@ -39,10 +43,18 @@ export type NotesRoutesDeps = { clusters: Clusters; store: HistoryStore; audit: 
 
 export function registerNotes(app: FastifyInstance, { clusters, store, audit, now }: NotesRoutesDeps): void {
   const base = '/api/clusters/:cluster/notes';
+  const parse = createRecordParser(app.log);
 
   const clusterOf = (request: FastifyRequest): ApiResult<string> => {
     const cluster = resolveCluster(request, clusters);
     return cluster.ok ? ok(cluster.value.key) : cluster;
+  };
+  /** Returns the incident's current ID, which differs after a merge, or null if the cluster has no such incident. */
+  const findIncident = async (cluster: string, id: string): StoreResult<string | null> => {
+    // An incident that has just opened may not be stored yet.
+    if (clusters.get(cluster)?.view().snapshot.incident?.id === id) return ok(id);
+    const read = await readIncident(store, id, parse);
+    return read.ok ? ok(read.value?.cluster === cluster ? read.value.id : null) : read;
   };
   const writeAudit = (request: FastifyRequest, kind: AuditKind, cluster: string, { id }: Note): void =>
     audit.add(kind, viewerOf(request), request.raw, `note ${id} of ${cluster}`);
@@ -136,23 +148,28 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const draft = validateDraft(NoteDraft.parse(request.body));
       if (!draft.ok) return reply.code(400).send(draft.error);
+      void reply.header('cache-control', 'no-store');
+      const requestId = readIdempotencyId(request);
+      if (requestId !== null) {
+        const earlier = await findSubmittedNote(store, cluster.value, requestId, parse);
+        if (!earlier.ok) return reply.code(503).send(saveFailed(earlier.error));
+        if (earlier.value !== undefined) return reply.code(201).send(earlier.value);
+      }
       const atMs = now();
       const note = { ...draft.value, author: viewerOf(request).name, createdAtMs: atMs, editedAtMs: atMs };
-      // After a lost response, the page can have been reloaded, and the incident can have ended.
-      const own =
-        note.incident === undefined
-          ? undefined
-          : await store.notes(cluster.value, 0, 0, false, note.incident);
-      // A text that returns after another note is no retry.
-      const previous = (own?.ok ? own.value : [])
-        .toSorted((a, b) => a.id - b.id)
-        .findLast(({ author }) => author === note.author);
-      if (previous?.text === note.text)
-        return reply.code(201).header('cache-control', 'no-store').send(previous);
+      if (note.incident !== undefined) {
+        const incident = await findIncident(cluster.value, note.incident);
+        if (!incident.ok) return reply.code(503).send(saveFailed(incident.error));
+        if (incident.value === null) return reply.code(404).send(unknownIncident(note.incident));
+        note.incident = incident.value;
+      }
       const written = await store.addNote(cluster.value, note);
       if (!written.ok) return reply.code(503).send(saveFailed(written.error));
       writeAudit(request, 'note-written', cluster.value, written.value);
-      return reply.code(201).header('cache-control', 'no-store').send(written.value);
+      const saved = requestId === null ? null : await saveSubmission(store, requestId, written.value);
+      if (saved?.ok === false)
+        request.log.warn({ reason: saved.error.message }, 'could not record which request created a note');
+      return reply.code(201).send(written.value);
     },
   );
 
@@ -236,6 +253,13 @@ const CONFLICT = apiError(
 
 const unknownNote = (id: number): ApiError =>
   apiError('unknown-note', id === NO_NOTE ? 'There is no such note.' : `There is no note ${id}.`);
+
+const unknownIncident = (id: string): ApiError =>
+  apiError(
+    'unknown-incident',
+    `This cluster has no incident ${quoted(id)}.`,
+    'See /api/incidents for the IDs.',
+  );
 
 const saveFailed = (failure: StoreFailure): ApiError =>
   apiError('history-unavailable', `The note could not be saved: ${failure.message}`, remedyFor(failure));

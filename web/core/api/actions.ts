@@ -19,8 +19,20 @@ let unconfirmed: { write: string; key: string } | null = null;
 export async function send<T>(method: string, path: string, body?: unknown, timeoutMs?: number): Promise<T> {
   const write = JSON.stringify([method, path, body]);
   if (unconfirmed?.write !== write) unconfirmed = { write, key: newId() };
-  const headers = { ...CSRF_HEADERS, 'Idempotency-Key': unconfirmed.key };
-  const response = await request<T>(path, {
+  const response = await sendWithKey<T>(unconfirmed.key, method, path, body, timeoutMs);
+  if (unconfirmed?.write === write) unconfirmed = null;
+  return response;
+}
+
+function sendWithKey<T>(
+  key: string,
+  method: string,
+  path: string,
+  body: unknown,
+  timeoutMs?: number,
+): Promise<T> {
+  const headers = { ...CSRF_HEADERS, 'Idempotency-Key': key };
+  return request<T>(path, {
     method,
     ...(timeoutMs !== undefined && { timeoutMs }),
     headers: body === undefined ? headers : { ...headers, 'Content-Type': 'application/json' },
@@ -28,8 +40,6 @@ export async function send<T>(method: string, path: string, body?: unknown, time
     // Writes are never aborted, because the proxy applies them even if the client disconnects.
     signal: new AbortController().signal,
   });
-  if (unconfirmed?.write === write) unconfirmed = null;
-  return response;
 }
 
 /**
@@ -39,9 +49,11 @@ export async function send<T>(method: string, path: string, body?: unknown, time
 const invalidate = (client: QueryClient, cluster: string): Promise<void> =>
   client.invalidateQueries({ queryKey: notesKey(cluster) });
 
+/** Requests with the same `key` and content create one note. */
 export const addNote = (cluster: string) =>
   mutationOptions({
-    mutationFn: (draft: NoteDraft) => send<Note>('POST', reviewApiPaths.notes(cluster), draft),
+    mutationFn: ({ key, ...draft }: NoteDraft & { key: string }) =>
+      sendWithKey<Note>(key, 'POST', reviewApiPaths.notes(cluster), draft),
     onSettled: (_note, _error, _variables, _result, { client }) => invalidate(client, cluster),
   });
 

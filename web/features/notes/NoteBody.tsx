@@ -43,10 +43,11 @@ export function NoteBody({ cluster, note, pins, nowMs, onRemoved }: NoteBodyProp
   const closeEditor = (): void => {
     editing.reset();
     saveDraft(draft, null);
+    saveDraft(`${draft} attempt`, null);
     setBaseRevision(null);
   };
-  const save = async (newText: string, pin: NotePin): Promise<boolean> => {
-    const edit = { ...pin, text: newText, revision: baseRevision ?? revision };
+  const save = async (newText: string, { fromMs, toMs }: NotePin): Promise<boolean> => {
+    const edit = { fromMs, toMs, text: newText, revision: baseRevision ?? revision };
     const saved = await editing.mutateAsync({ id, edit }).catch(() => null);
     if (saved !== null) closeEditor();
     return saved !== null;

@@ -1,12 +1,19 @@
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { MAX_NOTE_LENGTH } from '~wire/history.ts';
+import { newId } from '#web/lib/new-id.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { Choice } from '#web/ui/Choice.tsx';
 import { Textarea } from '#web/ui/Field.tsx';
-import { useDraft } from './draft.ts';
+import { readDraft, saveDraft, useDraft } from './draft.ts';
 import { Markdown } from './Markdown.tsx';
 import { PinnedTo } from './PinnedTo.tsx';
 import { PIN_KINDS, type NotePin, type NotePinOptions, type PinKind } from './pins.ts';
+
+/** The note's time, and the idempotency key that its retries share. */
+type NoteSubmission = NotePin & { key: string };
+
+/** The latest attempt to save. It is stored with the draft, because its response may have been lost in a reload. */
+type SaveAttempt = { text: string; kind: PinKind; submission: NoteSubmission };
 
 type NoteEditorProps = {
   /** Storage key of the draft, which survives navigation and reloads. */
@@ -18,12 +25,9 @@ type NoteEditorProps = {
   /** Error message from the last save attempt, or null. */
   error: string | null;
   nowMs: number;
-  onSave(text: string, pin: NotePin): Promise<boolean>;
+  onSave(text: string, submission: NoteSubmission): Promise<boolean>;
   onCancel(): void;
 };
-
-/** The choices whose time moves by itself. */
-const FOLLOW_CLOCK: ReadonlySet<PinKind> = new Set(['now', 'view']);
 
 const PIN_LABELS = {
   kept: 'Unchanged',
@@ -41,28 +45,40 @@ const MODE_LABELS = { write: 'Write', preview: 'Preview' } as const;
 export function NoteEditor(props: NoteEditorProps) {
   const { label, initial, pins, saving, error, nowMs, onSave, onCancel } = props;
   const [text, setDraft] = useDraft(props.draftKey, initial);
+  const attemptKey = `${props.draftKey} attempt`;
+  const [attempt, setAttempt] = useState((): SaveAttempt | null =>
+    JSON.parse(readDraft(attemptKey) ?? 'null'),
+  );
   const kinds = PIN_KINDS.filter((kind) => pins.has(kind));
   const [likeliest = 'view'] = pins.keys();
-  const [preferredKind, setPreferredKind] = useState(likeliest);
+  const [preferredKind, setPreferredKind] = useState(attempt?.kind ?? likeliest);
   const kind = pins.has(preferredKind) ? preferredKind : likeliest;
-  const pin = pins.get(kind);
+  // A retry repeats the request exactly, even if the choices have moved with the clock or the incident's end.
+  const retry = attempt?.text === text ? attempt.submission : null;
+  const pin = retry ?? pins.get(kind);
   const [mode, setMode] = useState<(typeof MODES)[number]>('write');
   const field = useRef<HTMLTextAreaElement>(null);
-  const sent = useRef<{ text: string; kind: PinKind; pin: NotePin }>(null);
   const counterId = useId();
   useEffect(() => field.current?.focus(), []);
 
   const remaining = MAX_NOTE_LENGTH - text.length;
   const ready = text.trim() !== '' && remaining >= 0 && !saving && pin !== undefined;
+  const keepAttempt = (next: SaveAttempt | null): void => {
+    setAttempt(next);
+    saveDraft(attemptKey, next && JSON.stringify(next));
+  };
+  const discard = (): void => {
+    setDraft(null);
+    keepAttempt(null);
+  };
   const save = async (): Promise<void> => {
     if (!ready) return;
-    // A retry keeps its time, so that the proxy recognizes a request whose response was lost.
-    if (sent.current?.text !== text || sent.current.kind !== kind || !FOLLOW_CLOCK.has(kind))
-      sent.current = { text, kind, pin };
-    if (await onSave(text, sent.current.pin)) setDraft(null);
+    const submission = retry ?? { ...pin, key: newId() };
+    keepAttempt({ text, kind, submission });
+    if (await onSave(text, submission)) discard();
   };
   const cancel = (): void => {
-    setDraft(null);
+    discard();
     onCancel();
   };
   const onKey = (event: KeyboardEvent): void => {
@@ -89,7 +105,10 @@ export function NoteEditor(props: NoteEditorProps) {
           options={kinds}
           labels={PIN_LABELS}
           selected={kind}
-          onSelect={(choice) => setPreferredKind(choice)}
+          onSelect={(choice) => {
+            keepAttempt(null);
+            setPreferredKind(choice);
+          }}
         />
         <Choice
           label="Editor mode"

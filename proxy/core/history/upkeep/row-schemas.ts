@@ -43,6 +43,7 @@ import {
   finishedRunKind,
 } from '../stored/maintenance-run.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
+import { NOTE_SUBMISSION_KIND, StoredNoteSubmission } from '../stored/note-submission.ts';
 import { PlacementFact } from '../stored/placement.ts';
 import { ProblemFact } from '../stored/problem.ts';
 import { InstanceStateFact } from '../stored/transitions.ts';
@@ -96,6 +97,7 @@ const RECORDS = new Map<string, z.ZodMiniType>([
   [LOST_RUN_KIND, StoredLostRun],
   ['instance-dismissal', StoredDismissal],
   [WATCH_CHOICE_KIND, StoredWatchChoice],
+  [NOTE_SUBMISSION_KIND, StoredNoteSubmission],
 ]);
 
 export function recordSchema(kind: string): z.ZodMiniType | undefined {

@@ -13,16 +13,20 @@ const MAX_RESPONSES = 1000;
 
 type SentResponse = { status: number; payload: unknown };
 
+/** The same for a request and its repetitions. Null if the request has no key. */
+export function readIdempotencyId({ headers, viewer, url, body }: FastifyRequest): string | null {
+  const key = headers['idempotency-key'];
+  if (key === undefined || viewer === null) return null;
+  return hash('sha256', JSON.stringify([key, viewer.by, viewer.name, viewer.clusters, url, body]));
+}
+
 export function registerIdempotency(app: FastifyInstance): void {
   const responses = boundedMap<Promise<SentResponse>>(MAX_RESPONSES);
   const pending = new WeakMap<FastifyRequest, { id: string; resolve(response: SentResponse): void }>();
 
   app.addHook('preHandler', async (request, reply) => {
-    const { headers, viewer, url, body, routeOptions } = request;
-    const key = headers['idempotency-key'];
-    if (key === undefined || viewer === null || !(201 in Object(routeOptions.schema?.response)))
-      return undefined;
-    const id = hash('sha256', JSON.stringify([key, viewer.by, viewer.name, viewer.clusters, url, body]));
+    const id = 201 in Object(request.routeOptions.schema?.response) ? readIdempotencyId(request) : null;
+    if (id === null) return undefined;
     const earlier = responses.get(id);
     if (earlier !== undefined) {
       const { status, payload } = await earlier;

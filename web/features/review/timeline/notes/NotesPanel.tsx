@@ -74,8 +74,8 @@ export function NotesPanel({ cluster, bounds, selection, selectedMs, nowMs }: No
               saving={adding.isPending}
               error={adding.error === null ? null : adding.error.message}
               nowMs={nowMs}
-              onSave={async (text, pin) => {
-                const added = await adding.mutateAsync({ text, ...pin }).catch(() => null);
+              onSave={async (text, submission) => {
+                const added = await adding.mutateAsync({ text, ...submission }).catch(() => null);
                 if (added !== null) setWriting(false);
                 return added !== null;
               }}
