@@ -31,6 +31,15 @@ export const COMMANDS: readonly Command[] = [
   { id: 'force-stop', calls: ({ name }) => [['stop', name, '--force']], requestsStop: true, onVm: true },
   { id: 'restart', calls: ({ name }) => [['restart', name, '--timeout', '40']], onVm: true },
   { id: 'force-restart', calls: ({ name }) => [['restart', name, '--force']], onVm: true },
+  {
+    id: 'stop-start',
+    calls: ({ name }) => [
+      ['stop', name, '--timeout', '40'],
+      ['start', name],
+    ],
+    requestsStop: true,
+    onVm: true,
+  },
   { id: 'pause', calls: ({ name }) => [['pause', name]], requestsStop: true },
   {
     id: 'resume',

@@ -120,11 +120,13 @@ function defineTests(software: Software): void {
     const timer = setInterval(() => void record(), 250);
     onTestFinished(() => clearInterval(timer));
     const errors = await Promise.all(subjects.map(fleet.perform));
+    await eventually(async () => expect(await withProblem()).toContain('stop-start-failure'), SETTLE);
     const stories = await agrees(subjects, errors);
 
     expect([...reported].filter((name) => stories[name] !== 'problem')).toEqual([]);
     expect(stories).toMatchObject({
       'stop-success': 'requested',
+      'stop-start-success': 'running',
       'restart-success': 'running',
       'restore-success': 'running',
       'restart-failure': 'problem',
