@@ -86,7 +86,7 @@ function startStep(problem: AccountProblem, startable: readonly AccountProblem[]
   // The advice to restore the member no longer applies.
   const { cause, ...params } = problem.params;
   const jobs = startable.every(isUnexpectedStop) ? ' Unwatch any that are jobs.' : '';
-  const forAll = startable.some((each) => each.params.startError)
+  const forAll = startable.some((each) => each.params.startError ?? each.params.error)
     ? `Fix the cause, then start the ${instances.length} instances.`
     : `Start the ${instances.length} instances, and check their logs to see why they were stopped.${jobs}`;
   const text =
