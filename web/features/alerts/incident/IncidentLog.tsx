@@ -122,8 +122,8 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
             saving={adding.isPending}
             error={adding.error?.message ?? null}
             nowMs={nowMs}
-            onSave={async (text, pin) => {
-              const added = await adding.mutateAsync({ text, ...pin, incident: id }).catch(() => null);
+            onSave={async (text, submission) => {
+              const added = await adding.mutateAsync({ text, ...submission, incident: id }).catch(() => null);
               setWriting(added === null);
               return added !== null;
             }}
