@@ -59,7 +59,7 @@ const HBA = `
 `;
 
 /** A migration changes only the header of an export. */
-const migrated = (exported: string): string => exported.replace('"format":1', '"format":1,"storeFormat":11');
+const migrated = (exported: string): string => exported.replace('"format":1', '"format":1,"storeFormat":12');
 const withoutFooter = (exported: string): string[] => exported.split('\n').slice(0, -2);
 
 const whyNot = whyNoPostgres();
@@ -394,11 +394,11 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       const exported = await textOf(place);
       await server.query(place, 'update rollcall.format set version = 4');
       valueOf(await open().lastChangeId());
-      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 11 }]);
+      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 12 }]);
       expect(await textOf(place)).toBe(exported);
     });
 
-    test.each(['a move', 'an upgrade'])(
+    test.each(['a move', 'an upgrade', 'an interrupted conversion to format 11'])(
       'one of two processes removes the secrets after %s',
       async (origin) => {
         const file = scratch.path(`${origin}.db`);
@@ -409,13 +409,14 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
             place,
             'drop table rollcall.unconverted; update rollcall.format set version = 10',
           );
+        else if (origin !== 'a move') await server.query(place, 'update rollcall.format set version = 11');
         expect(await textOf(place)).toMatch(/^[^\n]*"storeFormat":10/);
         const logged: string[] = [];
         const log = (_level: string, message: string) => void logged.push(message);
         const convert = async () => valueOf(await open().convert({ clusters: [], log }));
         await Promise.all([convert(), convert()]);
         expect(logged.filter((message) => message === 'the history is converted')).toHaveLength(1);
-        expect(await textOf(place)).toMatch(/^[^\n]*"storeFormat":11/);
+        expect(await textOf(place)).toMatch(/^[^\n]*"storeFormat":12/);
         expect(await textOf(place)).not.toMatch(/planted-/i);
         expect(valueOf(await checkHistory(place))).toEqual([]);
         await server.query(place, 'checkpoint');
@@ -425,6 +426,26 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         expect(await server.query(place, leaking)).toEqual([]);
       },
     );
+
+    test.each([
+      { origin: 'a move', statement: null, firstLogged: undefined },
+      { origin: 'an upgrade', statement: 'update rollcall.format set version = 11', firstLogged: undefined },
+      {
+        origin: 'an upgrade of an uncompacted history',
+        statement: 'update rollcall.format set version = 11; insert into rollcall.unconverted values (11)',
+        firstLogged: 'compacting the history',
+      },
+    ])('converts no row of format 11 after $origin', async ({ statement, firstLogged }) => {
+      const file = scratch.path('format-11.db');
+      await writeFile(file, readReleased('rollcall.db', '1f0b1b14'));
+      valueOf(await moveHistory(file, place, Date.now));
+      if (statement !== null) await server.query(place, statement);
+      const logged: string[] = [];
+      valueOf(await open().convert({ clusters: [], log: (_level, message) => void logged.push(message) }));
+      expect(logged[0]).toBe(firstLogged);
+      expect(await server.query(place, 'select * from rollcall.unconverted')).toEqual([]);
+      expect(await textOf(place)).toBe((await textOf(file)).replace('"storeFormat":11', '"storeFormat":12'));
+    });
 
     test.each([
       { name: 'periodic query', collect: periodicQueries, atLeast: 21 },
@@ -504,7 +525,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
 
       await server.query(place, 'update rollcall.format set version = 10');
       valueOf(await open().convert(WITHOUT_CONFIGURATION));
-      expect(await format()).toBe(11);
+      expect(await format()).toBe(12);
     });
 
     describe('a history that was in SQLite', () => {

@@ -38,7 +38,7 @@ function fieldsOfMessage({ incident, account, ...rest }: AlertMessage): string[]
 async function simulatedMessages(): Promise<AlertMessage[]> {
   const runner = new Runner();
   const messages: AlertMessage[] = [];
-  for (const name of ['failed-restart', 'reboot-own-host', 'power-cut-healing']) {
+  for (const name of ['container-crash', 'failed-restart', 'reboot-own-host', 'power-cut-healing']) {
     const { scenario } = EVENTS[name] ?? VARIANTS[name] ?? expect.unreachable(`no event ${name}`);
     messages.push(...(await runner.run(scenario)).log.messages.map(({ message }) => message));
   }
@@ -100,12 +100,35 @@ function changedOutageMessages(): AlertMessage[] {
   return [...messages, ...cluster.run(2), ...cluster.acknowledge()];
 }
 
+/** A cluster of three has no spare voter while a member is down. */
+function lastSpareVoterMessages(): AlertMessage[] {
+  const cluster = new ScriptedCluster(
+    { channels: [channel('webhook', { extraKinds: ['acknowledged'] })] },
+    3,
+  );
+  return [...cluster.stop('node-3').run(40), ...cluster.acknowledge('On my way')];
+}
+
+/** A standalone server stops responding, and returns. */
+function standaloneMessages(): AlertMessage[] {
+  const server = new ScriptedCluster({ channels: [channel('webhook')] }, 1);
+  server.overrides.cluster = { ...server.snapshot().cluster, clustered: false };
+  server.memberOverrides = { 'node-1': { failure_domain: '' } };
+  const { parts } = server.stop('node-1').snapshot();
+  server.overrides.parts = { ...parts, members: parts.server };
+  const messages = server.run(90);
+  delete server.overrides.parts;
+  return [...messages, ...server.start('node-1').run(60)];
+}
+
 let written: ReadonlySet<string>;
 beforeAll(async () => {
   const messages = [
     ...messagesOfEachKind(),
     ...fullResourceMessages(),
     ...changedOutageMessages(),
+    ...lastSpareVoterMessages(),
+    ...standaloneMessages(),
     ...(await simulatedMessages()),
   ];
   written = new Set(messages.flatMap(fieldsOfMessage));

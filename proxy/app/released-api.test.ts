@@ -127,14 +127,7 @@ function breakingChanges(then: Constraints, now: Constraints): string[] {
   return [...changed, ...demanded];
 }
 
-/** Zod's pattern for a UUID also accepts the maximum UUID in upper case, which breaks no client. */
-const MAX_UUID = {
-  released: 'ffffffff-ffff-ffff-ffff-ffffffffffff',
-  now: '[fF]{8}-[fF]{4}-[fF]{4}-[fF]{4}-[fF]{12}',
-};
-
-const released = () =>
-  constraintsOf(JSON.parse(readPinned('openapi.json').replaceAll(MAX_UUID.released, MAX_UUID.now)));
+const released = () => constraintsOf(JSON.parse(readPinned('openapi.json')));
 
 let current: ReturnType<typeof constraintsOf>;
 beforeAll(async () => {
@@ -145,11 +138,8 @@ beforeAll(async () => {
   await dist.remove();
 });
 
-/** The changelog names the replacement of each. */
-const REMOVED = /\.(?:(?:snapshot|frame)\.began|clusters\[\]\.members)\b.*: gone$/;
-
 it('the API is compatible with the last release', () => {
-  expect(breakingChanges(released(), current).filter((change) => !REMOVED.test(change))).toEqual([]);
+  expect(breakingChanges(released(), current)).toEqual([]);
 });
 
 it('detects removed, changed and newly required fields', () => {

@@ -18,11 +18,12 @@ export const RELEASES = [
   '7e40f418',
   '97c83fe0',
   '8cd2c220',
+  '1f0b1b14',
 ] as const;
 export type Release = (typeof RELEASES)[number];
 
 /** Only the interfaces of the last release are pinned. */
-const LAST_RELEASE = '8cd2c220';
+const LAST_RELEASE = '1f0b1b14';
 
 type StoreFile = 'rollcall.db' | 'history.jsonl' | 'expected.json';
 type InterfaceFile = 'openapi.json' | 'cli-help.txt' | 'metrics-names.txt' | 'webhook-example.json';

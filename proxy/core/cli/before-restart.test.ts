@@ -36,7 +36,7 @@ async function storeState(): Promise<{ format: number; files: string[] }> {
   return { format, files: await readdir(dirname(path)) };
 }
 
-test.each(['7a671a7c', '8cd2c220'] as const)(
+test.each(['7a671a7c', '8cd2c220', '1f0b1b14'] as const)(
   'manages tokens in the store of %s, and leaves its format',
   async (release) => {
     await writeFile(path, readReleased('rollcall.db', release));

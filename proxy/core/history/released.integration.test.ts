@@ -7,8 +7,10 @@ import { makeApp } from '#testing/app.ts';
 import { RELEASES, type Release, readReleased, readReleasedJson } from '#testing/released.ts';
 import { openTokens } from '../auth/tokens.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
+import { type Holding, StorageBreakdown } from '../wire/breakdown.ts';
 import { IncidentsResponse } from '../wire/incident.ts';
 import { type InstanceSpan, InstanceSpans } from '../wire/instance-history.ts';
+import { ProblemRecord } from '../wire/problem.ts';
 import { ReviewResponse } from '../wire/review.ts';
 import { createHistoryReader } from './read/reader.ts';
 import { readResumeState } from './resume/resume-state.ts';
@@ -42,6 +44,7 @@ const RANGES: Record<Release, string> = {
   '7e40f418': 'from=2027-01-03T02:08:23.619Z&to=2027-01-03T02:20:34.913Z',
   '97c83fe0': 'from=2027-01-03T13:27:39.457Z&to=2027-01-04T15:40:26.987Z',
   '8cd2c220': 'from=2027-01-04T09:35:23.769Z&to=2027-01-05T11:49:20.927Z',
+  '1f0b1b14': 'from=2027-01-07T09:20:27.784Z&to=2027-01-08T07:01:11.279Z',
 };
 
 const text = z.string();
@@ -61,17 +64,28 @@ const ExpectedHistory = z.object({
   ),
   /** ID, time, kind, member, before, after. */
   changes: z.array(z.tuple([z.number(), z.number(), text, textOrNull, textOrNull, textOrNull])),
-  /** Start, end, text. */
-  notes: z.array(z.tuple([z.number(), z.number().nullable(), text])),
+  /** Up to 1.8.0, a note is its start, end and text. */
+  notes: z.array(
+    z.union([
+      z
+        .tuple([z.number(), z.number().nullable(), text])
+        .transform(([fromMs, toMs, body]) => ({ fromMs, toMs, text: body })),
+      z.looseObject({ revisions: rows }).transform(({ revisions: _revisions, ...note }) => note),
+    ]),
+  ),
 });
 
 /** Expected responses by URL. They are matched as subsets, because later versions may add fields. */
 type Responses = Record<string, object>;
 
-function historyResponses(release: Release): Responses {
-  const { moments, changes, notes } = ExpectedHistory.parse(readReleasedJson('expected.json', release));
+function historyResponses(
+  release: Release,
+  expected = readReleasedJson('expected.json', release),
+  api = API,
+): Responses {
+  const { moments, changes, notes } = ExpectedHistory.parse(expected);
   const responses: Responses = {
-    [`${API}/changes?${RANGES[release]}&limit=1000`]: {
+    [`${api}/changes?${RANGES[release]}&limit=1000`]: {
       changes: changes.map(([id, atMs, kind, member, before, after]) => ({
         id,
         atMs,
@@ -81,9 +95,7 @@ function historyResponses(release: Release): Responses {
         after,
       })),
     },
-    [`${API}/notes?${RANGES[release]}`]: {
-      notes: notes.map(([fromMs, toMs, body]) => ({ fromMs, toMs, text: body })),
-    },
+    [`${api}/notes?${RANGES[release]}`]: { notes },
   };
   for (const { at, level, members } of moments) {
     const listed = Object.entries(members).map(
@@ -96,7 +108,7 @@ function historyResponses(release: Release): Responses {
         description,
       }),
     );
-    responses[`${API}?at=${at}`] = { verdict: { level }, snapshot: { members: listed } };
+    responses[`${api}?at=${at}`] = { verdict: { level }, snapshot: { members: listed } };
   }
   return responses;
 }
@@ -138,16 +150,20 @@ function withoutAddedEdit(exported: string, release: Release): string {
 }
 
 /** Requests the URLs with the clock set to the end of the recording. Fails if any stored row is unreadable. */
-async function responsesFrom(path: string, urls: readonly string[]): Promise<Record<string, unknown>> {
+async function responsesFrom(
+  path: string,
+  urls: readonly string[],
+  key = CLUSTER.key,
+): Promise<Record<string, unknown>> {
   const store = valueOf(await openSqlite(path));
-  const endMs = valueOf(await store.last(CLUSTER.key))?.atMs ?? 0;
+  const endMs = valueOf(await store.last(key))?.atMs ?? 0;
   const now = () => endMs;
-  const empty = (atMs: number) => firstSnapshot(CLUSTER, atMs);
+  const empty = (atMs: number) => firstSnapshot({ ...CLUSTER, key, name: key }, atMs);
   const unreadable: UnreadableRow[] = [];
   const onUnreadable = (skipped: readonly UnreadableRow[]) => void unreadable.push(...skipped);
   const history = createHistoryReader({
     store,
-    cluster: CLUSTER.key,
+    cluster: key,
     empty,
     runningOperations: () => [],
     onUnreadable,
@@ -163,8 +179,8 @@ async function responsesFrom(path: string, urls: readonly string[]): Promise<Rec
   return responses;
 }
 
-async function expectResponses(path: string, expected: Responses): Promise<void> {
-  expect(await responsesFrom(path, Object.keys(expected))).toMatchObject(expected);
+async function expectResponses(path: string, expected: Responses, key = CLUSTER.key): Promise<void> {
+  expect(await responsesFrom(path, Object.keys(expected), key)).toMatchObject(expected);
 }
 
 const SOURCES = [
@@ -325,13 +341,13 @@ describe('d0e21adf', () => {
     );
   });
 
-  it('migrates the store to format 11 and keeps a copy of format 4', async () => {
+  it('migrates the store to format 12 and keeps a copy of format 4', async () => {
     const path = await copyStore('d0e21adf');
     await valueOf(await openSqlite(path)).close();
     const [header, ...lines] = (await exportLines(path)).map(
       inLayoutsOf(readReleased('history.jsonl', 'd0e21adf')),
     );
-    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":11}');
+    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":12}');
     const released = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
     // The footer counts the added rows too.
     const kept = withoutAddedFacts(lines.slice(0, -2).join('\n'), released.join('\n'));
@@ -830,6 +846,150 @@ describe('8cd2c220', () => {
     const { audit, alerts, silences, tokens, displays } = expected;
     await expectResponses(await copyStore('8cd2c220'), {
       [`/api/audit?${RANGES['8cd2c220']}`]: { entries: audit },
+      '/api/alerts': { alerts, silences },
+      '/api/tokens': { tokens },
+      '/api/displays': { displays },
+    });
+  });
+});
+
+describe('1f0b1b14', () => {
+  const range = RANGES['1f0b1b14'];
+  const byId = z.record(text, row);
+  const points = z.array(z.tuple([z.number(), z.number()]));
+  const holdings = z.record(text, z.object({ sizeBytes: z.number(), sizes: points }));
+  const Recorded = z.looseObject({
+    instances: z.record(text, byId),
+    usage: z.record(text, byId),
+    /** Key, code, start, end, outcome. */
+    problems: z.record(text, z.array(z.tuple([text, text, z.number(), z.number().nullable(), textOrNull]))),
+    series: z.record(text, z.object({ columns: z.record(text, points) })),
+    clusterUsage: z.record(text, byId),
+    memberStorage: z.record(
+      text,
+      z.object({
+        pools: z.record(text, z.object({ usedBytes: points, instances: holdings, volumes: holdings })),
+      }),
+    ),
+  });
+  const expected = Recorded.extend({
+    edge: Recorded,
+    notes: z.array(z.looseObject({ id: z.number(), revisions: rows })),
+    events: z.array(z.looseObject({ author: text, differences: rows.optional() })),
+    incidents: z.array(z.looseObject({ id: text, cluster: text })),
+    audit: rows,
+    alerts: rows,
+    silences: rows,
+    tokens: rows,
+    displays: rows,
+  }).parse(readReleasedJson('expected.json', '1f0b1b14'));
+
+  const refOf = (id: string) => ({ project: id.split('/')[0], name: id.split('/')[1] });
+  const listOf = (items: z.infer<typeof byId>) =>
+    Object.entries(items).map(([id, fields]) => ({ ...refOf(id), ...fields }));
+  const pointsOf = (axis: { fromMs: number; stepMs: number }, column: unknown) =>
+    z
+      .array(z.number().nullable())
+      .parse(column)
+      .flatMap((value, index) => (value === null ? [] : [[axis.fromMs + index * axis.stepMs, value]]));
+
+  describe.each([
+    ['lxd', expected],
+    ['edge', expected.edge],
+  ] as const)('%s', (key, recorded) => {
+    const api = `/api/clusters/${key}`;
+
+    it.each(SOURCES)('reads members, instances, usage and incidents from the %s', async (_source, open) => {
+      const responses = historyResponses('1f0b1b14', recorded, api);
+      for (const [at, instances] of Object.entries(recorded.instances))
+        responses[`${api}/instances?at=${at}`] = { value: containing(listOf(instances)) };
+      for (const [at, usage] of Object.entries(recorded.usage)) {
+        const running = listOf(usage).filter((each) => 'memoryBytes' in each);
+        responses[`${api}/instance-usage?at=${at}`] = { value: containing(running) };
+      }
+      for (const [path, peaks] of Object.entries(recorded.clusterUsage)) {
+        const all = Object.entries(peaks).map(([id, figures]) => ({
+          ...refOf(id),
+          figures: Object.fromEntries(Object.entries(figures).map(([name, peak]) => [name, { peak }])),
+        }));
+        responses[api + path] = { all: containing(all) };
+      }
+      for (const incident of expected.incidents.filter(({ cluster }) => cluster === key))
+        responses[`/api/incidents/${incident.id}`] = incident;
+      await expectResponses(await open('1f0b1b14'), responses, key);
+    });
+
+    it.each(SOURCES)('reads the problems from the %s', async (_source, open) => {
+      const View = z.object({ snapshot: z.object({ problems: z.array(ProblemRecord) }) });
+      const urls = Object.keys(recorded.problems).map((at) => `${api}?at=${at}`);
+      const read = Object.values(await responsesFrom(await open('1f0b1b14'), urls, key)).map((view) =>
+        View.parse(view).snapshot.problems.map((each) => [
+          each.key,
+          each.code,
+          each.since.atMs,
+          each.end?.atMs ?? null,
+          each.end?.outcome ?? null,
+        ]),
+      );
+      expect(read.map((each) => new Set(each))).toEqual(
+        Object.values(recorded.problems).map((each) => new Set(each)),
+      );
+    });
+
+    it.each(SOURCES)(
+      'reads the series of instances, pools and volumes from the %s',
+      async (_source, open) => {
+        const urls = Object.keys({ ...recorded.series, ...recorded.memberStorage }).map((path) => api + path);
+        const responses = await responsesFrom(await open('1f0b1b14'), urls, key);
+        for (const [path, { columns }] of Object.entries(recorded.series)) {
+          const series = z
+            .looseObject({ fromMs: z.number(), stepMs: z.number() })
+            .parse(responses[api + path]);
+          for (const [column, known] of Object.entries(columns))
+            expect(pointsOf(series, series[column])).toEqual(known);
+        }
+        for (const [path, { pools }] of Object.entries(recorded.memberStorage)) {
+          const storage = StorageBreakdown.parse(responses[api + path]);
+          const sizesOf = (holders: readonly (Holding & { project: string; name: string })[]) =>
+            Object.fromEntries(
+              holders.map(({ project, name, sizeBytes, sizes }) => [
+                `${project}/${name}`,
+                { sizeBytes, sizes: pointsOf(storage, sizes) },
+              ]),
+            );
+          const read = storage.pools.map(({ name, usedBytes, instances, volumes }) => [
+            name,
+            {
+              usedBytes: pointsOf(storage, usedBytes),
+              instances: sizesOf(instances),
+              volumes: sizesOf(volumes),
+            },
+          ]);
+          expect(Object.fromEntries(read)).toEqual(pools);
+        }
+      },
+    );
+  });
+
+  it.each(SOURCES)('reads events, note revisions and the audit log from the %s', async (_source, open) => {
+    const events = expected.events.map(({ author, differences, ...event }) => ({
+      event: {
+        ...event,
+        requestor: { username: author },
+        ...(differences && { edit: { differences: containing(differences) } }),
+      },
+    }));
+    const responses: Responses = {
+      [`${API}/events?${range}&limit=1000`]: { events: containing(events) },
+      [`/api/audit?${range}`]: { entries: expected.audit },
+    };
+    for (const { id, revisions } of expected.notes) responses[`${API}/notes/${id}/revisions`] = { revisions };
+    await expectResponses(await open('1f0b1b14'), responses);
+  });
+
+  it('reads the alerts and what operators did', async () => {
+    const { alerts, silences, tokens, displays } = expected;
+    await expectResponses(await copyStore('1f0b1b14'), {
       '/api/alerts': { alerts, silences },
       '/api/tokens': { tokens },
       '/api/displays': { displays },

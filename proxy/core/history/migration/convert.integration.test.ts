@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rmdir, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createUserKeys } from '#core/lxd/user-keys.ts';
 import { readReleased } from '#testing/released.ts';
 import { connect } from '../sql/connect.ts';
@@ -39,6 +39,12 @@ async function exported(file: string): Promise<string> {
 const secretsIn = async (file: string) => [
   ...new Set((await readFile(file, 'latin1')).match(/planted-[a-z]+/gi)),
 ];
+
+async function logOfOpening(file: string): Promise<string[]> {
+  const logged: string[] = [];
+  await convert(file, { log: (level, message) => logged.push(`${level} ${message}`) });
+  return logged;
+}
 
 function run(statement: string): unknown[] {
   const database = new Database(path);
@@ -129,7 +135,7 @@ it('serves a history that cannot be compacted, and compacts it only at the next 
   database.close();
   await store.close();
   expect(logged).toContainEqual(expect.stringMatching(/^warn .*disk is full.*secrets remain in free pages/));
-  expect((await exported(path)).split('\n', 1)[0]).toContain('"storeFormat":11');
+  expect((await exported(path)).split('\n', 1)[0]).toContain('"storeFormat":12');
 
   logged.length = 0;
   await convert(path, options);
@@ -208,4 +214,46 @@ it('waits for the conversion in the thread, and logs where the secrets remain', 
   await store.converted(new AbortController().signal);
   expect(logged).toContainEqual(expect.stringMatching(/^info .*100%/));
   expect(logged.at(-1)).toMatch(/^warn .*rollcall\.db\.format-10 and older backups.*secrets/);
+});
+
+describe('format 11', () => {
+  const header = async (file: string): Promise<unknown> =>
+    JSON.parse((await exported(file)).split('\n')[0] ?? '');
+
+  it('copies a store, but neither converts nor compacts it', async () => {
+    await writeFile(path, readReleased('rollcall.db', '1f0b1b14'));
+    const before = await exported(path);
+    expect(await logOfOpening(path)).toEqual([`info copying the history to ${path}.format-11`]);
+    expect(await exported(path)).toBe(before.replace('"storeFormat":11', '"storeFormat":12'));
+    expect(await exported(`${path}.format-11`)).toBe(before);
+  });
+
+  it('does not convert an imported export', async () => {
+    const imported = scratch.path('imported.db');
+    const lines = readReleased('history.jsonl', '1f0b1b14').toString().split('\n');
+    valueOf(await importHistory(imported, ReadableStream.from(lines)));
+    expect(await logOfOpening(imported)).toEqual([]);
+    expect(await header(imported)).toMatchObject({ storeFormat: 12 });
+  });
+
+  it('finishes a conversion that was interrupted', async () => {
+    connect(path).database.close();
+    run('pragma user_version = 11');
+    expect(await header(path)).toMatchObject({ storeFormat: 10 });
+    const logged = await logOfOpening(path);
+    expect(logged).toContain('info converting the history from format 10');
+    expect(logged.at(-1)).toMatch(/^warn .*format-11 and older backups.*secrets/);
+    expect(await secretsIn(path)).toEqual([]);
+    expect(await header(path)).toMatchObject({ storeFormat: 12 });
+  });
+
+  it('compacts a store that is still uncompacted, without converting it', async () => {
+    await writeFile(path, readReleased('rollcall.db', '1f0b1b14'));
+    run('insert into unconverted values (11)');
+    expect((await logOfOpening(path)).slice(1, 3)).toEqual([
+      'info compacting the history',
+      'info the history is converted',
+    ]);
+    expect(run('select * from unconverted')).toEqual([]);
+  });
 });

@@ -1,6 +1,6 @@
 /** Rewrites the rows of earlier formats once, so that no reader has to know them. */
 
-import { SCHEMA_VERSION } from '../sql/migrations.ts';
+import { CURRENT_ROWS_FORMAT } from '../sql/migrations.ts';
 import { attempt } from '../sql/store-error.ts';
 import type { Sql } from '../sql/tables.ts';
 import { markUncompacted, markUnconverted, unconvertedFormat } from '../sql/unconverted.ts';
@@ -56,7 +56,7 @@ export async function convertOldRows(target: ConversionTarget, options: Conversi
   const { attempts = {}, log } = options;
   const fromFormat = await unconvertedFormat(target.db);
   if (fromFormat === null) return;
-  if (fromFormat < SCHEMA_VERSION) {
+  if (fromFormat < CURRENT_ROWS_FORMAT) {
     requireRetryDue(options);
     try {
       await runSteps(target, options, fromFormat);

@@ -115,9 +115,14 @@ export const MIGRATIONS: readonly string[] = [
     cluster, kind, (CASE WHEN gone_ms - first_ms > 86400000 THEN 1 ELSE 0 END), gone_ms, first_ms
   );
   `,
+  // Format 12 changes no table. Older versions would read a failed start as a failed stop.
+  '',
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;
+
+/** Rows of this format and later ones need no conversion. */
+export const CURRENT_ROWS_FORMAT = 11;
 
 /** Returns 0 for an empty file. */
 export const versionOf = (database: Database): number =>
@@ -181,7 +186,7 @@ export function migrate(database: Database): void {
         // Another process may have applied it already.
         if (versionOf(database) !== version) return;
         database.exec(step);
-        if (found !== null && version + 1 === SCHEMA_VERSION)
+        if (found !== null && version + 1 === CURRENT_ROWS_FORMAT)
           database.prepare('INSERT INTO unconverted VALUES (?)').run(found);
         database.pragma(`user_version = ${version + 1}`);
       })

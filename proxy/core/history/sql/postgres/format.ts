@@ -5,7 +5,7 @@
 
 import { sql } from 'kysely';
 import type { ClientBase } from 'pg';
-import { MIGRATIONS, SCHEMA_VERSION, requireCurrentTokens } from '../migrations.ts';
+import { CURRENT_ROWS_FORMAT, MIGRATIONS, SCHEMA_VERSION, requireCurrentTokens } from '../migrations.ts';
 import { StoreError } from '../store-error.ts';
 import type { Sql } from '../tables.ts';
 import { createPeerTables } from './peers.ts';
@@ -137,7 +137,7 @@ async function migrate(client: ClientBase): Promise<void> {
     await client.query(INITIAL_SCHEMA);
   }
   for (const step of MIGRATIONS.slice(version)) await client.query(toPostgres(step));
-  if (version > 0 && version < SCHEMA_VERSION)
+  if (version > 0 && version < CURRENT_ROWS_FORMAT)
     await client.query('insert into unconverted values ($1)', [version]);
   await client.query('update format set version = $1', [SCHEMA_VERSION]);
   await client.query('commit');
