@@ -12,7 +12,7 @@ import {
   restartOf,
 } from '#core/domain/instances/stop-evidence.ts';
 import type { InstanceSpan, SpanCause, SpanEnding } from '#core/wire/instance-history.ts';
-import type { Interruption } from './transitions.ts';
+import { type Interruption, failedBeforeHost } from './transitions.ts';
 
 /** `isUnexplained` is set if the stored instance had no reason for its status. */
 export type ObservedSpan = Omit<InstanceSpan, 'condition' | 'cause' | 'ending' | 'downtime'> & {
@@ -22,11 +22,12 @@ export type ObservedSpan = Omit<InstanceSpan, 'condition' | 'cause' | 'ending' |
 type Verdict = Pick<InstanceSpan, 'condition' | 'cause'>;
 
 export function verdictOf(
-  { record, diagnosis }: Interruption,
+  interruption: Interruption,
   { fromMs, status }: Pick<ObservedSpan, 'fromMs' | 'status'>,
 ): Verdict {
+  const { record, diagnosis } = interruption;
   const { by, evidence, state } = record;
-  if (by?.kind === 'outage' && by.downSince)
+  if (by?.kind === 'outage' && by.downSince && !failedBeforeHost(interruption))
     return {
       condition: 'down',
       cause: {
@@ -40,7 +41,9 @@ export function verdictOf(
     return diagnosis && fromMs >= diagnosis.since.atMs
       ? { condition: 'down', cause: { kind: 'failed-work', member: by.member } }
       : { condition: 'planned', cause: { kind: 'planned-work', member: by.member } };
-  const operation = diagnosis ? diagnosis.operation : operationOf(evidence);
+  // While its member's outage is summed up, an instance is reported with the workload and has no diagnosis.
+  const failed = by && evidence.operation?.result === 'failed' ? evidence.operation : undefined;
+  const operation = diagnosis ? diagnosis.operation : (failed ?? operationOf(evidence));
   if (diagnosis === undefined && state.is === 'idle') return { condition: 'stopped' };
   // It was stopped on purpose until its start failed, and a prompt retry leaves it at that.
   if (isOfFailedStart(record) && (diagnosis === undefined || fromMs < diagnosis.since.atMs))
@@ -48,7 +51,7 @@ export function verdictOf(
   if (operation) {
     const { description, by: requestor, error } = operation;
     const cause: SpanCause = { kind: 'operation', description, by: requestor, error };
-    return { condition: diagnosis ? 'down' : 'planned', cause };
+    return { condition: (diagnosis ?? failed) ? 'down' : 'planned', cause };
   }
   if (diagnosis === undefined && (isRequested(evidence) || evidence.requestedAtMs !== undefined))
     return { condition: 'stopped' };
@@ -73,6 +76,9 @@ function endingOf({ record: { state, evidence } }: Interruption): SpanEnding | u
 const startOf = ({ record: { by, noticedAtMs } }: Interruption): number =>
   Math.min(noticedAtMs, (by?.kind === 'outage' ? by.downSince?.atMs : undefined) ?? Infinity);
 
+const hasKeptRunning = ({ record: { state }, diagnosis }: Interruption): boolean =>
+  diagnosis === undefined && state.is === 'running' && state.result === 'keptRunning';
+
 /** The times at which a span must end, because its condition changes although its status does not. */
 export const turningPointsOf = ({ record, diagnosis, untilMs }: Interruption): number[] =>
   diagnosis === undefined ? [] : [diagnosis.since.atMs, ...(record.state.is === 'idle' ? [untilMs] : [])];
@@ -93,16 +99,14 @@ export function withConditions(
     if (status !== null && (isRunningStatus(status) || (status !== 'Stopped' && status !== 'Error')))
       return { ...span, condition: 'up' };
     // The instance and its record are written a moment apart.
-    const own = interruptions.findLast(
-      (each) => startOf(each) - GRACE_MS.stop <= fromMs && fromMs < each.untilMs,
-    );
+    const covers = (each: Interruption): boolean =>
+      startOf(each) - GRACE_MS.stop <= fromMs && fromMs < each.untilMs;
+    // A reboot that is found late dates a record back over the one that saw the instance stop.
+    const own =
+      interruptions.findLast((each) => covers(each) && !hasKeptRunning(each)) ??
+      interruptions.findLast(covers);
     // It was presumed down with its host, and later found to have run all along.
-    if (
-      own?.diagnosis === undefined &&
-      own?.record.state.is === 'running' &&
-      own.record.state.result === 'keptRunning'
-    )
-      return { ...span, condition: 'unknown' };
+    if (own && hasKeptRunning(own)) return { ...span, condition: 'unknown' };
     if (downWithHost && !(own?.record.by?.kind === 'outage' && own.record.by.downSince)) {
       const lost: InstanceSpan = {
         ...span,

@@ -113,7 +113,7 @@ export function doubtsOf({ record, untilMs }: Interruption): Period[] {
 }
 
 /** Whether the instance had failed by itself when its host went down. The server marks the stops of a shutdown. */
-const failedBeforeHost = ({ record: { by, evidence }, diagnosis }: Interruption): boolean =>
+export const failedBeforeHost = ({ record: { by, evidence }, diagnosis }: Interruption): boolean =>
   by?.kind === 'outage' &&
   diagnosis !== undefined &&
   diagnosis.cause === undefined &&
