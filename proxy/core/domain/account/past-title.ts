@@ -56,9 +56,10 @@ function ofInstances(problems: readonly AccountProblem[], lost: readonly Instanc
   const [first, ...others] = problems;
   const length = formatLongest(lost);
   const { names, total } = tally(lost);
-  if (first?.params.error !== undefined && others.length === 0)
+  const areAllOwn = lost.every(({ problem }) => problem !== undefined);
+  if (areAllOwn && first?.params.error !== undefined && others.length === 0)
     return words(`the ${textParam(first, 'operation')} of ${names[0]} failed, and it was down for ${length}`);
-  const stop = problems.every(isUnexpectedStop) ? 'stopped unexpectedly, and ' : '';
+  const stop = areAllOwn && problems.every(isUnexpectedStop) ? 'stopped unexpectedly, and ' : '';
   const predicate = `${stop}${total === 1 ? 'was' : 'were'} down for ${length}`;
   return instanceClause(lost, [predicate, predicate], MAX_INSTANCE_NAMES);
 }
@@ -101,7 +102,8 @@ function ofOutages(account: Account): Clause | null {
   }
   const [hosts, own] = [ended.filter(isHostOutage), ended.filter(isInstanceOutage)];
   const isCaused =
-    lost.some(({ problem }) => problem === undefined) ||
+    // The outage of a workload's member can have been too short for the incident.
+    ((outage !== undefined || hosts.length > 0) && lost.some(({ problem }) => problem === undefined)) ||
     own.some((each) => hosts.some((host) => isCauseOf(host, each, account)));
   return isCaused ? afterHosts(hosts, lost, account) : ofInstances(own, lost);
 }
