@@ -63,6 +63,8 @@ export type InstanceTruth = {
   stopped: StopCause | null;
   /** Changes with every start, so that it reveals a restart between two samples. */
   run: number;
+  /** Changes if a new instance takes the name. Only the simulator replaces instances. */
+  createdAtMs?: number;
 };
 
 /** The member, or the instance on it, that hosts Rollcall. */

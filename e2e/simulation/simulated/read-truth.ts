@@ -22,6 +22,7 @@ export function readTruth(cluster: Cluster): Omit<Truth, 'areEventsLost' | 'areR
       member: world.get(instance.memberId)?.name ?? '',
       stopped: stopCauseOf(instance),
       run: instance.lastUsedAtMs ?? 0,
+      createdAtMs: instance.createdAtMs,
     })),
     instanceLists: delays.instanceLists,
     isCertificateRejected: trust.refusesAll,

@@ -161,8 +161,12 @@ function retirementsMatch(
   assert: Assert,
 ): void {
   const { setup, frames, log } = evidence;
+  const isDeleted = (frame: Evidence['frames'][number], id: string): boolean => {
+    const instance = instanceIn(frame, id);
+    return instance === undefined || instance.createdAtMs !== instanceIn(frames[0] ?? frame, id)?.createdAtMs;
+  };
   const isRetired = (frame: Evidence['frames'][number], id: string): boolean =>
-    kind === 'deleted' ? instanceIn(frame, id) === undefined : instanceIn(frame, id)?.stopped === 'requested';
+    kind === 'deleted' ? isDeleted(frame, id) : instanceIn(frame, id)?.stopped === 'requested';
   const retired = setup.instances.filter(({ id }) => frames.slice(-1).every((last) => isRetired(last, id)));
   const lines = linesOf(digest, kind);
   const names = lines.flatMap(({ parts }) =>
@@ -173,6 +177,17 @@ function retirementsMatch(
   for (const [index, name] of names.entries()) {
     const isTrue = retired.some((each) => each.id === ids[index] && isWatched(each));
     assert(isTrue, `digest-false/${kind}`, digest.toMs, `${name} is not a watched instance that is ${kind}`);
+    if (kind === 'deleted') {
+      const line = lines.find(({ parts }) => parts.some(({ text }) => text === name));
+      const exists = frames.slice(-1).some((last) => instanceIn(last, ids[index] ?? '') !== undefined);
+      const isSaid = textOf(line?.parts ?? []).includes('created again');
+      assert(
+        isSaid === exists,
+        'digest-recreated',
+        digest.toMs,
+        `${name} ${exists ? 'exists again' : 'is gone'}`,
+      );
+    }
     const isListed = changes.some((row) => row.includes(name) && /deleted|stopped|disappeared/.test(row));
     assert(
       isListed,
