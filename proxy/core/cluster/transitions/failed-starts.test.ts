@@ -217,6 +217,11 @@ it.each([
     (s: Scenario) => s.failStart(),
   ],
   [
+    'the start of a template that is protected from starting',
+    { status: 'Stopped', placement: { rootPool: 'local', startProtected: true } },
+    (s: Scenario) => s.failStart('Instance is protected from being started'),
+  ],
+  [
     'a creation under a name that is taken',
     { status: 'Stopped' },
     (s: Scenario) => s.operate('Creating instance', 'exists'),
