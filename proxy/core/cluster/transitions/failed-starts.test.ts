@@ -222,6 +222,11 @@ it.each([
     (s: Scenario) => s.failStart('Instance is protected from being started'),
   ],
   [
+    'a bulk start that an evacuated member refuses',
+    { status: 'Stopped' },
+    (s: Scenario) => s.failStart('Cluster member is evacuated'),
+  ],
+  [
     'a creation under a name that is taken',
     { status: 'Stopped' },
     (s: Scenario) => s.operate('Creating instance', 'exists'),

@@ -68,12 +68,13 @@ function enter(request: LatestRequest, state: RequestState): void {
 /**
  * A start also fails if the instance already runs. A creation leaves its instance behind only if the start failed, but
  * it also fails if the name is taken. See `instanceCreateFinish` in lxd/instances_post.go. `lxc start --all` also tries
- * the templates that are protected from starting.
+ * protected templates, and the instances of an evacuated member, which refuses a single start without an operation.
  */
 const isLeftStopped = (instance: Instance, operation: Operation): boolean =>
   !isRunningStatus(instance.status) &&
   !instance.ephemeral &&
   !instance.placement?.startProtected &&
+  operation.err !== 'Cluster member is evacuated' &&
   (!isCreation(operation) || (instance.createdAtMs ?? 0) >= createdAtMs(operation));
 
 const isOpen = (record: InstanceRecord): boolean => isUndecided(record) || diagnosisOf(record) !== undefined;
