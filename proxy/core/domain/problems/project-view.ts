@@ -77,19 +77,29 @@ function limitParam(key: string, params: Params, projects: Projects): Params[str
   return value.filter((_, index) => names[index] !== undefined && isOwn(names[index]));
 }
 
-/** Limits the parameters of a problem that several projects share. The caller omits the problems of other projects. */
+/** An evacuation or restore can fail at any instance of the member. The errors of a restore name no project. */
+function limitWorkError({ name, project = 'default' }: ProblemRecord['subject'], params: Params): Params {
+  const { workError, ...rest } = params;
+  const isOwn = [`instance "${name}" in project "${project}"`, `instance "${name}":`].some((each) =>
+    workError?.includes(each),
+  );
+  return isOwn ? params : rest;
+}
+
+/** Removes what a problem says about the instances of other projects. The caller omits the problems of other projects. */
 export function limitProblem<T extends Pick<ProblemRecord, 'subject' | 'params' | 'worst'>>(
   problem: T,
   projects: Projects,
 ): T {
-  if (problem.subject.kind === 'instance') return problem;
   const limit = (params: Params): Params =>
-    Object.fromEntries(
-      Object.keys(params).flatMap((key) => {
-        const value = limitParam(key, params, projects);
-        return value === undefined ? [] : [[key, value]];
-      }),
-    );
+    problem.subject.kind === 'instance'
+      ? limitWorkError(problem.subject, params)
+      : Object.fromEntries(
+          Object.keys(params).flatMap((key) => {
+            const value = limitParam(key, params, projects);
+            return value === undefined ? [] : [[key, value]];
+          }),
+        );
   const { params, worst } = problem;
   return {
     ...problem,

@@ -113,6 +113,33 @@ describe('every kind of problem', () => {
   });
 });
 
+describe('an instance that a failed evacuation or restore has left stopped', () => {
+  it.each([
+    ['Failed migrating instance "payroll" in project "personnel": No space left', false],
+    ['Failed migrating instance "web" in project "personnel": No space left', false],
+    ['Failed starting instance "payroll": No space left', false],
+    ['Migration API failure: No space left for personnel_payroll', false],
+    ['Failed migrating instance "web" in project "shop": No space left', true],
+    ['Failed starting instance "web": No space left', true],
+  ])('has the error only if that is about this instance: %s', (workError, isQuoted) => {
+    const cluster = new Scenario({
+      channels: [channel('webhook', { name: 'shop', projects: ['shop'] }), channel('slack')],
+    });
+    const work = { id: 'a', operation: null, by: null, startedAtMs: since.atMs, endedAtMs: since.atMs };
+    cluster.memberOverrides['node-4'] = {
+      maintenance: { ...work, kind: 'evacuate', state: 'failed', error: workError, progress: null },
+    };
+    const cause = { kind: 'evacuate', member: 'node-4', failed: true } as const;
+    cluster.overrides.instanceProblems = [
+      { ...parseQualifiedName(OWN), kind: 'stopped', member: 'node-4', watched: true, since, cause },
+    ];
+    const quoting = cluster.run(90).filter((each) => JSON.stringify(each).includes('No space left'));
+    expect(new Set(quoting.map((each) => each.channel))).toEqual(
+      new Set(isQuoted ? ['shop', 'slack'] : ['slack']),
+    );
+  });
+});
+
 describe('an unavailable pool or network', () => {
   function textsOf(resource: UnavailableResource): Record<string, string> {
     const channels = [channel('slack', { name: 'shop', projects: ['shop'] }), channel('slack')];
