@@ -2,18 +2,14 @@ import { lazy } from 'react';
 import { Outlet, useMatch, useParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { termsOf } from '~domain/members/terms.ts';
-import type { Recording } from '~wire/history-point.ts';
 import { useFollow } from '#web/core/api/live-context.tsx';
-import { StatusShape } from '#web/core/components/StatusShape.tsx';
-import { SinceWhen } from '#web/core/components/time/Timestamp.tsx';
 import { useDashboard } from '#web/core/components/useDashboard.ts';
 import { useAt } from '#web/core/url/at.tsx';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
-import { DocLink } from '#web/ui/DocLink.tsx';
 import { Suspense } from '#web/ui/Suspense.tsx';
-import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { MaintenanceRunLine } from './MaintenanceRunLine.tsx';
 import { OutageBanner } from './OutageBanner.tsx';
+import { RecordingNote } from './RecordingNote.tsx';
 import { StaleBanner } from './StaleBanner.tsx';
 
 const ActionRuns = lazy(async () => ({
@@ -58,41 +54,5 @@ export function ClusterFrame() {
         </Suspense>
       )}
     </div>
-  );
-}
-
-function RecordingAdvice({ recording: { isDamaged, needsReindex } }: { recording: Recording }) {
-  if (needsReindex)
-    return (
-      <>
-        <DocLink page="store#damaged-index">Run REINDEX</DocLink> in PostgreSQL. Restore a backup only if that
-        does not help.
-      </>
-    );
-  if (!isDamaged) return 'Recording resumes automatically.';
-  return (
-    <>
-      Stop Rollcall and <DocLink page="history#restore">restore a backup</DocLink>.
-    </>
-  );
-}
-
-/** Warns that history is not being recorded and shows the reason. */
-function RecordingNote({ recording, nowMs }: { recording: Recording; nowMs: number }) {
-  const { sinceMs, reason } = recording;
-  return (
-    <section
-      aria-label="Recording"
-      className="tone-attention tint-tone flex flex-wrap items-center gap-x-3 gap-y-1 rounded-md border border-line border-l-[6px] border-l-(--glow) px-4 py-2.5"
-    >
-      <StatusShape shape="attention" className="size-4" />
-      <p className="font-semibold">
-        History is not being recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
-        <UntrustedText prefix=": " text={reason} full />
-      </p>
-      <p className="text-soft">
-        Live data is not affected. <RecordingAdvice recording={recording} />
-      </p>
-    </section>
   );
 }

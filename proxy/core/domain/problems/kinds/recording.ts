@@ -6,7 +6,7 @@ import { atOnce } from '../recovery.ts';
 
 /** The reason of a recording that is paused until the clock is corrected or confirmed. */
 export const UNCONFIRMED_CLOCK =
-  "Rollcall's clock is behind the end of the history, and the servers' clocks do not confirm it";
+  "Rollcall's clock is behind the end of the history, and other hosts' clocks do not confirm it";
 
 const DAMAGE_STEPS: ReadonlyMap<string, string> = new Map([
   ['corrupt', 'Stop Rollcall and restore a backup.'],
@@ -37,7 +37,7 @@ export const recording: ProblemKind = {
     const reason = textParam(problem, 'reason');
     const check =
       reason === UNCONFIRMED_CLOCK
-        ? 'Check the time synchronization on its host.'
+        ? 'Check the time synchronization on its host. If the clock is right, the dashboard links to the steps that confirm it.'
         : 'Check its disk or database.';
     const advice = DAMAGE_STEPS.get(textParam(problem, 'failure')) ?? check;
     return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. ${advice}`;
