@@ -81,10 +81,7 @@ test(
 
     await checkedStep(page, 'the latest incident has its outcome and its notifications', async () => {
       await page.goto('/incidents');
-      await page
-        .getByRole('link', { name: /^rowan failed, and / })
-        .first()
-        .click();
+      await page.getByRole('link', { name: 'rowan failed', exact: true }).first().click();
       await expect(page.locator('main > header')).toContainText('ana restored rowan');
       await expect(page.getByRole('region', { name: 'Impact' })).toContainText('restarted on');
       const log = page.getByRole('region', { name: 'Log' }).getByRole('listitem');

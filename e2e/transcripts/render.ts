@@ -1,6 +1,5 @@
 /** Writes everything that a person reads about an event as Markdown, with the functions that the pages use. */
 
-import { EVENT_SEPARATOR, listedTitleOf } from '#core/domain/account/listed-title.ts';
 import { memberOutagesOf } from '#core/domain/account/member-outages.ts';
 import { affectedLists } from '#core/domain/briefing/affected-instances.ts';
 import { isFaultItem } from '#core/domain/briefing/statement.ts';
@@ -107,7 +106,6 @@ function incidentSections(
   review: ReviewResponse,
 ): string[] {
   const title = incident.pastTitle ?? incident.title;
-  const inList = listedTitleOf(listed);
   const lanes = review.lanes.map(({ subject: { name, project = 'default' }, label, bars }) => [
     name === null ? 'Cluster' : qualifiedName({ project, name }),
     bars
@@ -125,7 +123,7 @@ function incidentSections(
       openingOf(review),
     ]),
     section('### Row in the list', [
-      [`- **${inList.title}**`, ...inList.omitted].join(EVENT_SEPARATOR),
+      `- **${(listed.endedAtMs === null ? undefined : listed.row?.cause) ?? listed.pastTitle ?? listed.title}**`,
       `- ${time(listed.startedAtMs)}, ${describeIncidentLength(listed, review.toMs, false)}`,
       ...[down, listed.row?.action, listed.impact].flatMap((text) => (text ? `- ${text}` : [])),
     ]),

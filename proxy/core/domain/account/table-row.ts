@@ -9,7 +9,6 @@ import { type Clause, leading, words } from '../text/clause.ts';
 import { hasRebooted, hostEventOf, isHostOutage, isShutdown } from './hosts.ts';
 import { describeOtherInstances, lostInstances } from './instance-counts.ts';
 import { groupOfProblem, isInstanceOutage, isListedByProject, projectsOf, tally } from './instance-groups.ts';
-import { EVENT_SEPARATOR } from './listed-title.ts';
 import { lossesOf } from './losses.ts';
 import { actorClauses } from './outcome.ts';
 import { clusterOutageOf } from './past-title.ts';
@@ -24,7 +23,7 @@ const MAX_NAMES = 3;
 /** A host that only did not respond for a while has not failed, as far as Rollcall knows. */
 function hostPredicate(problem: AccountProblem, account: Account): Predicate {
   const { flapping, params, subject } = problem;
-  if (isShutdown(problem)) return did(hostEventOf(problem, account));
+  if (isShutdown(problem)) return did(hasRebooted(problem, account) ? 'shut down and rebooted' : 'shut down');
   const isLoss =
     hasRebooted(problem, account) || membersOf(lostInstances(account)).includes(subject.member ?? '');
   if (isLoss && !flapping) return did(hostEventOf(problem, account));
@@ -61,7 +60,7 @@ function causeOf(account: Account): string | null {
   const rest = [...others.map(({ text }) => text), ...(more > 0 ? [counted(more, 'more problem')] : [])];
   const { groups } = lossesOf(account);
   const lost = groups.length === 0 ? [] : [instanceClause(groups, was('lost'), 0).text];
-  return [leading(first), ...lost, ...rest].join(EVENT_SEPARATOR);
+  return [leading(first), ...lost, ...rest].join(' · ');
 }
 
 export function incidentRowOf(account: Account): IncidentRow {

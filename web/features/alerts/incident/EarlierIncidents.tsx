@@ -1,6 +1,5 @@
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
-import { EVENT_SEPARATOR, listedTitleOf } from '~domain/account/listed-title.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import { subjectKey, subjectLabel, subjectsOf } from '~domain/summary/lead-up.ts';
@@ -62,11 +61,10 @@ export function EarlierIncidents({ incident }: { incident: Incident }) {
     >
       <ol className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 px-5 py-2 md:gap-x-6">
         {items.map((item) => {
-          const { id, startedAtMs, pastTitle, noteCount } = item;
-          const { title, omitted } = listedTitleOf(item);
+          const { id, startedAtMs, row, pastTitle, title, noteCount } = item;
+          // Unlike the cause, the past title includes the length.
           const details = [
-            // The past title includes the length.
-            ...(pastTitle === undefined ? [formatSpan(item)] : []),
+            ...(row?.cause || pastTitle === undefined ? [formatSpan(item)] : []),
             ...(noteCount > 0 ? [`${noteCount} ${noteCount === 1 ? 'note' : 'notes'}`] : []),
           ];
           return (
@@ -83,7 +81,7 @@ export function EarlierIncidents({ incident }: { incident: Incident }) {
                   {formatDay(startedAtMs, zone, incident.startedAtMs) ?? formatClock(startedAtMs, zone)}
                 </time>{' '}
                 <span>
-                  <UntrustedText text={keepUnits([title, ...omitted].join(EVENT_SEPARATOR))} />
+                  <UntrustedText text={row?.cause ?? pastTitle ?? title} />
                   <span className="text-faint">
                     {details.map((text) => ` · ${keepUnits(text)}`).join('')}
                   </span>

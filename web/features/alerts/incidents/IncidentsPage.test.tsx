@@ -97,11 +97,10 @@ describe('the incident list', () => {
       severity: 'degraded',
       currentSeverity: null,
       endedAtMs: NOW_MS,
-      pastTitle: 'h3 failed, and 5 instances were down',
-      row: { ...row, cause: 'h3 failed · quorum was lost' },
+      row,
     } as const;
     expect(textOf({ resolved: [resolved] })).toMatch(
-      /No incident is open1 was resolved.*h3 failed, and 5 instances were down · quorum was lost03:07:07 UTC5 mina, b, c \+2$/,
+      /No incident is open1 was resolved.*h3 failed03:07:07 UTC5 mina, b, c \+2$/,
     );
   });
 

@@ -1,6 +1,5 @@
 /** The cells of an incident's row. */
 
-import { EVENT_SEPARATOR, listedTitleOf } from '~domain/account/listed-title.ts';
 import { totalOf } from '~domain/instances/instance-lists.ts';
 import { lookOf } from '~domain/verdict/look.ts';
 import type { ListedIncident } from '~wire/incident.ts';
@@ -10,7 +9,6 @@ import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
-import { keepUnits } from '#web/lib/text/keep-units.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
@@ -22,8 +20,7 @@ type CellProps = { incident: ListedIncident };
 type CauseProps = CellProps & { cluster: string | null; stale: boolean; isSearch: boolean };
 
 export function Cause({ incident, cluster, stale, isSearch }: CauseProps) {
-  const { id, severity, currentSeverity, impact = '' } = incident;
-  const { title, omitted } = listedTitleOf(incident);
+  const { id, severity, currentSeverity, title, pastTitle, row, impact = '' } = incident;
   const isUnreachable = incident.unreachable === true;
   const { shape, label } = LEVEL_STYLES[lookOf(currentSeverity ?? 'ok', isUnreachable)];
   const worst = LEVEL_STYLES[lookOf(severity, isUnreachable)];
@@ -37,9 +34,8 @@ export function Cause({ incident, cluster, stale, isSearch }: CauseProps) {
         <span className="sr-only">{currentSeverity === null ? 'Resolved' : 'Open'}: </span>
         <TextLink to={usePaths().incident(id)} look="name">
           {cluster !== null && <UntrustedText text={`${cluster}: `} className="text-soft" />}
-          <UntrustedText text={keepUnits(title)} />
+          <UntrustedText text={currentSeverity === null ? (row?.cause ?? pastTitle ?? title) : title} />
         </TextLink>
-        <UntrustedText prefix={EVENT_SEPARATOR} text={omitted.join(EVENT_SEPARATOR)} className="text-soft" />
         {currentSeverity !== null && <span className="font-normal text-soft"> · {label}</span>}
         {wasWorse && (
           <span className={`font-normal text-tone ${TONES[worst.shape]}`}>{` · was ${worst.label}`}</span>
