@@ -5,7 +5,7 @@ import type { ReasonCode } from '#core/wire/verdict.ts';
 import { UNAWAITED, countOf } from '../instances/instance-lists.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import type { Described, Detected, Finding } from './finding.ts';
-import { isMemberOutage, isOpenProblem } from './record.ts';
+import { NOTICE_PREFIX, isMemberOutage, isOpenProblem } from './record.ts';
 import { CODES, KINDS } from './registry.ts';
 import type { Situation } from './situation.ts';
 
@@ -19,7 +19,7 @@ export function identify(code: ReasonCode, finding: Finding): Detected {
   const { subject, level, since, params = {}, state = 'present', isPlanned } = finding;
   const { key: keyOf = defaultKey, notifies } = KINDS[code];
   // A notice is an interval of its own, so a pool that is merely filling up does not extend a fault.
-  const prefix = level === 'notice' && notifies !== 'all' ? 'notice/' : '';
+  const prefix = level === 'notice' && notifies !== 'all' ? NOTICE_PREFIX : '';
   return {
     key: prefix + keyOf({ code, subject, params }),
     code,

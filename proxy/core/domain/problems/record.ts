@@ -8,6 +8,7 @@ import { MINUTE_MS } from '../time.ts';
 export const DATABASE_KEY = 'cluster/database';
 export const UNREACHABLE_KEY = 'cluster/unreachable';
 export const UPGRADE_KEY = 'cluster/upgrade';
+export const NOTICE_PREFIX = 'notice/';
 export const memberDownKey = (name: string | null): string => `member-down/${name}`;
 
 export const isMemberOutage = ({ key, subject }: Pick<ProblemRecord, 'key' | 'subject'>): boolean =>

@@ -6,6 +6,7 @@ import { indexByKey } from './interval.ts';
 import { workloadKey } from './kinds/workload.ts';
 import {
   DATABASE_KEY,
+  NOTICE_PREFIX,
   UNREACHABLE_KEY,
   endOf,
   isMemberOutage,
@@ -22,10 +23,12 @@ const isAftermath = (record: ProblemRecord): boolean =>
 /** Keeps the record of each outage that has the more accurate start. `records` must be in their most serious phase. */
 export function withoutRepeats(records: readonly ProblemRecord[]): ProblemRecord[] {
   const starts = Map.groupBy(records, ({ key, since }) => `${key} ${since.atMs}`);
-  // A fault that is watched again gets a second record with the same start.
-  const isResumed = ({ key, since, seenAtMs, end }: ProblemRecord): boolean =>
-    end?.outcome === 'unmonitored' &&
-    starts.get(`${key} ${since.atMs}`)?.some((each) => each.seenAtMs > seenAtMs) === true;
+  // A fault that is watched again gets a record with the same start as its first one and its notice.
+  const isResumed = ({ key, subject, since, seenAtMs, end }: ProblemRecord): boolean =>
+    (end?.outcome === 'unmonitored' || (end?.outcome === 'superseded' && subject.kind === 'instance')) &&
+    starts
+      .get(`${key.replace(NOTICE_PREFIX, '')} ${since.atMs}`)
+      ?.some((each) => each.seenAtMs > seenAtMs) === true;
   const all = records.filter((each) => !isAftermath(each) && !isResumed(each));
   const recordsOf = indexByKey(all);
   const replaced = new Map<ProblemRecord, ProblemRecord[]>();

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Incident } from '#core/wire/incident.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
+import { NOTICE_PREFIX } from '../problems/record.ts';
 import { withoutRepeats } from '../problems/repeats.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { MINUTE } from '../testing/snapshots.ts';
@@ -50,4 +51,16 @@ it('does not give an incident that ended with an Unwatch the recovery of a later
 it('describes a crash once if its instance was watched again, but keeps it beside a later crash', () => {
   expect(withoutRepeats([unwatched, watchedAgain])).toEqual([watchedAgain]);
   expect(withoutRepeats([unwatched, stop('db', 2 * MINUTE)])).toHaveLength(2);
+});
+
+it('omits the notice of the unwatched time only if the instance was watched again', () => {
+  const notice: ProblemRecord = {
+    ...unwatched,
+    key: NOTICE_PREFIX + key,
+    level: 'notice',
+    seenAtMs: MINUTE,
+    end: { atMs: 2 * MINUTE, outcome: 'superseded' },
+  };
+  expect(withoutRepeats([unwatched, notice, watchedAgain])).toEqual([watchedAgain]);
+  expect(withoutRepeats([unwatched, notice])).toEqual([unwatched, notice]);
 });
