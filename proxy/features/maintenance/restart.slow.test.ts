@@ -8,6 +8,7 @@ import { LATEST_RUN_KIND, StoredMaintenanceRun } from '#core/history/stored/main
 import { valueOf } from '#core/history/testing/store-suite.ts';
 import { err } from '#core/util/result.ts';
 import {
+  TOLERANT_POLLING,
   listActions,
   openStore,
   serve,
@@ -30,7 +31,7 @@ import {
 } from '#testing/maintenance-harness.ts';
 import { waitFor } from '#testing/wait-for.ts';
 
-useHarness();
+useHarness(TOLERANT_POLLING);
 
 /** Allows for a dozen restarts. */
 const WHOLE_RUN_MS = 120_000;
