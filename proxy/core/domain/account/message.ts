@@ -19,7 +19,7 @@ import { timeRange } from '../text/time-range.ts';
 import { isOpenSpan } from './account.ts';
 import { failedDomainOf, hostsClause } from './failed-domain.ts';
 import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown, revealsStartOf } from './hosts.ts';
-import { isInstanceOutage, tally } from './instance-groups.ts';
+import { isInstanceOutage, tally, withoutInstances } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
 import { stepsOf } from './next-step.ts';
 import { actorClauses, describeUnawaited, endClauses, instanceResults, movedClause } from './outcome.ts';
@@ -223,9 +223,10 @@ function describeProgress(account: Account, context: MessageContext): string[] {
       evacuated.includes(each.member ?? '') &&
       account.open.some((other) => isMemberOutage(other) && other.subject.member === each.member),
   );
-  const back = inState(account, 'restarted').filter(
-    (each) => !isOpenSpan(each) && each.problem === undefined,
-  );
+  const downAgain = new Set(tally(inState(account, 'down', 'unknown').filter(isOpenSpan)).names);
+  const back = inState(account, 'restarted')
+    .filter((each) => !isOpenSpan(each) && each.problem === undefined)
+    .flatMap((each) => withoutInstances(each, downAgain));
   const needs = `local storage and ${tally(local).total === 1 ? 'needs' : 'need'} ${nameList(membersOf(local))}`;
   return [
     ...(moved === null ? [] : [sentence(moved)]),
