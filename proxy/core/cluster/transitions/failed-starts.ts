@@ -19,6 +19,7 @@ import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { InstanceProblem, InstanceRef } from '#core/wire/instance-problem.ts';
 import type { Instance } from '#core/wire/instance.ts';
 import type { Operation } from '#core/wire/operation.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 import { type Readings, type Records, openRecord } from './open-interruptions.ts';
 import type { ExplainStart } from './start-logs.ts';
 
@@ -70,7 +71,7 @@ function enter(request: LatestRequest, state: RequestState): void {
  * it also fails if the name is taken. See `instanceCreateFinish` in lxd/instances_post.go. `lxc start --all` also tries
  * protected templates, and the instances of an evacuated member, which refuses a single start without an operation.
  */
-const isLeftStopped = (instance: Instance, operation: Operation): boolean =>
+const isLeftStopped = (instance: MonitoredInstance, operation: Operation): boolean =>
   !isRunningStatus(instance.status) &&
   !instance.ephemeral &&
   !instance.placement?.startProtected &&
