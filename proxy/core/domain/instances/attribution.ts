@@ -109,9 +109,10 @@ function showsReboot(
   { instance, disruptionOf }: InstanceObservation,
 ): boolean {
   if (instance === undefined) return false;
+  // A healed member can be read through another one before it responds to a probe.
+  const hasReturned = backAtMs !== null || disruptionOf(member)?.healed === true;
   // A daemon can get the same process ID after a reboot.
-  const isMarkedAfterReturn =
-    evidence.withMember === true && backAtMs !== null && instance.location === member;
+  const isMarkedAfterReturn = evidence.withMember === true && hasReturned && instance.location === member;
   const hasStopped = instance.status === 'Stopped' || instance.lastUsedAtMs !== lastUsedAtMs;
   const isHealed = disruptionOf(member)?.cause !== 'failure' && instance.location !== member;
   return isMarkedAfterReturn || (hasStopped && silentSince !== null && (restarted || isHealed));

@@ -102,6 +102,8 @@ it.each<[keyof typeof READINGS, keyof typeof EVIDENCE, keyof typeof HOSTS, numbe
   ['running', 'none', 'back without a reboot', 1, 'keptRunning'],
   ['stopped', 'none', 'back without a reboot', 5, 'down: stopped'],
   ['elsewhere', 'none', 'healed', 1, 'healed'],
+  ['marked', 'none', 'healed', 900, 'excused'],
+  ['stopped', 'none', 'healed', 5, 'down: stopped'],
   ['marked', 'none', 'unexplained', 1, 'down: stopped'],
   ['marked', 'exit', 'evacuated', 900, 'excused'],
   ['marked', 'exit', 'evacuated without progress', 29, 'excused'],

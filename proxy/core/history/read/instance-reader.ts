@@ -241,7 +241,9 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
           ? { refs: instances, omitted: 0 }
           : downInstancesOf(
               (await transitionsOf(states, unreadable)).interruptions.filter(
-                ({ record, diagnosis }) => downtimeOf(record, diagnosis).startedAtMs <= toMs,
+                // A later version of the record can still date the outage back to when it was noticed.
+                ({ record, diagnosis }) =>
+                  Math.min(record.noticedAtMs, downtimeOf(record, diagnosis).startedAtMs) <= toMs,
               ),
               reader.readability,
               await readLastNames(store, { cluster, fromMs, toMs: toMs + 1 }),
