@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { downtimeOf } from '#core/domain/instances/downtime.ts';
 import { problemId } from '#core/domain/instances/instance-problems.ts';
 import { openProblems, reasonsOf } from '#core/domain/problems/reasons.ts';
 import { latestProblems } from '#core/domain/problems/record.ts';
@@ -577,6 +578,45 @@ describe('an evacuation that fails after it deleted the original instance', () =
 
   it('ignores a copy that an earlier move left behind', () => {
     expect(failMove(DAY).problems).toEqual([]);
+  });
+});
+
+describe('an outage across a data gap', () => {
+  /** Returns the ends that the problem and the lane give, and the time of the last reading before the gap. */
+  function endsAfter(inGap: (s: Scenario) => void, end: 'start' | 'dismiss' = 'start') {
+    const s = begin();
+    stop(s);
+    wait(s, MINUTE);
+    const gapAtMs = s.nowMs;
+    inGap(s);
+    wait(s, MINUTE);
+    const [problem] = s.problems;
+    if (end === 'start') start(s, 'db');
+    else if (problem) s.dismissed.set(problemId(problem), null);
+    s.advance(SECOND);
+    const [lane] = s.instances.records().map((each) => downtimeOf(each, problem));
+    return { gapAtMs, bounds: [recordOf(s, 'instance/db')?.end?.afterMs, lane?.endedAfterMs] };
+  }
+  const run = (s: Scenario): void => s.set('db', 'Stopped', { lastUsedAtMs: s.nowMs + SECOND });
+
+  it('is exact if the instance has not started', () => {
+    expect(endsAfter((s) => s.restart(MINUTE)).bounds).toEqual([undefined, undefined]);
+  });
+
+  it.each(['start', 'dismiss'] as const)('is a range if the instance has started, until a %s', (end) => {
+    const { gapAtMs, bounds } = endsAfter((s) => {
+      run(s);
+      s.restart(MINUTE);
+    }, end);
+    expect(bounds).toEqual([gapAtMs, gapAtMs]);
+  });
+
+  it('is exact if a start has failed while Rollcall was watching', () => {
+    const { bounds } = endsAfter((s) => {
+      run(s);
+      s.list();
+    });
+    expect(bounds).toEqual([undefined, undefined]);
   });
 });
 

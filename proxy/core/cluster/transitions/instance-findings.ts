@@ -3,6 +3,7 @@
 import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import { isStatusMasked } from '#core/domain/instances/attribution.ts';
 import { delayingInstance, failedStartOf } from '#core/domain/instances/autostart.ts';
+import { downtimeOf } from '#core/domain/instances/downtime.ts';
 import type {
   InstanceEvidence,
   InstanceProblemEnd,
@@ -50,17 +51,34 @@ export type InstanceFindingsDeps = {
   lastOomKillAtMs(instance: InstanceRef): number | null;
 };
 
+/** Returns the bounds of the downtime's end, if it has any, so that the messages and the lane give one length. */
+function endBounds(
+  problem: InstanceProblem,
+  record: InstanceRecord | undefined,
+): Partial<InstanceProblemEnd> {
+  if (record === undefined) return {};
+  const { endedAtMs: atMs, endedAfterMs: afterMs } = downtimeOf(record, problem);
+  return afterMs === undefined || atMs === null ? {} : { at: { atMs, witnessed: false }, afterMs };
+}
+
 function endOf(
-  { kind }: InstanceProblem,
+  problem: InstanceProblem,
   record: InstanceRecord | undefined,
   isRunning: boolean,
 ): InstanceProblemEnd {
+  const { kind } = problem;
   const state = record?.state;
-  if (state?.is === 'idle') return { outcome: outcomeOf(state.reason) };
+  if (state?.is === 'idle') return { outcome: outcomeOf(state.reason), ...endBounds(problem, record) };
   if (kind === 'restart-loop' || (kind === 'frozen' && isRunning)) return { outcome: 'recovered' };
   if (state?.is !== 'running') return { outcome: 'superseded' };
   const by = record && restartOf(record.evidence)?.by;
-  return { outcome: 'recovered', at: state.since, afterMs: state.afterMs, ...(by && { by }) };
+  return {
+    outcome: 'recovered',
+    at: state.since,
+    afterMs: state.afterMs,
+    ...endBounds(problem, record),
+    ...(by && { by }),
+  };
 }
 
 const hasUnplannedReboot = (outage: Outage | undefined): boolean =>
@@ -269,6 +287,7 @@ export function deriveInstanceFindings(
       loops.forget(id);
       ends.set(id, {
         outcome: outcomeOf(reason),
+        ...(problem.kind !== 'frozen' && endBounds(problem, records.get(id))),
         ...(reason.kind === 'dismissed' && reason.by !== null && { by: reason.by }),
       });
     }

@@ -50,6 +50,7 @@ import {
   applyEvent,
   applyList,
   applyShutdowns,
+  applyUnseenStarts,
   findMoveCopy,
   rename,
 } from './open-interruptions.ts';
@@ -110,6 +111,8 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   /** When each instance with a record was first missing from the list. */
   let unlistedAtMs = new Map<string, number>();
   let hasAccess = true;
+  /** Whether Rollcall has not run, or could not read the list, since the last comparison. */
+  let hasGap = true;
   let databaseGap: DatabaseGap | null = null;
   const freezes = trackFreezes(saved?.list ?? [], first.instanceProblems ?? [], resumedAtMs);
   let frozen: readonly InstanceProblem[] = [];
@@ -273,6 +276,8 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         isDatabaseFailing(snapshot, snapshot.observedAtMs)
       )
         databaseGap = { fromMs, toMs: snapshot.observedAtMs };
+      const isFailing = snapshot.rings.instances.status === 'failed';
+      hasGap ||= isFailing;
       const list = instances.list();
       if (list === null || !hasAccess || !deps.isListed() || snapshot.parts.members.status === 'pending')
         return null;
@@ -291,7 +296,9 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
           ...changes,
           ...returns.compare(previous, readings.byId, changes),
         ]);
+        if (hasGap) applyUnseenStarts(records, previous, readings.byId);
       }
+      hasGap = isFailing;
       if (list !== compared || isComparisonDue) openRecords(snapshot, previous);
       compared = list;
       applyShutdowns(records, snapshot, instances.byMember, readings);

@@ -96,6 +96,19 @@ export function applyList(
   }
 }
 
+/** Takes the readings around a time without any. Only its start time shows that an instance has run in between. */
+export function applyUnseenStarts(records: Records, previous: Readings, current: Readings['byId']): void {
+  for (const [id, record] of records) {
+    const [old, instance] = [previous.byId.get(id), current.get(id)];
+    const { seenDownAtMs } = record.evidence;
+    if (old === undefined || instance?.status !== 'Stopped' || seenDownAtMs === undefined) continue;
+    if (isFinished(record) || record.state.is === 'idle' || old.lastUsedAtMs === instance.lastUsedAtMs)
+      continue;
+    const readAtMs = old.lastKnown?.atMs ?? previous.readAtMs(id);
+    records.set(id, { mayHaveRunAfterMs: Math.max(seenDownAtMs, readAtMs), ...record });
+  }
+}
+
 /** Takes a stop, start or restart. `readings` are those of the previous snapshot. */
 export function applyEvent(
   records: Records,

@@ -34,8 +34,7 @@ function startOf(record: InstanceRecord, diagnosis: Diagnosis | undefined): Sinc
 export const isFirstStart = ({ by }: InstanceRecord, atMs: number): boolean =>
   by?.kind !== 'outage' || by.bootAtMs === undefined || atMs - by.bootAtMs < GRACE_MS.shutdown;
 
-/** Pass `diagnosis` if the instance had a problem of its own that has ended. */
-export function downtimeOf(record: InstanceRecord, diagnosis = diagnosisOf(record)): Span {
+function observedDowntime(record: InstanceRecord, diagnosis: Diagnosis | undefined): Span {
   const { state, by, evidence } = record;
   const since = startOf(record, diagnosis);
   if (state.is !== 'running')
@@ -48,6 +47,15 @@ export function downtimeOf(record: InstanceRecord, diagnosis = diagnosisOf(recor
     atMs,
     ...(!isExact && { afterMs: Math.min(atMs, Math.max(since.atMs, seenDownMs)) }),
   });
+}
+
+/** Pass `diagnosis` if the instance had a problem of its own that has ended. */
+export function downtimeOf(record: InstanceRecord, diagnosis = diagnosisOf(record)): Span {
+  const span = observedDowntime(record, diagnosis);
+  const { mayHaveRunAfterMs } = record;
+  return mayHaveRunAfterMs !== undefined && mayHaveRunAfterMs >= span.startedAtMs
+    ? { ...span, endedAfterMs: mayHaveRunAfterMs }
+    : span;
 }
 
 const paramOf = (list: string, field: string): string => `${list}Downtime/${field}`;

@@ -97,6 +97,8 @@ export type InstanceRecord = InstanceRef & {
   lastRunningAtMs: number | null;
   /** Its start time before the interruption, which is unchanged if it kept running. */
   lastUsedAtMs: number | null;
+  /** Set if it was started and stopped again unobserved, or a start failed: the last reading as down before that. */
+  mayHaveRunAfterMs?: number;
   evidence: StopEvidence;
   by?: Attribution;
   state: InstanceState;

@@ -75,6 +75,7 @@ export const InstanceStateFact = z.object({
   noticedAtMs: time,
   lastRunningAtMs: z.nullable(time),
   lastUsedAtMs: z.nullable(time),
+  mayHaveRunAfterMs: z.exactOptional(time),
   evidence: z.object({
     stop: z.exactOptional(z.object({ ...eventTime, isExit: z.boolean() })),
     start: z.exactOptional(
