@@ -244,8 +244,8 @@ function gatewayOf(seed: number, { members }: Setup, steps: readonly Step[]): Se
   return removesFirst ? 'balancer' : oneOf(random, ['port', 'balancer'] as const);
 }
 
-/** One more entry would change the scenario of every seed, so LXD 6.10 takes its share from those of 6.9. */
-const DRAWN_VERSIONS = versionNames.filter((name) => name !== 'lxd-6.10');
+/** One more entry would change the scenario of every seed, so the newest releases take their share from the previous ones. */
+const DRAWN_VERSIONS = versionNames.filter((name) => name !== 'lxd-6.10' && name !== 'incus-7.8');
 
 function setupOf(seed: number, random: Random, given: Partial<Setup>): Setup {
   const version = given.version ?? oneOf(random, DRAWN_VERSIONS);

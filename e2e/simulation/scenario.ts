@@ -2,7 +2,14 @@
 
 import type { QuietCode } from '#core/domain/problems/sensor-reading.ts';
 
-export type ServerVersion = 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'lxd-6.10' | 'incus-6' | 'incus-7';
+export type ServerVersion =
+  | 'lxd-5.0'
+  | 'lxd-5.21'
+  | 'lxd-6'
+  | 'lxd-6.10'
+  | 'incus-6'
+  | 'incus-7'
+  | 'incus-7.8';
 
 /** The access of Rollcall's certificate. `restricted` sees no project, and `projects` sees only `default`. */
 export type Access = 'admin' | 'viewer' | 'projects' | 'restricted';

@@ -136,7 +136,7 @@ test('an evacuated member that follows last within seconds is part of a routine 
   const evacuation: Step = { kind: 'evacuate', member: 'node-1', atS: 5, forS: 200, fails: null };
   expect(await chatOf([evacuation, { ...heldBack(0), atS: 30 }], { runsOn: undefined })).toMatchObject([
     { title: 'lab: the cluster is being upgraded' },
-    { title: expect.stringContaining('LXD 6.10.2 on all members') },
+    { title: expect.stringContaining('LXD 6.10.4 on all members') },
   ]);
 });
 
@@ -179,7 +179,7 @@ describe('during an upgrade of LXD behind', () => {
     expect(await behind('port')).toMatchObject([
       { title: 'lab: the cluster is being upgraded' },
       { title: expect.stringContaining('waits for node-1') },
-      { title: expect.stringContaining('LXD 6.10.2 on all members') },
+      { title: expect.stringContaining('LXD 6.10.4 on all members') },
     ]);
   });
 

@@ -96,6 +96,11 @@ export const lxd6Extensions = words(`
   instance_placement_groups storage_remote_drop_source
 `);
 
+/** Cluster-related extensions added between LXD 6.9 and 6.10. */
+export const lxd610Extensions = words(`
+  cluster_links_public operation_child_count durable_operations
+`);
+
 /** Cluster-related extensions that Incus 6.0.4 adds to the shared list. */
 export const incus6Extensions = words(`
   clustering_evacuation_mode instances_state_total internal_metrics cluster_member_state cluster_healing oidc auth_user
@@ -106,4 +111,10 @@ export const incus6Extensions = words(`
 /** Cluster-related extensions added between Incus 6.0.4 and 7.3. */
 export const incus7Extensions = words(`
   cluster_evacuating_restoring cluster_group_usedby clustering_groups_config
+`);
+
+/** Cluster-related extensions added between Incus 7.3 and 7.8. */
+export const incus78Extensions = words(`
+  instance_protection_start cluster_healing_delay storage_volume_migration_follow_instance events_target
+  authorization_view_sensitive
 `);

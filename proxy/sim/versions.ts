@@ -1,14 +1,24 @@
 import {
   incus6Extensions,
+  incus78Extensions,
   incus7Extensions,
   lxd521Extensions,
+  lxd610Extensions,
   lxd6Extensions,
   lxdOnlyExtensions,
   sharedExtensions,
 } from './extensions.ts';
 import type { Timings } from './timings.ts';
 
-export const versionNames = ['lxd-5.0', 'lxd-5.21', 'lxd-6', 'lxd-6.10', 'incus-6', 'incus-7'] as const;
+export const versionNames = [
+  'lxd-5.0',
+  'lxd-5.21',
+  'lxd-6',
+  'lxd-6.10',
+  'incus-6',
+  'incus-7',
+  'incus-7.8',
+] as const;
 export type VersionName = (typeof versionNames)[number];
 export type Product = 'lxd' | 'incus';
 
@@ -197,13 +207,12 @@ const lxd6: SimulatedVersion = {
   timings: { electionAfterFreezeMs: 15_000 },
 };
 
-/** Based on the release notes. */
 const lxd610: SimulatedVersion = {
   ...lxd6,
   name: 'lxd-6.10',
-  serverVersion: '6.10.1',
+  serverVersion: '6.10.3',
   isLts: true,
-  extensions: lxd6.extensions.filter((name) => name !== 'cluster_healing'),
+  extensions: [...lxd6.extensions.filter((name) => name !== 'cluster_healing'), ...lxd610Extensions],
 };
 
 const incus6: SimulatedVersion = {
@@ -244,6 +253,13 @@ const incus7: SimulatedVersion = {
   unmeasuredDiskUsage: -1,
 };
 
+const incus78: SimulatedVersion = {
+  ...incus7,
+  name: 'incus-7.8',
+  serverVersion: '7.8',
+  extensions: [...incus7.extensions, ...incus78Extensions],
+};
+
 export const versions: Record<VersionName, SimulatedVersion> = {
   'lxd-5.0': lxd50,
   'lxd-5.21': lxd521,
@@ -251,6 +267,7 @@ export const versions: Record<VersionName, SimulatedVersion> = {
   'lxd-6.10': lxd610,
   'incus-6': incus6,
   'incus-7': incus7,
+  'incus-7.8': incus78,
 };
 
 /**

@@ -200,7 +200,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         const instance = instanceNamed(instances, named);
         const { name, usesEntityUrl } = world.version;
         // Incus 7 streams the archive to the client. The others store a backup first.
-        const isStreamed = name === 'incus-7';
+        const isStreamed = name.startsWith('incus-7');
         const own = resourcesOf([instance]);
         const backups = [pathOfInstance(instance).replace(/\?|$/, '/backups/backup0$&')];
         const { id } = runInBackground(

@@ -37,7 +37,8 @@ describe('an instance with a host directory', () => {
 });
 
 describe('devices', () => {
-  const incus = ['incus-6', 'incus-7'] as const;
+  const incus7 = ['incus-7', 'incus-7.8'] as const;
+  const incus = ['incus-6', ...incus7] as const;
   it.each<[string, Device, readonly VersionName[]]>([
     ['a TPM', { type: 'tpm' }, versionNames],
     ['a volume in a shared pool', { type: 'disk', pool: 'remote', source: 'v', path: '/v' }, versionNames],
@@ -45,14 +46,14 @@ describe('devices', () => {
     ['a GPU', { type: 'gpu' }, []],
     ['a cloud-init disk', { type: 'disk', source: 'cloud-init:config' }, incus],
     ['an agent disk', { type: 'disk', source: 'agent:config' }, incus],
-    ['a tmpfs disk', { type: 'disk', source: 'tmpfs:', path: '/t' }, ['incus-7']],
+    ['a tmpfs disk', { type: 'disk', source: 'tmpfs:', path: '/t' }, incus7],
     [
       'a NIC on a managed parent',
       { type: 'nic', nictype: 'bridged', parent: 'br0' },
       ['lxd-5.21', 'lxd-6', 'lxd-6.10', ...incus],
     ],
     ['a NIC on an unmanaged parent', { type: 'nic', nictype: 'bridged', parent: 'br9' }, []],
-    ['a NIC on a physical network', { type: 'nic', network: 'uplink' }, ['incus-7']],
+    ['a NIC on a physical network', { type: 'nic', network: 'uplink' }, incus7],
   ])('%s migrates on the expected versions', (_title, device, expected) => {
     const migrating = versionNames.filter((version) => {
       const cluster = new TestCluster(version, { app: { devices: { device } } });

@@ -173,4 +173,5 @@ export const evacuationRules: Record<VersionName, EvacuationRules> = {
   'lxd-6.10': { ...lxd6, rejectsRestoreInEvacuation: true },
   'incus-6': incus6,
   'incus-7': incus7,
+  'incus-7.8': incus7,
 };

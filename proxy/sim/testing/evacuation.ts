@@ -21,7 +21,7 @@ export const perVersion = <Value>(
   usual: Value,
   exceptions: Partial<Record<VersionName, Value>> = {},
 ): [VersionName, Value][] => {
-  const all = { 'lxd-6.10': exceptions['lxd-6'], ...exceptions };
+  const all = { 'lxd-6.10': exceptions['lxd-6'], 'incus-7.8': exceptions['incus-7'], ...exceptions };
   return versionNames.map((version) => [version, all[version] ?? usual]);
 };
 
