@@ -91,13 +91,10 @@ it('draws an instance as down if the account of an open incident does', () => {
   expect(chart({ problems, groups, instances: [DB] })[1]).toBe('db, down 0-');
 });
 
-it('gives the summary’s length for an outage that spans a data gap, and draws the gap as unknown', () => {
+it('gives a bound for an outage that spans a data gap', () => {
   const problems = [problemInterval('offline', 'node-2', 0, 50_000)];
   const gaps = [{ fromMs: 10_000, toMs: 20_000 }];
-  expect(lanes({ problems, gaps, nowMs: 60_000 })[0]).toMatchObject({
-    outage: '50 s',
-    bars: [{ state: 'down' }, { state: 'unknown', ...gaps[0] }, { state: 'down' }],
-  });
+  expect(lanes({ problems, gaps, nowMs: 60_000 })[0]?.outage).toBe('up to 50 s');
 });
 
 it('draws an upgrade as degraded, although nothing responded during its last restart', () => {

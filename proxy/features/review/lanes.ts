@@ -163,12 +163,14 @@ function wordOf({ key, code, params, end }: ProblemRecord): string {
   return code === 'instance-not-restarted' ? '' : KINDS[code].label;
 }
 
-/** Returns null while the problem is open. */
-function lengthOf(problem: ProblemRecord, { nowMs }: LaneSources): string | null {
-  const { end } = problem;
+/** Returns null while the problem is open. The subject may have been healthy during a data gap. */
+function lengthOf(problem: ProblemRecord, { gaps, nowMs }: LaneSources): string | null {
+  const { since, end } = problem;
   if (end === undefined) return null;
   if (isAbandoned(end.outcome)) return formatBounds({ minMs: knownDuration(problem, nowMs), maxMs: null });
-  return formatLength(problem, nowMs);
+  const isExact = since.witnessed && end.afterMs === undefined;
+  const hasGap = gaps.some(({ fromMs, toMs }) => overlaps(problem, fromMs, toMs));
+  return `${isExact && hasGap ? 'up to ' : ''}${formatLength(problem, nowMs)}`;
 }
 
 /** An outage that is recorded again at the moment of its end was never over. */
