@@ -288,7 +288,22 @@ describe('rejected requests', () => {
     },
   );
 
-  it.each(perVersion(202, { 'lxd-6': 409 }))(
+  it.each(perVersion<(number | undefined)[]>([undefined, undefined], { 'lxd-6.10': [409, 409] }))(
+    '%s rejects a restore and an evacuation during the restore of another member with %j',
+    (version, statuses) => {
+      const cluster = new TestCluster(version);
+      cluster.run('evacuate', '', 'node-3');
+      cluster.run('evacuate');
+      cluster.start('restore');
+      const { scene } = cluster;
+      expect([
+        rejectionOf('restore', named(scene.world, 'node-3'), scene)?.status,
+        rejectionOf('evacuate', named(scene.world, 'node-1'), scene, true)?.status,
+      ]).toEqual(statuses);
+    },
+  );
+
+  it.each(perVersion(202, { 'lxd-6': 400 }))(
     '%s responds to a concurrent evacuation with %i',
     (version, status) => {
       const cluster = new TestCluster(version);

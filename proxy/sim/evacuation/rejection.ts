@@ -50,13 +50,17 @@ function conflictOf(action: MaintenanceAction, { name }: Member, context: Contex
         ({ id, description }) => description === operationDescriptions[kind] && operations.isRunning(id),
       )
       .map(({ location }) => location);
-  if (action === 'restore') {
-    if (locationsOf('evacuate').includes(name))
-      return { status: 400, message: `Cannot restore "${name}" while an evacuate operation is in progress` };
-    if (!rulesOf(context).rejectsRestoreInEvacuation) return undefined;
-  } else if (locationsOf('restore').includes(name))
-    return { status: 400, message: `Cannot evacuate "${name}" while a restore operation is in progress` };
-  return locationsOf('evacuate').length > 0
+  const evacuating = locationsOf('evacuate');
+  const restoring = locationsOf('restore');
+  const rejectDuring = (work: string): Rejection => ({
+    status: 400,
+    message: `Cannot ${action} "${name}" while ${work} is in progress`,
+  });
+  if (action === 'restore' && evacuating.includes(name)) return rejectDuring('an evacuate operation');
+  if (action === 'evacuate' && restoring.includes(name)) return rejectDuring('a restore operation');
+  if (action === 'evacuate' && evacuating.length > 0)
+    return rejectDuring('another cluster member evacuation');
+  return rulesOf(context).hasExclusiveRestore && evacuating.length + restoring.length > 0
     ? { status: 409, message: 'An operation with this conflict reference is already running' }
     : undefined;
 }

@@ -59,8 +59,8 @@ export type EvacuationRules = {
   hasTransitionalStates: boolean;
   protectsLastVoter: boolean;
   rejectsConcurrent: boolean;
-  /** A restore also conflicts with the evacuation of another member. */
-  rejectsRestoreInEvacuation: boolean;
+  /** A restore conflicts with every other evacuation and restore in the cluster. */
+  hasExclusiveRestore: boolean;
   requiresReadyPools: boolean;
   rejectsMoveToEvacuated: boolean;
   movesByCopy: boolean;
@@ -92,7 +92,7 @@ const lxd50: EvacuationRules = {
   hasTransitionalStates: false,
   protectsLastVoter: false,
   rejectsConcurrent: false,
-  rejectsRestoreInEvacuation: false,
+  hasExclusiveRestore: false,
   requiresReadyPools: false,
   rejectsMoveToEvacuated: false,
   movesByCopy: true,
@@ -170,7 +170,7 @@ export const evacuationRules: Record<VersionName, EvacuationRules> = {
   'lxd-5.0': lxd50,
   'lxd-5.21': lxd521,
   'lxd-6': lxd6,
-  'lxd-6.10': { ...lxd6, rejectsRestoreInEvacuation: true },
+  'lxd-6.10': { ...lxd6, hasExclusiveRestore: true },
   'incus-6': incus6,
   'incus-7': incus7,
   'incus-7.8': incus7,

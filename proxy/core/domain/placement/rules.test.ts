@@ -29,11 +29,9 @@ it.each([
   ['6.10.2', false, false, true],
 ])(
   'compares the parts of LXD %s as numbers',
-  (version, crashesOnDiskWithoutPool, restoresInOrder, rejectsRestoreInEvacuation) => {
-    expect(rulesFor({ product: 'lxd', version })).toMatchObject({
-      crashesOnDiskWithoutPool,
-      restoresInOrder,
-      rejectsRestoreInEvacuation,
-    });
+  (version, crashesOnDiskWithoutPool, restoresInOrder, isRestoreExclusive) => {
+    const rules = rulesFor({ product: 'lxd', version });
+    expect(rules).toMatchObject({ crashesOnDiskWithoutPool, restoresInOrder });
+    expect(rules.exclusiveMaintenance.includes('restore')).toBe(isRestoreExclusive);
   },
 );

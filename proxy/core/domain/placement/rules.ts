@@ -3,6 +3,7 @@
  * extensions.
  */
 
+import type { MaintenanceKind } from '../activity/operation.ts';
 import { isAtLeast } from '../is-at-least.ts';
 import type { ServerVersion } from './types.ts';
 
@@ -68,9 +69,8 @@ export type PlacementRules = {
   restoreWithoutInstances: boolean;
   /** The server rejects an evacuation or restore while a storage pool is unavailable on the member. */
   requiresReadyPools: boolean;
-  rejectsConcurrentEvacuations: boolean;
-  /** The server rejects a restore while any member is being evacuated. */
-  rejectsRestoreInEvacuation: boolean;
+  /** The whole cluster runs only one operation of these kinds at a time, and rejects any other. */
+  exclusiveMaintenance: readonly MaintenanceKind[];
 };
 
 const LXD_5_0: PlacementRules = {
@@ -97,8 +97,7 @@ const LXD_5_0: PlacementRules = {
   missingVolumeFails: 'move',
   restoreWithoutInstances: false,
   requiresReadyPools: false,
-  rejectsConcurrentEvacuations: false,
-  rejectsRestoreInEvacuation: false,
+  exclusiveMaintenance: [],
 };
 
 const LXD_5_21: PlacementRules = {
@@ -125,10 +124,10 @@ const LXD_6_9: PlacementRules = {
   supportsCriu: false,
   readyOrFrozenInRestore: 'force-stop',
   statusAfterFailedEvacuation: 'Evacuated',
-  rejectsConcurrentEvacuations: true,
+  exclusiveMaintenance: ['evacuate'],
 };
 
-const LXD_6_10: PlacementRules = { ...LXD_6_9, rejectsRestoreInEvacuation: true };
+const LXD_6_10: PlacementRules = { ...LXD_6_9, exclusiveMaintenance: ['evacuate', 'restore'] };
 
 const INCUS_6: PlacementRules = {
   ...LXD_5_0,

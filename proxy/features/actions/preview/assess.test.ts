@@ -240,6 +240,26 @@ describe('an operation of another client', () => {
   });
 
   it.each([
+    ['LXD 5.21', 'Evacuating', 'evacuate', false],
+    ['LXD 6.9', 'Evacuating', 'evacuate', true],
+    ['LXD 6.9', 'Evacuating', 'restore', false],
+    ['LXD 6.9', 'Restoring', 'evacuate', false],
+    ['LXD 6.9', 'Restoring', 'restore', false],
+    ['LXD 6.10', 'Evacuating', 'evacuate', true],
+    ['LXD 6.10', 'Evacuating', 'restore', true],
+    ['LXD 6.10', 'Restoring', 'evacuate', true],
+    ['LXD 6.10', 'Restoring', 'restore', true],
+  ] as const)('on %s, %s another member blocks the action to %s: %s', (server, work, kind, isBlocked) => {
+    const operations = [running(`${work} cluster member`, 'node-2')];
+    const members = [online('node-1'), online('node-2'), (kind === 'restore' ? evacuated : online)('node-3')];
+    expect(assessIn(kind === 'restore' ? RESTORE : EVACUATE, { server, members, operations })).toMatchObject(
+      isBlocked
+        ? { blocker: 'busy', preview: { refusal: expect.stringContaining('node-2') } }
+        : { blocker: null, preview: { refusal: null } },
+    );
+  });
+
+  it.each([
     ['Backing up instance', true],
     ['Executing command', false],
   ])('"%s" on an affected instance is a risk: %s', (description, isRisk) => {

@@ -42,7 +42,19 @@ export function previewMaintenance(action: MaintenanceAction, context: Context):
   const crash = findings.plan === undefined ? null : crashGuard(action, findings.plan, context);
   if (crash !== null) return crash;
   const refusal = refusalOf(action, member, context);
-  return refusal === null ? findings : { refusal };
+  return refusal === null ? (exclusionGuard(action, context) ?? findings) : { refusal };
+}
+
+function exclusionGuard({ kind }: MaintenanceAction, context: Context): Findings | null {
+  const { exclusiveMaintenance: exclusive } = rulesFor(context.server);
+  if (kind === 'move-back' || !exclusive.includes(kind)) return null;
+  const other = runningMaintenance(context).find((each) => exclusive.includes(each.kind));
+  if (other === undefined) return null;
+  const work = exclusive.includes('restore') ? 'evacuates or restores' : 'evacuates';
+  return {
+    refusal: `${describeMaintenance(other)}, and ${productName(context.server)} ${work} only one member at a time.`,
+    blocker: 'busy',
+  };
 }
 
 function findingsOf(action: MaintenanceAction, member: Member, context: Context): Findings {
@@ -111,17 +123,11 @@ function refusalOf(action: MaintenanceAction, member: Member, context: Context):
     context.state.members.find(({ server_name }) => server_name === name)?.unavailablePools ?? [];
   if (rules.requiresReadyPools && pool !== undefined)
     return `Pool ${pool} is unavailable on ${name}. ${product} rejects this action until the pool is ready.`;
-  const other = runningMaintenance(context).find(({ kind }) => kind === 'evacuate');
-  if (action.kind === 'restore')
-    return other !== undefined && rules.rejectsRestoreInEvacuation
-      ? `${describeMaintenance(other)}, and ${product} rejects a restore until that has ended.`
-      : null;
+  if (action.kind === 'restore') return null;
   if (action.mode === 'refresh-migrate' && !rules.hasRefreshMigration)
     return `${product} ${context.server.version} does not support the mode refresh-migrate. Use migrate.`;
   if (isLastVoter(member, context)) return `${name} is the last voter. ${product} does not evacuate it.`;
-  return other !== undefined && rules.rejectsConcurrentEvacuations
-    ? `${describeMaintenance(other)}, and ${product} evacuates only one member at a time.`
-    : null;
+  return null;
 }
 
 function crashGuard(action: MaintenanceAction, plan: Plan, context: Context): Findings | null {

@@ -15,6 +15,7 @@ export const SERVERS = {
   'LXD 5.0': { product: 'lxd', version: '5.0.2' },
   'LXD 5.21': { product: 'lxd', version: '5.21.7' },
   'LXD 6.9': { product: 'lxd', version: '6.9' },
+  'LXD 6.10': { product: 'lxd', version: '6.10.3' },
   'Incus 6': { product: 'incus', version: '6.0.4' },
   'Incus 7': { product: 'incus', version: '7.0.2' },
 } as const satisfies Record<string, ServerVersion>;
