@@ -278,15 +278,18 @@ describe("the container's log", () => {
     expect([s.problems[0]?.operation?.error, s.logReads]).toEqual([`${EXIT}. lxc.log: ${NO_INIT}`, ['db']]);
   });
 
-  it("explains the server's own attempt", async () => {
+  it.each([
+    ['after', 10 * SECOND],
+    ['before', 0],
+  ])("explains the server's own attempt, of which it warns %s the problem begins", async (_, ms) => {
     const s = begin();
     s.startError = NO_INIT;
     s.change('Stopped', 'shutdown');
-    await s.wait(10 * SECOND);
+    await s.wait(ms);
     const about = { location: 'node-2', project: 'default', entity_url: '/1.0/instances/db' };
     const failure = { type: 'Failed to autostart instance', last_message: EXIT, lastSeenAtMs: s.nowMs };
     s.warnings = [warning('1', { ...about, ...failure })];
-    await s.wait(SECOND);
+    await s.wait(10 * SECOND);
     expect([s.problems[0]?.failedStart?.error, s.logReads]).toEqual([`${EXIT}. lxc.log: ${NO_INIT}`, ['db']]);
   });
 });

@@ -23,6 +23,7 @@ import {
   type InstanceRecord,
   diagnosisOf,
   isByHost,
+  isUndecided,
   outcomeOf,
 } from '#core/domain/instances/interruption.ts';
 import { awaitsStop, isShutDown } from '#core/domain/instances/shutdown.ts';
@@ -208,11 +209,24 @@ export function deriveInstanceFindings(
     (deps.lastOomKillAtMs(problem) ?? -Infinity) >=
       (problem.lastRunningAtMs ?? problem.since.atMs) - OOM_WINDOW_MS;
 
+  /** A host's incident is already open, so its message is sent as soon as the instance has a problem. */
+  const readLogEarly = (
+    record: InstanceRecord,
+    observe: Observe,
+    warnings: ClusterSnapshot['warnings'],
+  ): void => {
+    const { instance, host } = observe(record);
+    const since = { atMs: record.lastRunningAtMs ?? record.noticedAtMs, witnessed: false };
+    const attempt = instance && failedStartOf({ since }, [], { instance, host, warnings });
+    if (attempt) states.explainStart(record, attempt.atMs, attempt.error);
+  };
+
   const problemsOf = (observe: Observe, { warnings }: ClusterSnapshot): InstanceProblem[] => {
     const known = new Map(published.map((problem) => [problemId(problem), problem]));
     const stops = [...records.values()].flatMap((record): InstanceProblem[] => {
       const { project, name, member, state } = record;
       const diagnosis = diagnosisOf(record);
+      if (isUndecided(record)) readLogEarly(record, observe, warnings);
       if (diagnosis === undefined) return [];
       return [
         {
