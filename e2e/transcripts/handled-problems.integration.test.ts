@@ -101,7 +101,7 @@ describe('a silenced member that is powered off', () => {
       { members: 5 },
     );
     expect(titles[0]).toBe('node-4 is unreachable');
-    expect(texts[0]).toMatch(/Check the power and network of node-4\.$/);
+    expect(texts[0]).toMatch(/Check the power and network of node-4\. Silenced: node-3 is unreachable\.$/);
   });
 
   test('still explains a lost quorum', async () => {
