@@ -116,5 +116,5 @@ export const incus7Extensions = words(`
 /** Cluster-related extensions added between Incus 7.3 and 7.8. */
 export const incus78Extensions = words(`
   instance_protection_start cluster_healing_delay storage_volume_migration_follow_instance events_target
-  authorization_view_sensitive
+  authorization_view_sensitive authorization_scriptlet authorization_scriptlet_request
 `);

@@ -15,8 +15,10 @@ export type ListScope =
   | { ok: false; response: SimResponse };
 
 /** Returns the "permission denied" response. Fine-grained identities get 404 instead of 403. */
-export const denial = ({ trust }: Client, { restrictedError }: SimulatedVersion): SimResponse =>
-  trust === 'viewer' || trust === 'powerless' ? failure(404, 'Not Found') : failure(403, restrictedError);
+export const denial = ({ trust, scriptlet }: Client, { restrictedError }: SimulatedVersion): SimResponse =>
+  (trust === 'viewer' && scriptlet === undefined) || trust === 'powerless'
+    ? failure(404, 'Not Found')
+    : failure(403, restrictedError);
 
 const allowed = (includesProject: (project?: string) => boolean): ListScope => ({
   ok: true,
@@ -29,6 +31,17 @@ export const mayView = (client: Client, project: string): boolean =>
 
 /** Whether the client can view all resources. Reading configuration still requires an admin. */
 export const mayViewAll = ({ trust }: Client): boolean => trust === 'admin' || trust === 'viewer';
+
+/** Incus requires write access for warnings, which the scriptlet does not grant. */
+export const mayViewWarnings = (client: Client): boolean =>
+  mayViewAll(client) && client.scriptlet === undefined;
+
+export const mayViewSensitive = ({ scriptlet }: Client, { extensions }: SimulatedVersion): boolean =>
+  scriptlet !== 'outdated' || !extensions.includes('authorization_view_sensitive');
+
+/** The scriptlet allows only custom volumes. */
+export const mayViewVolume = ({ scriptlet }: Client, type: string): boolean =>
+  scriptlet === undefined || (scriptlet === 'current' && type === 'custom');
 
 const projectConflict = (code: number): ListScope =>
   denied(code, 'Cannot specify a project when requesting all projects');

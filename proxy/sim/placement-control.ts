@@ -55,6 +55,17 @@ export function placementControls(cluster: Cluster, memberNamed: (name: string) 
         cluster.events.lifecycle('config-updated', '/1.0', world.actor());
       },
     ),
+    setScriptlet: fault(
+      "Gives restricted certificates without projects the access of Rollcall's `current` or `outdated` scriptlet (Incus 7.8).",
+      { scriptlet: 'outdated' },
+      z.tuple([z.enum(['current', 'outdated'])]),
+      (scriptlet) => {
+        if (!world.version.extensions.includes('authorization_scriptlet'))
+          throw new ControlError('not-possible', `${world.version.name} has no authorization scriptlet`);
+        cluster.trust.scriptlet = scriptlet;
+        cluster.events.lifecycle('config-updated', '/1.0', world.actor());
+      },
+    ),
     setPoolAvailable: fault(
       'Makes a storage pool Unavailable on the member, or available again.',
       { member: 'node-2', pool: 'local', available: false },

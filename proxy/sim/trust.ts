@@ -6,6 +6,12 @@ import type { TLSSocket } from 'node:tls';
  */
 export type Trust = 'untrusted' | 'restricted' | 'viewer' | 'powerless' | 'admin';
 
+/**
+ * Rollcall's authorization scriptlet on Incus. The `outdated` one grants neither `can_view_sensitive` nor any volume,
+ * and the `current` one denies the project by which Rollcall recognizes it.
+ */
+export type Scriptlet = 'current' | 'outdated';
+
 export type Client = {
   trust: Trust;
   /** SHA-256 of the client certificate in lowercase hex, or undefined if none was presented. */
@@ -15,6 +21,8 @@ export type Client = {
   projects: readonly string[];
   /** Set for a certificate of type `metrics`, which is untrusted everywhere except on `/1.0/metrics`. */
   metrics?: { projects: readonly string[] | null };
+  /** Set for a restricted certificate that a scriptlet makes a `viewer`. */
+  scriptlet?: Scriptlet;
   /** The client's `HOST:PORT`. */
   address: string;
 };
@@ -43,6 +51,8 @@ export class TrustStore {
   readonly #peerCertificates = new WeakMap<TLSSocket, { fingerprint: string; certPem: string }>();
   /** While true, every client is untrusted. */
   refusesAll = false;
+  /** Applies to the restricted certificates without projects. */
+  scriptlet: Scriptlet | null = null;
 
   constructor(trusted: Map<string, TrustedCertificate>) {
     this.trusted = trusted;
@@ -52,8 +62,10 @@ export class TrustStore {
     const presented = this.#peerCertificate(socket);
     const isUntrusted = presented === undefined || this.refusesAll || !hasTrustStore;
     const grant = isUntrusted ? undefined : this.trusted.get(presented.fingerprint)?.grant;
+    const scriptlet = grant?.trust === 'restricted' && grant.projects.length === 0 ? this.scriptlet : null;
     return {
       ...accessOf(grant),
+      ...(scriptlet !== null && { trust: 'viewer', scriptlet }),
       fingerprint: presented?.fingerprint,
       certPem: presented?.certPem,
       address: `${socket.remoteAddress}:${socket.remotePort}`,

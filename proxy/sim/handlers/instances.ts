@@ -3,7 +3,7 @@ import { failure, success, successFromJson } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardTo, whenServingMembers } from '../forwarding.ts';
 import { cutShort, isCutShort } from '../incomplete-lists.ts';
-import { apiInstance, backupsOf, fullParts } from '../instances/api-instance.ts';
+import { apiInstance, backupsOf, fullParts, withoutSensitiveKeys } from '../instances/api-instance.ts';
 import { apiState } from '../instances/api-state.ts';
 import { whenNotHung } from '../instances/hung.ts';
 import { instanceStatusCodes, pathOfInstance } from '../instances/instance.ts';
@@ -11,7 +11,7 @@ import type { Instance } from '../instances/instance.ts';
 import { asShown } from '../instances/live-migration.ts';
 import { snapshotsOf } from '../instances/snapshots.ts';
 import type { Member } from '../member.ts';
-import { instanceScope, projectAccessError } from '../permissions.ts';
+import { instanceScope, mayViewSensitive, projectAccessError } from '../permissions.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 
@@ -50,9 +50,13 @@ export async function getInstances(request: SimRequest): Promise<SimResponse> {
     isAbsent: absent.has(memberId),
   });
   const projects = [...new Set(instances.map(({ project }) => project))];
-  return successFromJson(
-    cluster.instanceLists.json(`${recursion} ${projects.join('/')}`, { recursion, instances, locationOf }),
-  );
+  const json = cluster.instanceLists.json(`${recursion} ${projects.join('/')}`, {
+    recursion,
+    instances,
+    locationOf,
+  });
+  if (mayViewSensitive(client, world.version)) return successFromJson(json);
+  return success(JSON.parse(json.toString()).map(withoutSensitiveKeys));
 }
 
 /** `GET /1.0/instances/{name}`, in `?project=` or the default project. */
@@ -60,11 +64,12 @@ export const getInstance = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(
     request,
     (instance, member) => {
-      const { seed } = request.cluster;
+      const { seed, world } = request.cluster;
       const body = apiInstance(instance, { seed, location: member.name });
       const { architecture, config, devices, ephemeral, profiles } = body;
       const isFull = recursionOf(request.query) > 0;
-      return success(isFull ? { ...body, ...fullParts(instance, request.cluster) } : body, {
+      const shown = mayViewSensitive(request.client, world.version) ? body : withoutSensitiveKeys(body);
+      return success(isFull ? { ...shown, ...fullParts(instance, request.cluster) } : shown, {
         architecture,
         config,
         devices,

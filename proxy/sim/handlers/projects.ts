@@ -18,6 +18,8 @@ export function getProject(request: SimRequest): SimResponse {
   const { cluster, client, params } = request;
   const { version } = cluster.world;
   const name = params[0] ?? '';
+  if (client.scriptlet === 'current' && name === 'rollcall_scriptlet_2')
+    return failure(403, 'Permission denied');
   if (!mayView(client, name)) {
     const refusal = version.product === 'incus' ? projectAccessError(client, name, version) : undefined;
     return refusal ?? failure(403, version.restrictedError);

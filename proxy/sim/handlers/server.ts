@@ -5,7 +5,7 @@ import { forwardToTarget } from '../forwarding.ts';
 import { resourcesOf } from '../hardware/resources.ts';
 import { guestRamOn } from '../instances/limits.ts';
 import type { Member } from '../member.ts';
-import { mayViewAll } from '../permissions.ts';
+import { mayViewWarnings } from '../permissions.ts';
 import { isRecursive } from '../request.ts';
 import type { Cluster, SimRequest } from '../request.ts';
 
@@ -74,13 +74,13 @@ export const getResources = (request: SimRequest): Promise<SimResponse> =>
 /** `GET /1.0/warnings` lists the warnings of all members. Requires an admin or viewer. */
 export function getWarnings(request: SimRequest): SimResponse {
   const { cluster, client, query } = request;
-  if (!mayViewAll(client)) return failure(403, cluster.world.version.restrictedError);
+  if (!mayViewWarnings(client)) return failure(403, cluster.world.version.restrictedError);
   const warnings = cluster.warnings.list();
   return success(isRecursive(query) ? warnings : warnings.map(({ uuid }) => `/1.0/warnings/${uuid}`));
 }
 
 export function getWarning({ cluster, client, params }: SimRequest): SimResponse {
-  if (!mayViewAll(client)) return failure(403, cluster.world.version.restrictedError);
+  if (!mayViewWarnings(client)) return failure(403, cluster.world.version.restrictedError);
   const warning = cluster.warnings.list().find(({ uuid }) => uuid === params[0]);
   return warning ? success(warning, { status: warning.status }) : failure(404, 'Warning not found');
 }

@@ -1,7 +1,7 @@
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { goTimestamp } from '../go-format.ts';
-import { instanceScope } from '../permissions.ts';
+import { instanceScope, mayViewVolume } from '../permissions.ts';
 import { isRecursive } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 
@@ -15,7 +15,7 @@ export function getVolumes({ cluster, client, params, query }: SimRequest): SimR
   if (!scope.ok) return scope.response;
   const listed = [...instances.list(), ...volumes.list().map((volume) => ({ ...volume, type: 'custom' }))]
     .filter((each) => each.pool === pool.name && scope.includesProject(each.project))
-    .filter(({ type }) => wantedType === undefined || type === wantedType)
+    .filter(({ type }) => (wantedType === undefined || type === wantedType) && mayViewVolume(client, type))
     .map(({ name, project, type, memberId, createdAtMs }) => ({
       config: {},
       description: '',
@@ -45,6 +45,7 @@ export function getVolumeState({ cluster, client, params, query }: SimRequest): 
   const { world, volumes } = cluster;
   const scope = instanceScope(client, query, world.version);
   if (!scope.ok) return scope.response;
+  if (!mayViewVolume(client, 'custom')) return failure(403, 'Permission denied');
   const target = query.get('target');
   const volume = volumes
     .list()

@@ -37,6 +37,19 @@ export function apiInstance(instance: Instance, { seed, location }: ApiInstanceO
   };
 }
 
+const SENSITIVE_KEY = /^(?:cloud-init|environment|systemd\.credential(?:-binary)?|user)\./;
+
+type Configured = Record<'config' | 'expanded_config', Readonly<Record<string, string>> | null>;
+
+const dropSensitive = (config: Configured['config'] | undefined): Configured['config'] =>
+  config ? Object.fromEntries(Object.entries(config).filter(([key]) => !SENSITIVE_KEY.test(key))) : null;
+
+/** Returns an instance as Incus 7.8 shows it to a client without `can_view_sensitive`. */
+export const withoutSensitiveKeys = (body: Configured): Configured =>
+  body.config === null
+    ? body
+    : { ...body, config: dropSensitive(body.config), expanded_config: dropSensitive(body.expanded_config) };
+
 /** The placeholder for an instance on an unreachable member. LXD 5.0 omits even the type. */
 export function unreachableInstance(
   { name, project, type }: Instance,
