@@ -108,6 +108,11 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
       expect((await readFile(join(dir, backup), 'utf8')).trim()).toBe(existing);
       expect(await shell('sh access.sh')).toContain('Installed');
 
+      // Before Incus 7.6, viewing a volume would allow this.
+      await client('storage', 'volume', 'create', 'local', 'data', '--target', cluster.memberNames[0] ?? '');
+      const download = 'GET /1.0/storage-pools/local/volumes/custom/data/backups/missing/export';
+      expect.soft((await send(cluster, await pair('prod'), download)).status).toBe(403);
+
       // The one documented difference: Incus 6 lets restricted clients read a pool but not list the pools.
       const listsPools = { 'GET /1.0/storage-pools': ['/1.0/storage-pools/local'] };
       const expected = structuredClone(before);

@@ -60,6 +60,8 @@ export type WatchOptions = {
   intervalMs?: number;
   /** State shared with other clusters. */
   fleet?: Pick<ClusterPollingDeps, 'spacing' | 'countMembers' | 'countClusters'>;
+  /** Without it, the readings of instances have no settings to compare. */
+  userKeys?: ClusterPollingDeps['userKeys'];
   /** Transforms a response body before it is parsed. */
   alter?: (path: string, body: string, origin: string) => string;
   /** Makes the server respond to a request with status 500. */
@@ -80,6 +82,7 @@ function watch(
     authority,
     intervalMs = 2000,
     fleet,
+    userKeys,
     alter = (_path, body) => body,
     fails = () => false,
     slowMs = () => 0,
@@ -146,6 +149,7 @@ function watch(
     onMismatch: (origin) => void mismatches.push(origin),
     ...(follows ? { onSuccessor: succeed } : {}),
     ...fleet,
+    ...(userKeys && { userKeys }),
     authority: () => authority ?? null,
     clock,
     random: seededRandom(1),

@@ -197,6 +197,7 @@ export const COMMANDS = [
       '\n' +
       '--scriptlet --name NAME prints a shell script to run on an Incus member. It installs an authorization scriptlet\n' +
       'that lets a restricted certificate read instances, events and operations. See docs/enrollment.md for its limits.\n' +
+      'With --local or --remote, it installs or updates the scriptlet instead of printing the script.\n' +
       '\n' +
       '--metrics --name NAME creates a certificate that can read only the CPU and memory of running instances, and prints\n' +
       'the command that trusts it. --metrics --renew NAME replaces that certificate.\n' +

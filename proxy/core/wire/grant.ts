@@ -19,5 +19,9 @@ export const Grant = z.object({
   identity: z.exactOptional(z.string()),
   /** Set if an Incus authorization scriptlet lets this `restricted` certificate view every project. */
   scriptlet: z.exactOptional(z.literal(true)),
+  /** Set if that scriptlet also lets it view custom volumes. */
+  viewsVolumes: z.exactOptional(z.literal(true)),
+  /** Set if that scriptlet is outdated, to what the current one would show on this server. */
+  scriptletLacks: z.exactOptional(z.array(z.enum(['user-keys', 'volumes']))),
 });
 export type Grant = z.infer<typeof Grant>;

@@ -63,6 +63,8 @@ export const MonitoredInstance = z.extend(Instance, {
   uuid: optionalText,
   /** Set only on an instance from history, to find the edits that were made while Rollcall was stopped. */
   settings: z.exactOptional(z.object({ own: SavedValues, inherited: SavedValues })),
+  /** Set if the server hid the `user.*` and other sensitive keys. `watch` and `ignore` are then the last known values. */
+  hasHiddenKeys: z.exactOptional(z.literal(true)),
   /** Keyed digests of the `user.*` keys with their values. History omits them. */
   userDigests: optionalText,
   /** The values of the keys in `visibleUserKeys`. History omits them. */
@@ -78,6 +80,7 @@ export const withoutPlacement = ({
   snapshotPolicy: _snapshotPolicy,
   uuid: _uuid,
   settings: _settings,
+  hasHiddenKeys: _hasHiddenKeys,
   userDigests: _userDigests,
   userConfig: _userConfig,
   ...instance

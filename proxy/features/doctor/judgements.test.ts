@@ -111,6 +111,16 @@ describe('evaluatePermissions', () => {
     expect(findings[1]?.remedy).toContain(command);
   });
 
+  test('gives the command that updates a scriptlet only if it is outdated', () => {
+    const current = { ...grant('restricted'), scriptlet: true } as const;
+    const remediesFor = (granted: Parameters<typeof rightsOf>[1]) =>
+      rightsOf(tried([], ['warnings']), granted, false, 'incus').flatMap(({ remedy }) => remedy ?? []);
+    expect(remediesFor(current)).toEqual([]);
+    expect(remediesFor({ ...current, scriptletLacks: ['user-keys'] })).toEqual([
+      expect.stringContaining('enroll --scriptlet --name prod --local'),
+    ]);
+  });
+
   test("notes write access to the certificate's own projects", () => {
     expect(texts(rightsOf(tried(['instances', 'profiles']), grant('restricted', ['default'])))).toEqual([
       "note prod: Rollcall's certificate is restricted to default, and can change instances, profiles there",

@@ -7,6 +7,8 @@ import type { ClusterConfig } from '#core/config/config.ts';
 import {
   RESTRICTED_TOKEN,
   describeGrant,
+  describeOutdatedScriptlet,
+  installScriptletCommand,
   readOnlyAdvice,
   readOnlyMethod,
   viewerToken,
@@ -50,8 +52,11 @@ export function evaluatePermissions(
   // Only an identity can read warnings without write access.
   const wouldHelp = hasIdentities || denied !== 'warnings';
   const better = isInUse || !wouldHelp ? null : readOnlyAdvice(server, grant, key, INVOCATION.command);
+  const outdated = describeOutdatedScriptlet(grant);
+  const update = `run "${installScriptletCommand(key, INVOCATION.command)}"; see docs/enrollment.md#update-the-scriptlet`;
   return [
     checkWrites(),
+    ...(outdated === null ? [] : [reporter.warning('rights', outdated, update)]),
     ...(denied === '' ? [] : [reporter.note('rights', `cannot read: ${denied}`, better)]),
   ];
 

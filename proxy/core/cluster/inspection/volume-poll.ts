@@ -41,12 +41,17 @@ export type VolumePoll = SizeSource<VolumeTarget> & {
   onPublish(events: readonly LifecycleEvent[], changed: ReadonlySet<string>): void;
 };
 
+/** If a scriptlet allows no volumes, the server filters the list without an error. */
+const isFiltered = ({ trust: { grant } }: ClusterSnapshot): boolean =>
+  grant?.scriptlet === true && grant.viewsVolumes !== true;
+
 export function createVolumePoll(deps: VolumePollDeps): VolumePoll {
   const { client, details, snapshot, signal } = deps;
   const now = deps.clock.nowMs;
   const options = { deadlineMs: INSPECTION_DEADLINE_MS, signal };
   const listings = new Map<string, Listing>();
   let isListing = false;
+  let wasFiltered = false;
 
   const publish = (): void =>
     details.volumes.update(
@@ -83,8 +88,7 @@ export function createVolumePoll(deps: VolumePollDeps): VolumePoll {
 
   const list = async (pool: string, listing: Listing, origin: string): Promise<void> => {
     Object.assign(listing, { readAtMs: now(), dueMs: now() + EVERY_MS });
-    // Setup's scriptlet allows no volumes, and the server would filter the list without an error.
-    const response = snapshot().trust.grant?.scriptlet
+    const response = wasFiltered
       ? null
       : await deps.failures.watch('volumes', '', fetchVolumes(client, origin, pool, options));
     if (signal.aborted) return;
@@ -138,6 +142,8 @@ export function createVolumePoll(deps: VolumePollDeps): VolumePoll {
       const pools = new Set(snapshot().pools.flatMap(({ name, remote }) => (remote === null ? [] : name)));
       for (const name of listings.keys()) if (pools.size > 0 && !pools.has(name)) listings.delete(name);
       const edited = events.flatMap(({ source }) => VOLUME_SOURCE.exec(source)?.[1] ?? []);
+      const hasNewAccess = wasFiltered !== isFiltered(snapshot());
+      wasFiltered = isFiltered(snapshot());
       for (const pool of pools) {
         const listing = listings.get(pool) ?? {
           dueMs: now() + SETTLE_MS,
@@ -147,6 +153,7 @@ export function createVolumePoll(deps: VolumePollDeps): VolumePoll {
         };
         listings.set(pool, listing);
         const hasChanged = [...changed].some((key) => key.startsWith(`${pool}/`));
+        if (hasNewAccess && listing.readAtMs > 0) listing.dueMs = now();
         if (hasChanged || edited.includes(encodeURIComponent(pool))) listing.dueMs = now();
         if (hasChanged)
           for (const each of listing.targets) if (changed.has(placeKey(each.volume))) rereadAt(each, now());

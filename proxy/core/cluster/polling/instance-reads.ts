@@ -19,6 +19,7 @@ import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { Instance } from '#core/wire/instance.ts';
 import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
+import { trackHiddenKeys } from './hidden-keys.ts';
 import { type CheckedList, type Omissions, trackOmissions } from './omitted-instances.ts';
 
 /** A list that takes this long, and three times as long as the previous one, may be blocked. */
@@ -34,6 +35,7 @@ export type InstanceReadsDeps = {
   isWatched(instance: Instance): boolean;
   userKeys?: (() => UserKeys) | undefined;
   snapshot(): ClusterSnapshot;
+  extensions(): ReadonlySet<string> | null;
   request<T>(
     fetch: (origin: string, options: GetOptions) => ReadResult<T>,
     deadlineMs?: number,
@@ -63,6 +65,7 @@ const mayReachWaitingMember = ({ members }: ClusterSnapshot): boolean =>
 
 export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
   const { client, instances, snapshot, request, clock, signal } = deps;
+  const hiddenKeys = trackHiddenKeys(deps);
   let listMs = 0;
 
   /** The other members do not forward a request to one that they list as Offline, even if it responds. */
@@ -84,7 +87,8 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
 
   const one = async (ref: InstanceRef, origins?: string[]): ReadResult<Instance> => {
     const response = await request(
-      (origin, options) => fetchInstance(client, origin, ref, options, deps.userKeys?.()),
+      (origin, options) =>
+        hiddenKeys.one(fetchInstance(client, origin, ref, options, deps.userKeys?.()), options),
       READ_DEADLINE_MS,
       originsFor(ref) ?? origins,
     );
@@ -158,7 +162,7 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
     const cancel = clock.setTimeout(() => stall.resolve(null), Math.max(STALL_MS, 3 * listMs));
     let isListed = false;
     const listing = request((origin, options) =>
-      fetchAllInstances(client, origin, options, deps.userKeys?.()),
+      hiddenKeys.all(fetchAllInstances(client, origin, options, deps.userKeys?.()), options),
     ).then(async (response) => {
       if (!response.ok) return response;
       [isListed, listMs] = [true, Math.min(response.value.ms, 2 * listMs + STALL_MS / 5)];

@@ -105,6 +105,8 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
   } = deps;
   const now = clock.nowMs;
   let grant: Grant | null = null;
+  /** The number of API extensions when the grant was read. An upgrade can change what a scriptlet allows. */
+  let grantExtensions = 0;
   /** When each fingerprint was first seen. */
   const sinceMs = new Map<string, number>();
   let checkCount = 0;
@@ -200,6 +202,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
       );
       if (signal.aborted || !response.ok) return null;
       grant = response.value.value;
+      grantExtensions = of.extensions.size;
       onChange();
       return response.value.ms;
     },
@@ -213,6 +216,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
   const scheduleCheck = (): void => {
     cancelCheck = clock.setTimeout(
       () => {
+        if (grant?.scriptlet && extensions()?.size !== grantExtensions) grantPoll.refreshSoon();
         const order = candidates();
         const origin = order[checkCount % Math.max(1, order.length)];
         checkCount += 1;
@@ -234,6 +238,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
     onEvent({ action }) {
       if (action === 'cluster-certificate-updated') void checkAll();
       if (/^(?:certificate|identity|auth-group)-updated$/.test(action)) grantPoll.refreshSoon();
+      if (action === 'config-updated' && grant?.scriptlet) grantPoll.refreshSoon();
     },
     refreshGrant: grantPoll.refreshSoon,
     onMismatch() {

@@ -11,6 +11,7 @@ import {
 import { fromSavedSettings, toSavedSettings } from '#core/domain/edits/saved-settings.ts';
 import { instanceOf } from '#core/domain/instances/instance-events.ts';
 import { UNKNOWN, instanceId } from '#core/domain/instances/instance.ts';
+import { isSensitiveKey } from '#core/domain/instances/sensitive-keys.ts';
 import { settingsOf } from '#core/lxd/read/instance-settings.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
@@ -59,6 +60,9 @@ function comparableOf(
   return [withOrigins(before), withOrigins(after)];
 }
 
+const withoutSensitiveKeys = (settings: Settings): Settings =>
+  Object.fromEntries(Object.entries(settings).filter(([key]) => !isSensitiveKey(key)));
+
 export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
   const { instances, listeningSinceMs } = deps;
   const delivery = createEventDelivery(deps);
@@ -97,10 +101,17 @@ export function createEditRecorder(deps: EditRecorderDeps): EditRecorder {
     else if (followsEvent) events.firstMs = events.lastMs;
     const pair = comparableOf(last.instance, instance, settings);
     if (pair === null) return [];
+    // A key that the server starts or stops hiding was neither removed nor added.
+    const isPartial = last.instance.hasHiddenKeys === true || instance.hasHiddenKeys === true;
+    const [before, after] = isPartial ? [withoutSensitiveKeys(pair[0]), withoutSensitiveKeys(pair[1])] : pair;
     // The join would not see an event that has waited this long, and would credit a later one.
     const isOutOfReach = events !== undefined && nowMs - events.firstMs > PROFILE_EDIT_MS;
     const evidence = { atMs, ...(!isOutOfReach && listeningAt(sinceMs)) };
-    const found = comparisonsOf(instance, differencesByOrigin(...pair), { sinceMs, atMs: nowMs, evidence });
+    const found = comparisonsOf(instance, differencesByOrigin(before, after), {
+      sinceMs,
+      atMs: nowMs,
+      evidence,
+    });
     return found.filter((each) => hasDifferences(each) || followsEvent);
   };
 

@@ -40,9 +40,17 @@ export const joinViewersAdvice = (grant: Grant): string =>
 
 export const SCRIPTLET_EXTENSION = 'authorization_scriptlet';
 
+/**
+ * A restricted client can neither read the scriptlet nor ask for its entitlements. The current scriptlet therefore
+ * denies this project, which no server can have. One that merely allows every project does not pass for it.
+ */
+export const SCRIPTLET_MARKER = 'rollcall_scriptlet_2';
+
 /** `id` is a cluster ID, which needs no quoting. `rollcall` is the command that runs this installation. */
 export const scriptletCommand = (id: string, rollcall: string): string =>
   `${rollcall} enroll --scriptlet --name ${id} > rollcall-access.sh`;
+export const installScriptletCommand = (id: string, rollcall: string): string =>
+  `${rollcall} enroll --scriptlet --name ${id} --local`;
 export const scriptletUpdateAdvice = (id: string, rollcall: string): string =>
   `run "${scriptletCommand(id, rollcall)}", then "sh rollcall-access.sh" on an Incus server; if you wrote the scriptlet yourself, allow the certificate there`;
 export const metricsCommand = (id: string, rollcall: string): string =>
@@ -75,6 +83,18 @@ export function readOnlyAdvice(
     case 'metrics':
       return `a metrics certificate shows the CPU and memory of running instances, which is all that this version offers without write access: ${metricsCommand(id, rollcall)}`;
   }
+}
+
+export const hidesUserKeys = (grant: Grant | null): boolean =>
+  grant?.scriptletLacks?.includes('user-keys') === true;
+
+/** Says what an outdated scriptlet costs, without a capital or a final period. Null if it costs nothing. */
+export function describeOutdatedScriptlet(grant: Grant | null): string | null {
+  const names = { 'user-keys': 'the user.* keys of instances', volumes: 'custom volumes' };
+  const lacks = grant?.scriptletLacks?.map((each) => names[each]).join(' or ');
+  if (lacks === undefined) return null;
+  const effect = hidesUserKeys(grant) ? ', and misses changes to user.rollcall.watch' : '';
+  return `the authorization scriptlet is outdated, so Rollcall cannot read ${lacks}${effect}`;
 }
 
 /** Whether the certificate sees only the projects that it lists. */

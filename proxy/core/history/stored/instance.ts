@@ -87,6 +87,7 @@ export const InstanceFact = z.object({
   placement: z.exactOptional(StoredPlacement),
   uuid: optionalText,
   settings: z.exactOptional(z.object({ own: StoredValues, inherited: StoredValues })),
+  hasHiddenKeys: z.exactOptional(z.literal(true)),
 });
 
 /**

@@ -1,7 +1,7 @@
 /** Reads the permissions that the cluster grants to the client's own certificate. */
 
 import { z } from 'zod';
-import { SCRIPTLET_EXTENSION } from '#core/domain/access/grant.ts';
+import { SCRIPTLET_EXTENSION, SCRIPTLET_MARKER } from '#core/domain/access/grant.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import type { Grant } from '#core/wire/grant.ts';
 import type { Failure } from '#core/wire/snapshot.ts';
@@ -62,6 +62,44 @@ export const fetchTrustEntry = (
 ): ReadResult<z.infer<typeof Certificate>> =>
   read(client, origin, `/1.0/certificates/${fingerprint}`, Certificate, options);
 
+/** Returns the HTTP status for a project that does not exist. */
+async function probeProject(
+  client: Pick<LxdClient, 'get'>,
+  origin: string,
+  name: string,
+  options: GetOptions,
+): Promise<Result<number, Failure>> {
+  const probe = await client.get(origin, `/1.0/projects/${name}`, options);
+  if (!probe.ok) return probe;
+  const { status } = probe.value;
+  // A temporary failure must not be remembered as a missing or outdated scriptlet.
+  return status > 500
+    ? err({ kind: 'lxd-error', message: `GET /1.0/projects/NAME: HTTP ${status}` })
+    : ok(status);
+}
+
+/** What only the current scriptlet shows, on a server with this API extension. */
+const SCRIPTLET_EXTRAS = [
+  { extra: 'volumes', extension: 'authorization_scriptlet_request' },
+  { extra: 'user-keys', extension: 'authorization_view_sensitive' },
+] as const;
+
+async function fetchScriptletExtras(
+  client: Pick<LxdClient, 'get'>,
+  origin: string,
+  extensions: ReadonlySet<string>,
+  options: GetOptions,
+): Promise<Result<Pick<Grant, 'viewsVolumes' | 'scriptletLacks'>, Failure>> {
+  const extras = SCRIPTLET_EXTRAS.flatMap(({ extra, extension }) =>
+    extensions.has(extension) ? [extra] : [],
+  );
+  if (extras.length === 0) return ok({});
+  const probe = await probeProject(client, origin, SCRIPTLET_MARKER, options);
+  if (!probe.ok) return probe;
+  if (probe.value !== 403) return ok({ scriptletLacks: extras });
+  return ok(extras.includes('volumes') ? { viewsVolumes: true } : {});
+}
+
 /**
  * `fingerprint` is the SHA-256 of the client's certificate, in lowercase hex. On both LXD and Incus, a
  * restricted certificate may read its own entry.
@@ -88,18 +126,18 @@ export async function fetchGrant(
   const { restricted, projects } = certificate.value.value;
   if (restricted && extensions.has(SCRIPTLET_EXTENSION)) {
     // The TLS authorizer denies a project that the certificate does not list, whether or not it exists.
-    const probe = await client.get(origin, `/1.0/projects/rollcall-${fingerprint.slice(0, 12)}`, options);
+    const probe = await probeProject(client, origin, `rollcall-${fingerprint.slice(0, 12)}`, options);
     if (!probe.ok) return probe;
-    // A temporary failure must not be remembered as a missing scriptlet.
-    if (probe.value.status > 500)
-      return err({ kind: 'lxd-error', message: `GET /1.0/projects/NAME: HTTP ${probe.value.status}` });
-    const visible = probe.value.status === 404 ? await fetchProjects(client, origin, options) : null;
+    const visible = probe.value === 404 ? await fetchProjects(client, origin, options) : null;
     if (visible?.ok === false && visible.error.kind !== 'forbidden') return visible;
-    if (visible?.ok === true && visible.value.value.some((name) => !projects.includes(name)))
+    if (visible?.ok === true && visible.value.value.some((name) => !projects.includes(name))) {
+      const extras = await fetchScriptletExtras(client, origin, extensions, options);
+      if (!extras.ok) return extras;
       return ok({
         ...certificate.value,
-        value: { kind: 'restricted', projects, groups: [], scriptlet: true },
+        value: { kind: 'restricted', projects, groups: [], scriptlet: true, ...extras.value },
       });
+    }
   }
   return ok({
     ...certificate.value,

@@ -16,7 +16,7 @@ import { enroll } from '../enroll/enroll.ts';
 import type { EnrollFailure } from '../enroll/failure.ts';
 import type { EnrollFileSystem } from '../enroll/file-system.ts';
 import { renew } from '../enroll/renew.ts';
-import { prepareScriptlet } from '../enroll/scriptlet.ts';
+import { installScriptletWithClient, prepareScriptlet } from '../enroll/scriptlet.ts';
 import {
   type CommandText,
   formatAccepted,
@@ -79,16 +79,29 @@ export async function enrollCommand({
   const { remote = null, client = null } = commandArgs.values;
   if (switches.has('actions') && (renewed ?? accepted) !== undefined)
     return errorOutput('--actions cannot be combined with --renew or --accept');
+  const isScriptlet = switches.has('scriptlet');
+  if (isScriptlet && (name === undefined || hasOtherMode || renewed !== undefined || switches.has('metrics')))
+    return errorOutput(
+      '--scriptlet requires --name NAME and cannot be combined with a token or another mode',
+    );
   if (switches.has('local') || remote !== null) {
     if (switches.has('local') && remote !== null) return errorOutput('use either --local or --remote NAME');
-    if (token !== null || accepted !== undefined || switches.has('scriptlet') || switches.has('metrics'))
+    if (token !== null || accepted !== undefined || switches.has('metrics'))
       return errorOutput(
-        '--local and --remote take no token, and cannot be combined with a mode other than --renew or --actions',
+        '--local and --remote take no token, and cannot be combined with a mode other than --renew, --actions or --scriptlet',
       );
     if (renewed !== undefined && name !== undefined) return errorOutput(RENEW_WITH_NAME);
-    const admin = await findAdminClient({ remote, client, env, fallbacks: SNAP_DIRECTORIES });
+    const withoutClient = 'omit --local and --remote, and run the printed script on a member';
+    const choice = { remote, client, env, fallbacks: SNAP_DIRECTORIES };
+    const admin = await findAdminClient(
+      isScriptlet ? { ...choice, client: client ?? 'incus', withoutClient } : choice,
+    );
     if (!admin.ok) return enrollFailureOutput(admin.error);
     const request = { ...deps, configPath, dataDir };
+    if (isScriptlet && name !== undefined) {
+      const outcome = await installScriptletWithClient(admin.value, { ...request, name });
+      return outputOf(outcome, (stdout) => ({ stdout, stderr: '' }));
+    }
     if (renewed !== undefined) {
       const outcome = await renewWithClient(admin.value, { ...request, name: renewed });
       return outputOf(outcome, (value) => formatRenewed(value, displayPath));
@@ -101,13 +114,8 @@ export async function enrollCommand({
     return outputOf(outcome, (value) => formatClientEnrolled(value, displayPath));
   }
   if (client !== null) return errorOutput('--client requires --local or --remote NAME');
-  if (switches.has('scriptlet')) {
-    if (name === undefined || hasOtherMode || renewed !== undefined || switches.has('metrics'))
-      return errorOutput(
-        '--scriptlet requires --name NAME and cannot be combined with a token or another mode',
-      );
+  if (isScriptlet && name !== undefined)
     return outputOf(await prepareScriptlet({ ...deps, configPath, dataDir, name }), formatScriptlet);
-  }
   if (switches.has('metrics')) {
     const cluster = name ?? renewed;
     if (cluster === undefined || hasOtherMode || (name !== undefined && renewed !== undefined))

@@ -2,12 +2,17 @@
 
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { scriptletInstaller } from './scriptlet-installer.ts';
-import { type ScriptletOptions, scriptletOwner, scriptletSource } from './scriptlet-source.ts';
+import {
+  type ScriptletOptions,
+  hasCurrentRules,
+  scriptletOwner,
+  scriptletSource,
+} from './scriptlet-source.ts';
 
 const OWN = 'a'.repeat(64);
 const OTHER = 'b'.repeat(64);
@@ -75,11 +80,26 @@ it.each([
   expect(scriptletOwner(current)).toBe(owner);
 });
 
-// Scriptlets are recognized by their rules. If the rules change, the released ones must still be recognized.
-it('generates the rules of the release d0e21adf', () => {
+const RELEASED = readFileSync(join(import.meta.dirname, 'testing/scriptlet-2.0.0.star'), 'utf8');
+const routed = (source: string): string => source.replace('ALLOW_OIDC = True', 'ALLOW_OIDC = False');
+
+it.each([
+  ['updates the scriptlet of 2.0.0 with routing', routed(RELEASED), true, OWN, 0],
+  ['updates it without routing', RELEASED, false, OWN, 0],
+  ['updates it after the server has gained routing', RELEASED, true, OWN, 0],
+  ['does not admit OIDC users whom an edit has denied', routed(RELEASED), false, OWN, 1],
+  ['keeps it if its rules were edited', RELEASED.replace('return True', 'return False'), true, null, 1],
+])('%s', (_title, current, hasRouting, owner, status) => {
+  expect(install({ hasRouting }, { 'authorization.scriptlet': current }).status).toBe(status);
+  expect([scriptletOwner(current), hasCurrentRules(current)]).toEqual([owner, false]);
+});
+
+// If this fails after a release, add the released rules to EARLIER_RULES, and change SCRIPTLET_MARKER if they grant less.
+it('generates the rules that installations have', () => {
   const source = scriptletSource({ fingerprint: OWN, trustStore: [], hasRouting: false });
+  expect(hasCurrentRules(source)).toBe(true);
   expect(createHash('sha256').update(source).digest('hex')).toBe(
-    '2726e60ab1727a98b6af40b2148ef3496dd0ff7be02bdb1177ea7c347f79c22b',
+    '76eb9acf61efc57c71b8d88e54778c363a134abf113fa7ec6601206daebbbe86',
   );
 });
 

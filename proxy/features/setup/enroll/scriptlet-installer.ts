@@ -1,6 +1,12 @@
 /** Generates the shell script that installs the authorization scriptlet on an Incus member. */
 
-import { DATA_LINE, type ScriptletOptions, literal, scriptletSource } from './scriptlet-source.ts';
+import {
+  DATA_LINE,
+  type ScriptletOptions,
+  literal,
+  replaceableDigests,
+  scriptletSource,
+} from './scriptlet-source.ts';
 
 export const ROUTE = 'authorization.client.tls-restricted';
 
@@ -46,10 +52,14 @@ esac
 known="${trustStore.map((each) => each.fingerprint).join('\n')}"
 ${CHECK_TRUST_STORE}${hasRouting ? CHECK_ROUTES : CHECK_OPENFGA}${ADD_INHERITED}${projects.map((name) => `add_inherited ${shellWord(name)} ${shellWord(literal(name))}\n`).join('')}
 current=$(incus config get authorization.scriptlet)
-# Rollcall's own scriptlet has the same rules, and names this certificate or one that is no longer trusted.
-rules() { printf '%s\\n' "$1" | grep -Ev -e '${DATA_LINE.source}'${hasRouting ? " -e '^ALLOW_OIDC = (True|False)$'" : ''}; }
+# Rollcall's own scriptlet has the rules of some release, and names this certificate or one that is no longer trusted.
+digest() { if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi; }
 is_own() {
-  [ "$(rules "$current")" = "$(rules "$scriptlet")" ] || return 1
+  rules=$(printf '%s\\n' "$current" | grep -Ev -e '${DATA_LINE.source}' | digest)
+  case "\${rules%% *}" in
+    ${replaceableDigests(hasRouting).join(' | \\\n    ')}) ;;
+    *) return 1 ;;
+  esac
   owner=$(printf '%s\\n' "$current" | sed -n 's/^ROLLCALL = "\\(.*\\)"$/\\1/p')
   case "$trusted" in *"$owner"*) [ "$owner" = ${fingerprint} ] ;; esac
 }

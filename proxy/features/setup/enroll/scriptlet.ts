@@ -1,16 +1,18 @@
-/** Prepares the authorization scriptlet for a configured Incus cluster. It changes nothing. */
+/** Prepares and installs the authorization scriptlet for a configured Incus cluster. */
 
 import {
   RESTRICTED_TOKEN,
   SCRIPTLET_EXTENSION,
   viewerToken,
   metricsCommand,
+  scriptletCommand,
 } from '#core/domain/access/grant.ts';
 import { type LxdClient, createLxdClient } from '#core/lxd/client.ts';
 import { IDENTITIES_EXTENSION, fetchGrant } from '#core/lxd/read/grant.ts';
 import { fetchTrustStore } from '#core/lxd/read/trust-store.ts';
 import { INVOCATION } from '#core/util/invocation.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
+import type { AdminClient } from './admin/client.ts';
 import { type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { type EnrollFailure, serverFailure } from './failure.ts';
@@ -27,6 +29,7 @@ export type ScriptletRequest = {
 };
 
 export type PreparedScriptlet = {
+  id: string;
   /** A shell script that contains and installs the scriptlet. */
   installer: string;
   /** True if the server passes the current restrictions of a directly connected client to the scriptlet. */
@@ -35,6 +38,7 @@ export type PreparedScriptlet = {
   hasRouting: boolean;
 };
 
+/** Changes nothing. */
 export async function prepareScriptlet({
   name,
   configPath,
@@ -51,6 +55,21 @@ export async function prepareScriptlet({
   } finally {
     await client.close();
   }
+}
+
+/** Runs the installer, which first checks that `admin` reaches the same cluster. Returns its output. */
+export async function installScriptletWithClient(
+  admin: AdminClient,
+  request: ScriptletRequest,
+): Promise<Result<string, EnrollFailure>> {
+  const prepared = await prepareScriptlet(request);
+  if (!prepared.ok) return prepared;
+  const installed = await admin.runScript(prepared.value.installer);
+  if (installed.ok) return installed;
+  const remedy = `to run it yourself: ${scriptletCommand(prepared.value.id, INVOCATION.command)}`;
+  return err(
+    serverFailure(`the scriptlet's installer failed: ${installed.error.replace(/\.$/, '')}`, remedy),
+  );
 }
 
 async function prepare(
@@ -87,6 +106,7 @@ async function prepare(
     );
   const hasRouting = extensions.has('authorization_client_routing');
   return ok({
+    id,
     installer: scriptletInstaller({ fingerprint, trustStore: trustStore.value.value, hasRouting }),
     seesRestrictions: extensions.has('authorization_scriptlet_cert'),
     hasRouting,

@@ -1,15 +1,13 @@
 /** Runs the installer of `enroll --scriptlet`, which checks that the scriptlet is safe to install. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { scriptletCommand } from '#core/domain/access/grant.ts';
-import { INVOCATION } from '#core/util/invocation.ts';
 import type { AdminClient } from '../enroll/admin/client.ts';
 import { readScriptlet } from '../enroll/admin/installed-scriptlet.ts';
-import { scriptletOwner } from '../enroll/scriptlet-source.ts';
-import { prepareScriptlet } from '../enroll/scriptlet.ts';
+import { hasCurrentRules, scriptletOwner } from '../enroll/scriptlet-source.ts';
+import { installScriptletWithClient, prepareScriptlet } from '../enroll/scriptlet.ts';
 import type { Change } from './changes.ts';
 import type { Setup } from './context.ts';
-import { SetupError, orThrow } from './error.ts';
+import { orThrow } from './error.ts';
 import { type Target, enrollRequest, enrolled } from './target.ts';
 
 const installerFor = async (setup: Setup, target: Target): Promise<string> =>
@@ -19,16 +17,14 @@ export const installScriptlet = (setup: Setup, target: Target, client: AdminClie
   target: 'cluster',
   description: 'Install the authorization scriptlet for the current trust store',
   async apply() {
-    const installed = await client.runScript(await installerFor(setup, target));
-    if (installed.ok) return 'Installed the authorization scriptlet.';
-    const manual = `To run the installer yourself: ${scriptletCommand(enrolled(setup, target).key, INVOCATION.command)}`;
-    throw new SetupError(`the scriptlet's installer failed: ${installed.error}\n${manual}`);
+    orThrow(await installScriptletWithClient(client, enrollRequest(setup, enrolled(setup, target).name)));
+    return 'Installed the authorization scriptlet.';
   },
 });
 
 const trustRows = (source: string): Set<string> => new Set(source.match(/^ +"[\da-f]{64}":.*/gm));
 
-/** Updates Rollcall's own scriptlet if the trust store has changed since it was installed. */
+/** Updates Rollcall's own scriptlet if its rules or the trust store have changed since it was installed. */
 export async function planScriptletUpdate(
   setup: Setup,
   target: Target,
@@ -36,6 +32,8 @@ export async function planScriptletUpdate(
 ): Promise<Change[]> {
   const { source } = orThrow(await readScriptlet(client));
   if (scriptletOwner(source) === null) return [];
-  const isCurrent = isDeepStrictEqual(trustRows(source), trustRows(await installerFor(setup, target)));
+  const isCurrent =
+    hasCurrentRules(source) &&
+    isDeepStrictEqual(trustRows(source), trustRows(await installerFor(setup, target)));
   return isCurrent ? [] : [installScriptlet(setup, target, client)];
 }

@@ -5,11 +5,25 @@ import { Suspense } from '#web/ui/Suspense.tsx';
 const ChangedCertificate = lazy(async () => ({
   default: (await import('./ChangedCertificate.tsx')).ChangedCertificate,
 }));
+const OutdatedScriptlet = lazy(async () => ({
+  default: (await import('./OutdatedScriptlet.tsx')).OutdatedScriptlet,
+}));
 
-/** Loads the notice only if a server has presented a certificate other than the pinned one. */
-export const CertificateNotice = ({ board: { view, nowMs } }: { board: ClusterDashboard }) =>
-  view.snapshot.trust.others.length > 0 && (
-    <Suspense>
-      <ChangedCertificate snapshot={view.snapshot} nowMs={nowMs} />
-    </Suspense>
+/** Loads a notice only if a server has presented a certificate other than the pinned one, or its scriptlet is outdated. */
+export function CertificateNotice({ board: { view, nowMs } }: { board: ClusterDashboard }) {
+  const { snapshot } = view;
+  return (
+    <>
+      {snapshot.trust.others.length > 0 && (
+        <Suspense>
+          <ChangedCertificate snapshot={snapshot} nowMs={nowMs} />
+        </Suspense>
+      )}
+      {snapshot.trust.grant?.scriptletLacks !== undefined && (
+        <Suspense>
+          <OutdatedScriptlet snapshot={snapshot} />
+        </Suspense>
+      )}
+    </>
   );
+}
