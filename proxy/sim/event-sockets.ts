@@ -137,6 +137,7 @@ export class EventSockets {
     const existing = new Set(projects.list().map(({ name }) => name));
     const isIdentity = client.trust === 'viewer' && version.product === 'lxd' && version.name !== 'lxd-5.0';
     return (each) => {
+      if (each === undefined && version.guardsServerEvents && client.trust !== 'admin') return false;
       if (isIdentity && each !== undefined && !existing.has(each)) return false;
       if (isLimited && (each === undefined || !mayView(client, each))) return false;
       return wantsAll || each === undefined || each === project;

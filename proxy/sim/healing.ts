@@ -77,6 +77,7 @@ function healInstance(instance: Instance, member: Member, context: Context): str
       ? `Couldn't find a cluster member for instance ${describeInstance(instance)}`
       : '';
   if (pools.find(instance.pool)?.isShared !== true) return '';
+  if (rules.carriesDependentVolumes && hasLocalVolume(instance, context)) return '';
   if (instance.backups?.length) return 'Instance has backups';
   if (!pools.isAvailable(instance.pool, target))
     return `Storage pool "${instance.pool}" unavailable on this server`;

@@ -4,7 +4,13 @@ import { crashesDaemon, modeOf } from './evacuation/mode.ts';
 import { reportProgress } from './evacuation/progress.ts';
 import { operationDescriptions } from './evacuation/rejection.ts';
 import type { MaintenanceAction } from './evacuation/rejection.ts';
-import { evacuationStep, instancesToEvacuate, instancesToRestore, restoreStep } from './evacuation/steps.ts';
+import {
+  evacuationStep,
+  instancesToEvacuate,
+  instancesToRestore,
+  restoreStep,
+  stopBeforeMoves,
+} from './evacuation/steps.ts';
 import type { Run } from './evacuation/steps.ts';
 import { isUp } from './instances/instance.ts';
 import type { Instance } from './instances/instance.ts';
@@ -50,7 +56,16 @@ export function maintain(
   world.reviewVotes();
   const queue = action === 'evacuate' ? instancesToEvacuate(run) : instancesToRestore(run);
   const startedAtMs = clock.nowMs();
-  const job: Job = { action, run, atShutdown, operationId: operation.id, queue, startedAtMs, errors: [] };
+  const job: Job = {
+    action,
+    run,
+    atShutdown,
+    operationId: operation.id,
+    queue,
+    startedAtMs,
+    errors: [],
+    stoppedEarly: new Set(),
+  };
   // Defer the first step, so that the response is sent before the first progress event.
   clock.setTimeout(() => runStep(job, 0), 0);
   return operation;
@@ -72,6 +87,8 @@ type Job = {
   queue: Instance[];
   startedAtMs: number;
   errors: string[];
+  /** The IDs of the instances that an evacuation stopped before their turn. */
+  stoppedEarly: Set<Instance['id']>;
 };
 
 /**
@@ -86,9 +103,14 @@ function runStep(job: Job, index: number): void {
   const queued = queue[index];
   const lookUp = (): Instance | undefined =>
     queued && operations.isRunning(operationId) ? instances.find(queued.project, queued.name) : undefined;
+  const next = lookUp();
+  if (next && action === 'evacuate') for (const id of stopBeforeMoves(next, run)) job.stoppedEarly.add(id);
   const instance = lookUp();
   const step =
-    instance && (action === 'evacuate' ? evacuationStep(instance, run, errors.length > 0) : restoreStep(run));
+    instance &&
+    (action === 'evacuate'
+      ? evacuationStep(instance, run, errors.length > 0, job.stoppedEarly.has(instance.id))
+      : restoreStep(run));
   if (instance && step) reportProgress({ operationId, instance, target: step.target, durationMs }, run);
   if (
     instance &&
@@ -99,7 +121,8 @@ function runStep(job: Job, index: number): void {
     showLiveMigration(instance, durationMs, run.context);
   clock.setTimeout(
     () => {
-      if (!queued) return errors.length > 0 ? fail(job) : finish(job);
+      const isCompleted = action === 'restore' && rulesOf(run.context).completesRestore;
+      if (!queued) return errors.length > 0 && !isCompleted ? fail(job) : finish(job);
       const current = lookUp();
       if (current && action === 'evacuate' && crashesDaemon(current, run.context)) {
         // When the real daemon panics, Go's deferred calls still roll back the member's state.
@@ -108,8 +131,8 @@ function runStep(job: Job, index: number): void {
       }
       const error = current && step ? step.apply(current) : '';
       if (error !== '') errors.push(error);
-      // A restore starts the member's own instances first, and every server gives up if one of them fails.
-      const isLocalStart = action === 'restore' && current?.memberId === run.member.id;
+      // A restore starts the member's own instances first, and most servers give up if one of them fails.
+      const isLocalStart = action === 'restore' && !isCompleted && current?.memberId === run.member.id;
       return error !== '' && (isLocalStart || rulesOf(run.context).afterError === 'skip')
         ? fail(job)
         : runStep(job, index + 1);
@@ -128,14 +151,14 @@ function finish(job: Job): void {
       action === 'restore' && !world.version.extensions.includes('cluster_evacuating_restoring');
     return settle(job, isOnline ? 'none' : 'evacuated', 'failed');
   }
-  settle(job, phases[action].after, 'done');
+  settle(job, phases[action].after, job.errors.length > 0 ? 'failed' : 'done');
   if (world.version.name !== 'lxd-5.0') {
     const { name } = run.member;
     const source = `/1.0/cluster/members/${name}`;
     const requestor = job.atShutdown ? null : run.client;
     events.lifecycle(`cluster-member-${phases[action].past}`, source, name, { requestor });
   }
-  operations.finish(operationId);
+  operations.finish(operationId, job.errors.join('\n'));
 }
 
 function fail(job: Job): void {

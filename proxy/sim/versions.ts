@@ -95,6 +95,8 @@ const defaults = {
   patchesOnlyGroupsOfOne: false,
   /** The server honors `core.shutdown_action=evacuate`. */
   evacuatesAtShutdown: false,
+  /** Events without a project are sent only to clients that may also read the daemon's log. */
+  guardsServerEvents: false,
   /** A daemon that is told to stop cannot cancel an `exec` session, and waits for it. */
   waitsForExec: false,
   /** The list of operations comes from the database, and includes those of other members that are Offline. */
@@ -257,6 +259,7 @@ const incus78: SimulatedVersion = {
   ...incus7,
   name: 'incus-7.8',
   serverVersion: '7.8',
+  guardsServerEvents: true,
   extensions: [...incus7.extensions, ...incus78Extensions],
 };
 

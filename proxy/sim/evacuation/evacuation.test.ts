@@ -174,7 +174,7 @@ describe('without an eligible target', () => {
     return cluster;
   };
 
-  it.each(perVersion('Success', { 'incus-6': 'Failure', 'incus-7': 'Failure' }))(
+  it.each(perVersion('Success', { 'incus-6': 'Failure', 'incus-7': 'Failure', 'incus-7.8': 'Success' }))(
     '%s stops the instance and reports %s',
     (version, result) => {
       const cluster = withoutTargets(new TestCluster(version, { app: {} }));
@@ -334,7 +334,7 @@ it.each(perVersion(['Failure', 'Stopped on node-1', 1], { 'lxd-5.0': ['Success',
   },
 );
 
-it.each(perVersion('Success', { 'incus-6': 'Failure', 'incus-7': 'Failure' }))(
+it.each(perVersion('Success', { 'incus-6': 'Failure', 'incus-7': 'Failure', 'incus-7.8': 'Success' }))(
   'on %s, the restore of a Ready instance ends with %s',
   (version, status) => {
     const config = { 'volatile.evacuate.origin': 'node-2' };
@@ -343,3 +343,44 @@ it.each(perVersion('Success', { 'incus-6': 'Failure', 'incus-7': 'Failure' }))(
     expect(cluster.run('restore')).toBe(status);
   },
 );
+
+describe('Incus 7.8, unlike its predecessors,', () => {
+  const PROTECTED = { ...STOP, 'security.protection.start': 'true' };
+
+  it.each([
+    ['incus-7', ['Failure', 'Evacuated', 'Running on node-1']],
+    ['incus-7.8', ['Failure', 'Online', 'Running on node-2']],
+  ] as const)('completes a restore that fails (%s)', (version, expected) => {
+    const cluster = new TestCluster(version, { app: {}, db: { config: PROTECTED } });
+    cluster.run('evacuate');
+    expect([cluster.run('restore'), cluster.memberStatus(), cluster.stateOf('app')]).toEqual(expected);
+  });
+
+  it.each([
+    ['incus-7', 'Stopped on node-2'],
+    ['incus-7.8', 'Running on node-2'],
+  ] as const)('starts what a failed evacuation left stopped elsewhere (%s)', (version, state) => {
+    const data = { type: 'disk', pool: 'local', source: 'data', path: '/data' };
+    const cluster = new TestCluster(version, { app: { devices: { data } }, off: { status: 'Stopped' } });
+    cluster.run('evacuate', 'migrate');
+    cluster.run('restore');
+    expect([cluster.stateOf('app'), cluster.stateOf('off')]).toEqual([state, 'Stopped on node-2']);
+  });
+
+  it.each([
+    ['incus-7', {}, ['Stopped on node-2', 'Running on node-2', 'Running on node-2']],
+    ['incus-7.8', {}, ['Running on node-2', 'Running on node-1', 'Running on node-2']],
+    [
+      'incus-7.8',
+      { 'boot.stop.priority': '1' },
+      ['Running on node-2', 'Running on node-1', 'Stopped on node-2'],
+    ],
+  ] as const)('moves first, and stops an ordered project at once (%s, %j)', (version, config, expected) => {
+    const cluster = new TestCluster(version, { a: { config: STOP }, b: { config }, c: {} });
+    cluster.start('evacuate');
+    cluster.scene.clock.advance(cluster.scene.world.timings.evacuationMs / 4);
+    expect(['a', 'b', 'c'].map((name) => cluster.stateOf(name))).toEqual(expected);
+    cluster.scene.clock.advance(cluster.scene.world.timings.evacuationMs);
+    expect(cluster.stateOf('c')).toBe('Running on node-3');
+  });
+});

@@ -21,11 +21,20 @@ export const crashesDaemon = (instance: Instance, context: Context): boolean =>
   ownMode(instance) === 'auto' &&
   devicesOf(instance, context).some(isDiskWithoutPool);
 
-export const hasLocalVolume = (instance: Instance, context: Context): boolean =>
-  devicesOf(instance, context).some(
+const localVolumes = (instance: Instance, context: Context): Device[] =>
+  devicesOf(instance, context).filter(
     ({ type, path, pool = '' }) =>
       type === 'disk' && path !== '/' && context.pools.find(pool)?.isShared === false,
   );
+
+export const hasLocalVolume = (instance: Instance, context: Context): boolean =>
+  localVolumes(instance, context).length > 0;
+
+const isCarried = ({ dependent }: Device, context: Context): boolean =>
+  rulesOf(context).carriesDependentVolumes && isTrue(dependent ?? null);
+
+export const leavesVolumeBehind = (instance: Instance, context: Context): boolean =>
+  localVolumes(instance, context).some((device) => !isCarried(device, context));
 
 export const isStatefulVm = ({ type, config }: Instance): boolean =>
   type === 'virtual-machine' && isTrue(config['migration.stateful'] ?? null);
@@ -41,14 +50,17 @@ export function modeOf(instance: Instance, requested: string, context: Context):
   return isStatefulVm(instance) ? 'live-migrate' : 'migrate';
 }
 
-function canMigrate(device: Device, { project }: Instance, context: Context): boolean {
-  if (device['type'] === 'disk') return canMigrateDisk(device, context);
-  if (device['type'] === 'nic') return canMigrateNic(device, project, context);
+function canMigrate(device: Device, instance: Instance, context: Context): boolean {
+  if (device['type'] === 'disk') return canMigrateDisk(device, instance, context);
+  if (device['type'] === 'nic') return canMigrateNic(device, instance.project, context);
   return device['type'] === 'tpm' || device['type'] === 'none';
 }
 
-function canMigrateDisk({ path, pool, source = '' }: Device, context: Context): boolean {
+function canMigrateDisk(device: Device, instance: Instance, context: Context): boolean {
+  const { path, pool, source = '' } = device;
   if (path === '/') return true;
+  // Only a file system has a path, and it cannot follow a live migration.
+  if (pool && isCarried(device, context) && !(path && isStatefulVm(instance))) return true;
   if (pool) return context.pools.find(pool)?.isShared === true;
   return rulesOf(context).portableDiskSources.some((prefix) => source.startsWith(prefix));
 }

@@ -34,7 +34,7 @@ export type EvacuationRules = {
   projectGroups: 'ignored' | 'fails' | 'filter';
   honorsPlacementGroups: boolean;
   /** With `skip`, an instance without an eligible target is stopped, unless it was to be migrated live. */
-  withoutTarget: 'skip' | 'fail';
+  withoutTarget: 'skip' | 'stop' | 'fail';
   /**
    * The evacuation modes in which a stopped instance with autostart enabled is started on the target member.
    */
@@ -50,6 +50,15 @@ export type EvacuationRules = {
    */
   afterError: 'skip' | 'stop' | 'continue';
   restoresReadyOrFrozen: boolean;
+  /**
+   * A restore tries every instance, also starts the returning ones that were last running, and puts the member in
+   * service before it reports its errors.
+   */
+  completesRestore: boolean;
+  /** Instances that move come before those that stay, and a project with a boot order is stopped as a whole. */
+  plansEvacuation: boolean;
+  /** A local volume moves with the instance if its disk has `dependent`. Healing leaves every local volume alone. */
+  carriesDependentVolumes: boolean;
   containerLiveError: string;
   staysEvacuatedAfterFailure: boolean;
   /**
@@ -87,6 +96,9 @@ const lxd50: EvacuationRules = {
   localVolumeFails: 'move',
   afterError: 'skip',
   restoresReadyOrFrozen: true,
+  completesRestore: false,
+  plansEvacuation: false,
+  carriesDependentVolumes: false,
   containerLiveError: "Unable to perform container live migration. CRIU isn't installed",
   staysEvacuatedAfterFailure: false,
   hasTransitionalStates: false,
@@ -166,6 +178,15 @@ const incus7: EvacuationRules = {
   hasTransitionalStates: true,
 };
 
+const incus78: EvacuationRules = {
+  ...incus7,
+  withoutTarget: 'stop',
+  restoresReadyOrFrozen: true,
+  completesRestore: true,
+  plansEvacuation: true,
+  carriesDependentVolumes: true,
+};
+
 export const evacuationRules: Record<VersionName, EvacuationRules> = {
   'lxd-5.0': lxd50,
   'lxd-5.21': lxd521,
@@ -173,5 +194,5 @@ export const evacuationRules: Record<VersionName, EvacuationRules> = {
   'lxd-6.10': { ...lxd6, hasExclusiveRestore: true },
   'incus-6': incus6,
   'incus-7': incus7,
-  'incus-7.8': incus7,
+  'incus-7.8': incus78,
 };

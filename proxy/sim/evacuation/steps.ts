@@ -7,7 +7,7 @@ import type { Member } from '../member.ts';
 import type { Requestor } from '../operations.ts';
 import { requestorIn, rulesOf } from './context.ts';
 import type { Context } from './context.ts';
-import { hasLocalVolume, isStartProtected, isStatefulVm, modeOf, shouldAutostart } from './mode.ts';
+import { isStartProtected, isStatefulVm, leavesVolumeBehind, modeOf, shouldAutostart } from './mode.ts';
 import { chooseTarget, projectAllows } from './targets.ts';
 
 export const ORIGIN = 'volatile.evacuate.origin';
@@ -31,9 +31,36 @@ function inDatabaseOrder(instances: readonly Instance[], { projects }: Context):
   return instances.toSorted((one, other) => projects.idOf(one.project) - projects.idOf(other.project));
 }
 
-export function instancesToEvacuate({ context, member }: Run): Instance[] {
-  const local = context.instances.list().filter(({ memberId }) => memberId === member.id);
-  return inDatabaseOrder(local, context);
+const stays = (instance: Instance, { mode, context }: Run): boolean =>
+  modeOf(instance, mode, context).endsWith('stop');
+
+export function instancesToEvacuate(run: Run): Instance[] {
+  const { context, member } = run;
+  const local = inDatabaseOrder(
+    context.instances.list().filter(({ memberId }) => memberId === member.id),
+    context,
+  );
+  return rulesOf(context).plansEvacuation
+    ? local.toSorted((one, other) => Number(stays(one, run)) - Number(stays(other, run)))
+    : local;
+}
+
+const BOOT_ORDER_KEYS = ['boot.stop.priority', 'boot.autostart.priority', 'boot.autostart.delay'];
+
+/** Stops the cold moves of the project of `next` at once, if one of them has a boot order. Returns their IDs. */
+export function stopBeforeMoves(next: Instance, run: Run): Instance['id'][] {
+  const { context, mode } = run;
+  if (!rulesOf(context).plansEvacuation || stays(next, run)) return [];
+  const cold = instancesToEvacuate(run).filter(
+    (each) =>
+      each.project === next.project &&
+      (isUp(each)
+        ? modeOf(each, mode, context) === 'migrate'
+        : !stays(each, run) && shouldAutostart(each, context)),
+  );
+  if (!cold.some(({ config }) => BOOT_ORDER_KEYS.some((key) => config[key]))) return [];
+  // An ephemeral instance keeps its turn, because its move has to fail.
+  return cold.flatMap((each) => (isUp(each) && !each.ephemeral ? (stopInPlace(each, run)?.id ?? []) : []));
 }
 
 /** Returns the instances to restore: first those to start on the member, then those to move back to it. */
@@ -46,7 +73,7 @@ export function instancesToRestore({ context, member, mode }: Run): Instance[] {
   ];
 }
 
-export function evacuationStep(instance: Instance, run: Run, hasFailed: boolean): Step {
+export function evacuationStep(instance: Instance, run: Run, hasFailed: boolean, wasStopped: boolean): Step {
   const mode = modeOf(instance, run.mode, run.context);
   const mayMove = !hasFailed || rulesOf(run.context).afterError === 'continue';
   const moves = mayMove && (mode === 'migrate' || mode === 'live-migrate');
@@ -55,9 +82,10 @@ export function evacuationStep(instance: Instance, run: Run, hasFailed: boolean)
     target,
     apply(current) {
       if (current.memberId !== run.member.id) return '';
-      if (target) return moveAway(current, target, mode, run);
+      if (target) return moveAway(current, target, mode, run, wasStopped);
       const { withoutTarget } = rulesOf(run.context);
-      if (mode !== 'live-migrate') stopInPlace(current, run, mode === 'force-stop');
+      if (mode !== 'live-migrate' || withoutTarget === 'stop')
+        stopInPlace(current, run, mode === 'force-stop');
       return moves && withoutTarget === 'fail'
         ? `Couldn't find a cluster member for instance ${describeInstance(current)}`
         : '';
@@ -83,7 +111,7 @@ function stopInPlace(
   return stopped && context.instances.update(stopped, { lastPower: 'RUNNING' });
 }
 
-function moveAway(instance: Instance, target: Member, mode: string, run: Run): string {
+function moveAway(instance: Instance, target: Member, mode: string, run: Run, wasStopped: boolean): string {
   const { context, member, client } = run;
   const { instances } = context;
   const rules = rulesOf(context);
@@ -95,12 +123,14 @@ function moveAway(instance: Instance, target: Member, mode: string, run: Run): s
   const marked = instances.configure(ready, { [ORIGIN]: ready.config[ORIGIN] || member.name });
   const error = migrationError(marked, target, context);
   if (error !== '') return `${failed}: ${error}`;
-  const lacksVolume = hasLocalVolume(marked, context);
+  const lacksVolume = leavesVolumeBehind(marked, context);
   if (lacksVolume && (rules.localVolumeFails === 'move' || isUp(marked)))
     return `${failed}: Storage volume not found`;
   const moved = migrate(marked, target, context);
   const starts =
-    isUp(instance) || (shouldAutostart(instance, context) && rules.autostartModes.includes(mode));
+    isUp(instance) ||
+    wasStopped ||
+    (shouldAutostart(instance, context) && rules.autostartModes.includes(mode));
   if (!starts || isUp(moved)) return '';
   if (lacksVolume) return `Failed to start instance ${describeInstance(instance)}: Storage volume not found`;
   const requestor = requestorIn(rules.requestors.evacuationStart, member, client);
@@ -125,7 +155,7 @@ export function restoreStep(run: Run): Step {
 
 function restore(instance: Instance, { context, member, client }: Run): string {
   const { instances } = context;
-  const { requestors, restoresReadyOrFrozen } = rulesOf(context);
+  const { requestors, restoresReadyOrFrozen, completesRestore } = rulesOf(context);
   const start = (stopped: Instance): string =>
     startInstance(stopped, requestorIn(requestors.restoreStart, member, client), context);
   if (instance.memberId === member.id) return isUp(instance) ? '' : start(instance);
@@ -143,7 +173,8 @@ function restore(instance: Instance, { context, member, client }: Run): string {
   const error = migrationError(ready, member, context);
   if (error !== '') return `Migration API failure: ${error}`;
   const back = instances.configure(migrate(ready, member, context), { [ORIGIN]: '' });
-  return restarts ? start(back) : '';
+  const wasLeftStopped = completesRestore && !isUp(instance) && instance.lastPower === 'RUNNING';
+  return restarts || wasLeftStopped ? start(back) : '';
 }
 
 /**
