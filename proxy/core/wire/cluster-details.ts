@@ -32,7 +32,7 @@ export type MemberConfigResponse = z.infer<typeof MemberConfigResponse>;
 export const ClusterThresholds = z.object({
   /** `cluster.offline_threshold`. */
   offlineThresholdMs: z.nullable(z.number()),
-  /** `cluster.healing_threshold`. Healing is off if it is 0. */
+  /** `cluster.healing_threshold` plus `cluster.healing_delay`. Healing is off if it is 0. */
   healingThresholdMs: z.nullable(z.number()),
   /** The `healing` option in Rollcall's configuration. Null if it is not set. */
   configuredHealing: z.nullable(z.boolean()),

@@ -37,5 +37,7 @@ export const InstancePlan = z.object({
   target: z.nullable(z.string()),
   /** The members that the instance may move to. Empty if it does not move. */
   eligible: z.array(z.string()),
+  /** Set if a restore itself starts this stopped instance after moving it back. Otherwise Rollcall starts it. */
+  startedByServer: z.exactOptional(z.literal(true)),
 });
 export type InstancePlan = z.infer<typeof InstancePlan>;

@@ -62,3 +62,10 @@ it('does not infer success from the status of a member that LXD 6 left Evacuated
   const members = [{ server_name: 'node-3', status: 'Evacuated' }];
   expect(isDoneByNow(EVACUATE, { step: 0, plan, members, states: indexStates([at('node-3')]) })).toBe(false);
 });
+
+it('does not infer the success of a restore that was expected to fail', () => {
+  const plan: TrackedInstance[] = [{ ...at('node-1'), outcome: 'fails', moves: true }];
+  const members = [{ server_name: 'node-3', status: 'Online' }];
+  const states = indexStates([at('node-3', 'Stopped')]);
+  expect(isDoneByNow(RESTORE, { step: 0, plan, members, states })).toBeNull();
+});

@@ -48,7 +48,9 @@ export function isDoneByNow(action: Action, { step, plan, members, states }: Evi
         return current !== undefined && current.location !== action.member;
       });
       if (!isEvacuated && isLeftAway) return false;
-      return isPlanComplete ? true : null;
+      // Incus 7.8 reports the member as Online after a failed restore, which can move an instance without starting it.
+      const mayHaveFailed = !isEvacuated && plan.some(({ outcome }) => outcome === 'fails');
+      return isPlanComplete && !mayHaveFailed ? true : null;
     }
     case 'move-back':
       return isPlanComplete;

@@ -89,6 +89,8 @@ async function populate(version: (typeof versionNames)[number], seed: number, co
   await control.setPlacementGroup({ name: 'apart', project: 'web', policy: 'compact', rigor: 'permissive' });
   for (let index = 0; index < count; index++)
     await control.createInstance(randomInstance(`i${String(index).padStart(2, '0')}`, random, version));
+  for (const project of ['default', 'web'])
+    await control.createVolume({ member: 'node-2', pool: 'local', name: 'scratch', project });
   await serve();
 }
 
@@ -149,6 +151,22 @@ describe.each(versionNames)('on the simulated %s', (version) => {
     const config = { 'security.protection.start': 'true', 'cluster.evacuate': 'stop' };
     await sim.control.createInstance({ name: 'a', member: 'node-2', status: 'Running' });
     await sim.control.createInstance({ name: 'b', member: 'node-2', status: 'Running', config });
+    expect(await mismatchesOf(EVACUATE)).toEqual([]);
+    expect(await mismatchesOf(RESTORE)).toEqual([]);
+  });
+
+  it('predicts which dependent volumes move', async () => {
+    await populate(version, 3, 0);
+    const block = { type: 'disk', pool: 'local', source: 'data', dependent: 'true' };
+    const running = { member: 'node-2', status: 'Running' } as const;
+    const vm = { ...running, type: 'virtual-machine', config: { 'migration.stateful': 'true' } } as const;
+    await sim.control.createInstance({
+      ...running,
+      name: 'a',
+      devices: { data: { ...block, path: '/data' } },
+    });
+    await sim.control.createInstance({ ...vm, name: 'b', devices: { data: { ...block, path: '/data' } } });
+    await sim.control.createInstance({ ...vm, name: 'c', devices: { data: block } });
     expect(await mismatchesOf(EVACUATE)).toEqual([]);
     expect(await mismatchesOf(RESTORE)).toEqual([]);
   });

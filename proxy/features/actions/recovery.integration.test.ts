@@ -15,6 +15,7 @@ import {
   sim,
   snapshot,
   start,
+  startCluster,
   statusOf,
   useHarness,
   writes,
@@ -117,4 +118,35 @@ it('does not move instances back to a member that is Evacuated', async () => {
   const response = await begin(MOVE_BACK);
   expect([response.statusCode, response.json().message]).toEqual([400, (await previewOf(MOVE_BACK)).refusal]);
   expect(await writes()).toEqual([]);
+});
+
+it('does not start an instance again that a restore on Incus 7.8 starts itself', async () => {
+  await start({ version: 'incus-7.8', speed: 20, instances: 0 });
+  await sim.control.createInstance({ member: 'node-2', name: 'web', status: 'Running' });
+  await sim.control.setStartError({ name: 'web', error: 'Missing device' });
+  await carryOut(EVACUATE);
+  await sim.control.setStartError({ name: 'web', error: '' });
+  await waitFor(async () => expect(await statusOf('node-2')).toBe('Online'));
+  await carryOut({ ...EVACUATE, retry: true });
+  await waitFor(async () => expect(await statusOf('node-2')).toBe('Evacuated'));
+  await sim.control.clearRequests();
+  expect(await carryOut(RESTORE)).toMatchObject({ state: 'done' });
+  expect([await states(), await writes()]).toEqual([['web Running here'], [STATE_REQUEST]]);
+});
+
+it('moves back what a failed restore on Incus 7.8 has left behind', { tags: 'slow' }, async () => {
+  await startCluster({ version: 'incus-7.8', members: 3, instances: 0 });
+  await serve(undefined, null, sim.viewer);
+  const config = { 'boot.autostart': 'true' };
+  await sim.control.createInstance({ member: 'node-2', name: 'web', status: 'Running', config });
+  await carryOut(EVACUATE);
+  await waitFor(async () =>
+    expect((await snapshot()).members).toContainEqual(expect.objectContaining({ leftRunning: 0 })),
+  );
+  await sim.control.setBackups({ name: 'web', backups: ['backup0'] });
+  expect(await carryOut(RESTORE)).toMatchObject({ state: 'failed', stopped: ['web'] });
+  await sim.control.setBackups({ name: 'web', backups: [] });
+  await waitFor(async () => expect((await snapshot()).instanceProblems).toMatchObject([{ name: 'web' }]));
+  expect(await carryOut(MOVE_BACK)).toMatchObject({ state: 'done' });
+  expect(await states()).toEqual(['web Running here']);
 });

@@ -10,15 +10,16 @@ const WAIT = { timeout: 30_000, interval: 100 };
 const HEALING = { 'cluster.healing_threshold': '30' };
 
 type Setup = {
-  version?: 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'lxd-6.10' | 'incus-7';
+  version?: 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'lxd-6.10' | 'incus-7' | 'incus-7.8';
   certificate: 'admin' | 'viewer' | 'restricted' | 'restrictedWithProjects';
   monitoring?: ClusterConfig['monitoring'];
+  config?: Record<string, string>;
 };
 
 /** Starts three members with healing on. Only node-2 has instances. */
-async function start({ version = 'lxd-6', certificate, monitoring }: Setup) {
+async function start({ version = 'lxd-6', certificate, monitoring, config = HEALING }: Setup) {
   const [scratch, sim] = await Promise.all([makeScratch(), startSim({ members: 3, instances: 0, version })]);
-  await sim.control.setServerConfig(HEALING);
+  await sim.control.setServerConfig(config);
   await createInstances(sim);
   const cluster = { ...clusterOf(sim, 'prod', sim[certificate]), ...(monitoring && { monitoring }) };
   const service = await startService({ dataDir: scratch.path('.'), clusters: [cluster] });
@@ -218,4 +219,13 @@ test('rejects invalid requests and predicts nothing before recording started', a
     expect([response.status, await response.json()]).toMatchObject([status, { code }]);
   }
   expect(await get(Resilience, `resilience?${before}`)).toMatchObject({ observedAtMs: null, scenarios: [] });
+});
+
+test.each([
+  ['30', { state: 'on', thresholdMs: 150_000 }],
+  ['0', { state: 'off', thresholdMs: null }],
+])('adds the delay of healing to the threshold %s, unless healing is off', async (seconds, healing) => {
+  const config = { 'cluster.healing_threshold': seconds, 'cluster.healing_delay': '120' };
+  const { waitFor } = await start({ version: 'incus-7.8', certificate: 'admin', config });
+  await waitFor({ healing });
 });

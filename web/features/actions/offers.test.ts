@@ -148,6 +148,16 @@ describe('recovery from a failed evacuation', () => {
     expect(wordsOf(offers)).toEqual(['Restore', 'Edit', 'Rename', 'Remove']);
   });
 
+  it('only moves instances back after a failed restore that left the member Online', () => {
+    const operations = [cliOperation('Restoring', 400)];
+    const offers = offersFor(online('node-3'), { operations });
+    expect(actionOf(find(offers, 'Move instances back'))).toEqual({ kind: 'move-back', member: 'node-3' });
+    expect(wordsOf(offers)).not.toContain('Retry evacuation');
+    expect(wordsOf(offersFor(evacuated('node-3', MINUTE), { operations }))).not.toContain(
+      'Move instances back',
+    );
+  });
+
   it('is not offered after a later restore succeeded', () => {
     const offers = offersFor(online('node-3'), {
       actions: [evacuation('failed')],

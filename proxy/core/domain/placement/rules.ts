@@ -45,9 +45,20 @@ export type PlacementRules = {
   /** How an evacuation handles the remaining instances after one fails. */
   afterEvacuationError: 'skip' | 'stop' | 'continue';
   afterRestoreError: 'skip' | 'continue';
+  /** A restore starts the member's own instances before it moves any, and gives up at the first that fails. */
+  restoresLocalFirst: boolean;
+  /** A restore also starts a stopped instance that it moves back, if a failed evacuation left it stopped. */
+  restoreStartsLeftStopped: boolean;
+  /** False if the instances of an evacuation compete for their turn. */
+  evacuatesInOrder: boolean;
+  /** If one of a project's instances has a boot priority or delay, all stop before the first one moves. */
+  followsBootOrder: boolean;
+  /** A volume in a local pool moves with its instance if it has `dependent` or `migration.follow_instance`. */
+  migratesOwnVolumes: boolean;
   /** False if a restore iterates over a Go map of the instances, whose order is random. */
   restoresInOrder: boolean;
   statusAfterFailedEvacuation: 'Online' | 'Evacuated';
+  statusAfterFailedRestore: 'Online' | 'Evacuated';
   /**
    * The server runs one parallel move per this many CPU threads. Null if it always moves instances
    * sequentially.
@@ -89,8 +100,14 @@ const LXD_5_0: PlacementRules = {
   withoutTarget: 'skip',
   afterEvacuationError: 'skip',
   afterRestoreError: 'skip',
+  restoresLocalFirst: true,
+  restoreStartsLeftStopped: false,
+  evacuatesInOrder: true,
+  followsBootOrder: false,
+  migratesOwnVolumes: false,
   restoresInOrder: true,
   statusAfterFailedEvacuation: 'Online',
+  statusAfterFailedRestore: 'Evacuated',
   threadsPerParallelMove: null,
   readyOrFrozenInRestore: 'restart',
   evacuationDeletesBackups: true,
@@ -175,6 +192,20 @@ const INCUS_7_4: PlacementRules = { ...INCUS_7_0_1, hasRefreshMigration: true, w
 
 const INCUS_7_5: PlacementRules = { ...INCUS_7_4, readyOrFrozenInRestore: 'restart' };
 
+const INCUS_7_7: PlacementRules = {
+  ...INCUS_7_5,
+  restoresLocalFirst: false,
+  evacuatesInOrder: false,
+  followsBootOrder: true,
+};
+
+const INCUS_7_8: PlacementRules = {
+  ...INCUS_7_7,
+  restoreStartsLeftStopped: true,
+  migratesOwnVolumes: true,
+  statusAfterFailedRestore: 'Online',
+};
+
 type Release = readonly [version: string, rules: PlacementRules];
 
 /**
@@ -197,10 +228,14 @@ const RELEASES: Record<ServerVersion['product'], { oldest: PlacementRules; later
   incus: {
     oldest: INCUS_6,
     later: [
+      ['7.8', INCUS_7_8],
+      ['7.7', INCUS_7_7],
       ['7.5', INCUS_7_5],
       ['7.4', INCUS_7_4],
       ['7.2', INCUS_7_0_1],
       ['7.1', INCUS_7],
+      // The branch `stable-7.0` received the same changes after 7.0.2.
+      ['7.0.3', INCUS_7_8],
       ['7.0.2', INCUS_7_0_2],
       ['7.0.1', INCUS_7_0_1],
       ['7', INCUS_7],

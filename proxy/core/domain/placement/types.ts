@@ -29,6 +29,8 @@ export type PlacementInstance = {
    * `deferred` means that a maintenance run reads them at the member's turn.
    */
   backups?: readonly string[] | 'unreadable' | 'deferred';
+  /** The disks whose volume has `migration.follow_instance`. They are only needed for a VM with a local volume. */
+  followingDisks?: readonly string[] | 'unreadable';
 };
 
 export type PlacementMemory = Omit<NonNullable<MemberMetrics['memory']>, 'freeBytes'> & { usedBytes: number };
@@ -83,7 +85,7 @@ export type Caveat = {
   text: string;
 };
 
-export type PlannedInstance = Pick<InstancePlan, 'outcome' | 'reason' | 'eligible'> & {
+export type PlannedInstance = Pick<InstancePlan, 'outcome' | 'reason' | 'eligible' | 'startedByServer'> & {
   instance: PlacementInstance;
   /** The members among `eligible` that the server may actually choose. */
   possibleTargets: readonly string[];
@@ -111,7 +113,7 @@ export type MemoryShortfall = {
 };
 
 export type Plan = {
-  /** Sorted in the order in which the server processes the instances. */
+  /** Sorted in the order in which the server processes the instances, if it has one. */
   instances: PlannedInstance[];
   /** The instances that crash the daemon when the operation reaches them. */
   crashes: PlacementInstance[];

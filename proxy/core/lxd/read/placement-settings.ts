@@ -42,10 +42,11 @@ const Server = z
       if (!config || !ADDRESS_KEYS.some((key) => key in config))
         return { healingThresholdMs: null, hasScriptlet: null };
       const seconds = Number(config['cluster.healing_threshold'] ?? 0);
+      const delayS = seconds > 0 ? Math.max(0, Number(config['cluster.healing_delay']) || 0) : 0;
       const offlineS = Number(config['cluster.offline_threshold'] ?? DEFAULT_OFFLINE_THRESHOLD_S);
       return {
         ...(Number.isSafeInteger(offlineS) && offlineS > 0 && { offlineThresholdMs: offlineS * 1000 }),
-        healingThresholdMs: Number.isSafeInteger(seconds) && seconds >= 0 ? seconds * 1000 : null,
+        healingThresholdMs: Number.isSafeInteger(seconds) && seconds >= 0 ? (seconds + delayS) * 1000 : null,
         hasScriptlet: Boolean(config['instances.placement.scriptlet']),
       };
     },

@@ -94,7 +94,11 @@ function leftStoppedBefore({ kind, member }: MaintenanceAction, { snapshot }: Co
   const { instanceProblems = [], actions = [] } = snapshot;
   const recorded = new Set(
     instanceProblems
-      .filter(({ cause }) => cause?.kind === 'evacuate' && cause.member === member)
+      .filter(
+        ({ cause }) =>
+          (cause?.kind === 'evacuate' || (cause?.kind === 'restore' && kind === 'move-back')) &&
+          cause.member === member,
+      )
       .map(instanceId),
   );
   const followsFailure =
@@ -185,7 +189,9 @@ function failureEffects(action: MaintenanceAction, { failure, instances }: Plan,
     return [
       loss(
         'failure',
-        `The restore ${at}. ${member} is then Evacuated again, even if some instances have moved back.`,
+        failure.memberStatus === 'Online'
+          ? `The restore ${at}. It continues with the other instances, and ${member} becomes Online.`
+          : `The restore ${at}. ${member} is then Evacuated again, even if some instances have moved back.`,
       ),
     ];
   const running = instances.flatMap(({ instance, outcome, keepsRunning }) =>

@@ -18,16 +18,19 @@ const worstFirst = (plans: readonly PlannedInstance[]): PlannedInstance[] =>
   );
 
 export const rowsOf = ({ instances }: Plan): InstancePlan[] =>
-  worstFirst(instances).map(({ instance, outcome, reason, caveat, eligible, possibleTargets }) => ({
-    project: instance.project,
-    name: instance.name,
-    status: instance.status,
-    location: instance.location,
-    outcome,
-    reason: caveat === null ? reason : `${reason} ${caveat.text}`,
-    target: possibleTargets.length === 1 ? (possibleTargets[0] ?? null) : null,
-    eligible,
-  }));
+  worstFirst(instances).map(
+    ({ instance, outcome, reason, caveat, eligible, possibleTargets, startedByServer }) => ({
+      project: instance.project,
+      name: instance.name,
+      status: instance.status,
+      location: instance.location,
+      outcome,
+      reason: caveat === null ? reason : `${reason} ${caveat.text}`,
+      target: possibleTargets.length === 1 ? (possibleTargets[0] ?? null) : null,
+      eligible,
+      ...(startedByServer && { startedByServer }),
+    }),
+  );
 
 type Wording = { weight: Effect['weight']; one: string; many: string };
 

@@ -21,6 +21,7 @@ import { ORIGIN_KEY, at } from '../requests.ts';
 import type { Context, Visibility } from './findings.ts';
 import { withBackups } from './read-backups.ts';
 import { type Read, readMembers, withMemoryUsage } from './read-capacity.ts';
+import { withFollowingDisks } from './read-following-disks.ts';
 
 const Instances = responseListOf(
   z.object({
@@ -83,9 +84,12 @@ export async function readContext(
   const isInvolved = (instance: PlacementInstance): boolean =>
     isAffected(action, instance) || otherMembers.includes(instance.location);
   const located = withLocations(listed, base.snapshot).map((each) => withCurrentOrigin(action, each));
-  const instances = server.apiExtensions.has('container_backup')
-    ? await withBackups(acting, action, located, isInvolved)
+  const withVolumes = rulesFor(server).migratesOwnVolumes
+    ? await withFollowingDisks(read, located, isInvolved, rules.pools)
     : located;
+  const instances = server.apiExtensions.has('container_backup')
+    ? await withBackups(acting, action, withVolumes, isInvolved)
+    : withVolumes;
   const affected = new Set(instances.filter(isInvolved));
   const [members, measured, volumes] = await Promise.all([
     readMembers(read, action, instances, [...affected], base),

@@ -328,3 +328,50 @@ describe('missing inputs', () => {
     expect(planOf('Incus 6', web, { networks: null })?.outcome).toBe('unknown');
   });
 });
+
+describe('on Incus 7.8', () => {
+  const block = { type: 'disk', pool: 'local', source: 'data' };
+  const files = { ...block, path: '/data' };
+  const STATEFUL = { ...VM, config: { 'migration.stateful': 'true' } };
+  const following = { followingDisks: ['data'] };
+
+  it.each<[string, Parameters<typeof instance>[1], string]>([
+    ['a plain volume', { devices: { data: files } }, 'stops'],
+    ['a dependent volume', { devices: { data: { ...files, dependent: 'true' } } }, 'restarts'],
+    ['a volume that follows its VM', { ...VM, ...following, devices: { data: files } }, 'restarts'],
+    [
+      'a block volume that follows a stateful VM',
+      { ...STATEFUL, ...following, devices: { data: block } },
+      'live-migrates',
+    ],
+    [
+      'a file system that would follow a stateful VM',
+      { ...STATEFUL, ...following, devices: { data: files } },
+      'stops',
+    ],
+    ['an unreadable volume', { ...VM, followingDisks: 'unreadable', devices: { data: block } }, 'unknown'],
+  ])('the outcome with %s in a local pool is as on the server', (_title, options, outcome) => {
+    const outcomeOn = (server: ServerName) => outcomesOf(evacuate(server, [instance('app', options)]))['app'];
+    expect([outcomeOn('Incus 7.7'), outcomeOn('Incus 7.8')]).toEqual(['stops', outcome]);
+  });
+
+  it('a forced move takes along a file system that could not follow a live one', () => {
+    const vm = instance('app', { ...STATEFUL, ...following, devices: { data: files } });
+    expect(outcomesOf(evacuate('Incus 7.8', [vm], {}, 'migrate'))).toEqual({ app: 'restarts' });
+  });
+
+  it('any instance can be the first to choose its target', () => {
+    const instances = [instance('a'), instance('b'), instance('other', { location: 'node-2' })];
+    const targetsOn = (server: ServerName) => evacuate(server, instances).instances[0]?.possibleTargets;
+    expect([targetsOn('Incus 7'), targetsOn('Incus 7.8')]).toEqual([['node-1'], ['node-1', 'node-2']]);
+  });
+
+  it('a boot order stops the other instances of its project early', () => {
+    const ordered = instance('db', { config: { 'boot.autostart.priority': '10' } });
+    const kindsOf = (server: ServerName, other: PlacementInstance) =>
+      evacuate(server, [ordered, other]).limits.map(({ kind }) => kind);
+    expect(kindsOf('Incus 7.8', instance('web'))).toEqual(['boot-order']);
+    expect(kindsOf('Incus 7.8', instance('web', { project: 'shop' }))).toEqual([]);
+    expect(kindsOf('Incus 7', instance('web'))).toEqual([]);
+  });
+});

@@ -33,7 +33,14 @@ import {
   startObstacle,
   targetObstacle,
 } from './obstacles.ts';
-import { inServerOrder, interruptAtError, isOrderKnown, parallelMovesOn, skipAfterError } from './order.ts';
+import {
+  bootOrderLimits,
+  inServerOrder,
+  interruptAtError,
+  isOrderKnown,
+  parallelMovesOn,
+  skipAfterError,
+} from './order.ts';
 import { applyPlacementGroup, placementGroupOf } from './placement-groups.ts';
 import { type TargetPredictor, createTargetPredictor } from './targets.ts';
 
@@ -52,7 +59,8 @@ export function planEvacuation(state: PlacementState, member: string, mode: Evac
   for (const instance of instances) {
     const later = leaving.slice(leaving.indexOf(instance) + 1);
     const laterMoves = later.filter(
-      (other, index) => index < parallelMoves - 1 || !isOrderKnown(instance, other),
+      (other, index) =>
+        !rules.evacuatesInOrder || index < parallelMoves - 1 || !isOrderKnown(instance, other),
     ).length;
     const context = { state, rules, predictor, laterMoves, earlier: uninterrupted };
     uninterrupted.push(planInstance(instance, methodFor(instance), context));
@@ -80,7 +88,12 @@ export function planEvacuation(state: PlacementState, member: string, mode: Evac
     crashes,
     failure: failing.length === 0 ? null : { at: failing, memberStatus: rules.statusAfterFailedEvacuation },
     memoryShortfalls,
-    limits: [...unreadInputs(leaving, state, rules), ...backupLimits(leaving), ...limits],
+    limits: [
+      ...unreadInputs(leaving, state, rules),
+      ...backupLimits(leaving),
+      ...(rules.followsBootOrder ? bootOrderLimits(plans) : []),
+      ...limits,
+    ],
   };
 }
 

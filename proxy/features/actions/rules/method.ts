@@ -25,6 +25,9 @@ const METHODS: ReadonlyMap<string, Method['kind']> = new Map([
 export const ownMode = (instance: PlacementInstance): string =>
   instance.expanded_config['cluster.evacuate'] || 'auto';
 
+const isStatefulVm = (instance: PlacementInstance): boolean =>
+  isVirtualMachine(instance) && isTrue(instance.expanded_config['migration.stateful']);
+
 export function methodOf(
   instance: PlacementInstance,
   mode: EvacuationMode,
@@ -48,7 +51,7 @@ export function methodOf(
   if (unclear !== undefined)
     return { kind: 'unknown', reason: `Rollcall could not read whether device ${unclear.label} can move.` };
   if (!isVirtualMachine(instance)) return { kind: 'migrate', reason: 'All devices can move.' };
-  return isTrue(instance.expanded_config['migration.stateful'])
+  return isStatefulVm(instance)
     ? { kind: 'live-migrate', reason: 'A VM with migration.stateful is moved while it runs.' }
     : { kind: 'migrate', reason: 'All devices can move, but migration.stateful is off.' };
 }
@@ -72,7 +75,7 @@ export const crashPreventionCommand = (
   joinArgs(['lxc', 'config', 'set', name, `cluster.evacuate=${mode}`, '--project', project]);
 
 /** `canMigrate` is null if it depends on a pool or network that could not be read. */
-type DeviceCheck = { label: string; device: StringMap; canMigrate: boolean | null };
+type DeviceCheck = { name: string; label: string; device: StringMap; canMigrate: boolean | null };
 
 export const checkDevices = (
   instance: PlacementInstance,
@@ -80,10 +83,23 @@ export const checkDevices = (
   rules: PlacementRules,
 ): DeviceCheck[] =>
   Object.entries(instance.expanded_devices).map(([name, device]) => ({
+    name,
     label: `${name} (${describeDevice(device)})`,
     device,
-    canMigrate: deviceCanMigrate(device, instance, state, rules),
+    canMigrate: deviceCanMigrate(name, device, instance, state, rules),
   }));
+
+/** Whether the server moves the local volume of this disk with the instance. Null if that could not be read. */
+export function carriesVolume(
+  name: string,
+  instance: PlacementInstance,
+  rules: PlacementRules,
+): boolean | null {
+  const { expanded_devices: devices, followingDisks = [] } = instance;
+  if (!rules.migratesOwnVolumes) return false;
+  if (isTrue(devices[name]?.['dependent'])) return true;
+  return followingDisks === 'unreadable' ? null : followingDisks.includes(name);
+}
 
 function describeDevice({ type = 'unknown type', pool }: StringMap): string {
   if (type !== 'disk') return type;
@@ -91,6 +107,7 @@ function describeDevice({ type = 'unknown type', pool }: StringMap): string {
 }
 
 function deviceCanMigrate(
+  deviceName: string,
   device: StringMap,
   instance: PlacementInstance,
   state: PlacementState,
@@ -100,7 +117,11 @@ function deviceCanMigrate(
   if (type === 'none' || type === 'tpm' || isRootDisk(device)) return true;
   if (type === 'disk') {
     if (!pool) return rules.generatedDisks.some((prefix) => source.startsWith(prefix));
-    return state.pools.find(({ name }) => name === pool)?.remote ?? null;
+    const isRemote = state.pools.find(({ name }) => name === pool)?.remote ?? null;
+    // Only a file system has a path, and it cannot follow a live migration.
+    const isCarried =
+      device['path'] && isStatefulVm(instance) ? false : carriesVolume(deviceName, instance, rules);
+    return isRemote === false ? isCarried : isCarried || isRemote;
   }
   if (type !== 'nic') return false;
   if (network) {

@@ -18,7 +18,7 @@ import type {
   PlanCause,
 } from '#core/domain/placement/types.ts';
 import { canRunOn, projectAllows } from './eligibility.ts';
-import { checkDevices } from './method.ts';
+import { carriesVolume, checkDevices } from './method.ts';
 
 export const obstacleOf = (cause: PlanCause, text: string | null): Obstacle | null =>
   text === null ? null : { cause, text };
@@ -62,7 +62,11 @@ export function localVolumeObstacle(
   rules: PlacementRules,
 ): string | null {
   const volume = checkDevices(instance, state, rules).find(
-    ({ device, canMigrate }) => canMigrate === false && device['type'] === 'disk' && device['pool'],
+    ({ name, device, canMigrate }) =>
+      canMigrate === false &&
+      device['type'] === 'disk' &&
+      device['pool'] &&
+      !carriesVolume(name, instance, rules),
   );
   return volume === undefined ? null : `Device ${volume.label} exists only on ${instance.location}.`;
 }

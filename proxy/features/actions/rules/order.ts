@@ -3,7 +3,12 @@
 import { instanceLabel } from '#core/domain/instances/instance.ts';
 import { planned } from '#core/domain/placement/instance.ts';
 import type { PlacementRules } from '#core/domain/placement/rules.ts';
-import type { PlacementInstance, PlacementMember, PlannedInstance } from '#core/domain/placement/types.ts';
+import type {
+  PlacementInstance,
+  PlacementMember,
+  Plan,
+  PlannedInstance,
+} from '#core/domain/placement/types.ts';
 
 const compareBytes = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
@@ -28,6 +33,22 @@ export function parallelMovesOn(member: PlacementMember | undefined, rules: Plac
   // If the CPU thread count is unknown, assume the smallest host that moves instances in parallel.
   const threads = member?.cpuThreads ?? 2 * rules.threadsPerParallelMove;
   return Math.max(1, Math.floor(threads / rules.threadsPerParallelMove));
+}
+
+const BOOT_ORDER_KEYS = ['boot.stop.priority', 'boot.autostart.priority', 'boot.autostart.delay'];
+
+/** Names the projects that the server stops as a whole. See `evacuateProjectInstances` in Incus 7.8. */
+export function bootOrderLimits(plans: readonly PlannedInstance[]): Plan['limits'] {
+  const starting = plans.filter(({ outcome }) => outcome === 'restarts' || outcome === 'starts');
+  return [...Map.groupBy(starting, ({ instance }) => instance.project)].flatMap(([project, group]) => {
+    const ordered = group.find(({ instance }) =>
+      BOOT_ORDER_KEYS.some((key) => instance.expanded_config[key]),
+    );
+    const { length } = group.filter(({ outcome }) => outcome === 'restarts');
+    if (ordered === undefined || length < 2) return [];
+    const text = `The ${length} instances of project ${project} that restart are all stopped before the first one moves, because ${ordered.instance.name} has a boot priority or delay.`;
+    return { kind: 'boot-order', text, major: false };
+  });
 }
 
 type Interruption = {

@@ -102,3 +102,34 @@ it('a stored backup fails a restore, and a move-back leaves its instance running
   expect(outcomesOf(planRestore(state, 'node-3'))).toEqual({ db: 'fails', web: 'unknown' });
   expect(outcomesOf(planMoveBack(state, 'node-3'))).toEqual({ db: 'unchanged', web: 'restarts' });
 });
+
+it.each([
+  ['Incus 7', { db: 'fails', mail: 'unchanged', web: 'unchanged' }, 'Evacuated'],
+  ['Incus 7.7', { db: 'fails', mail: 'starts', web: 'restarts' }, 'Evacuated'],
+  ['Incus 7.8', { db: 'fails', mail: 'starts', web: 'restarts' }, 'Online'],
+] as const)('on %s, a local instance that cannot start gives %j and %s', (server, outcomes, status) => {
+  const config = { 'volatile.last_state.power': 'RUNNING', 'security.protection.start': 'true' };
+  const instances = [
+    instance('db', { status: 'Stopped', config }),
+    stoppedWith('mail', 'RUNNING'),
+    away('web'),
+  ];
+  const plan = planRestore(stateOf(server, instances), 'node-3');
+  expect([outcomesOf(plan), plan.failure?.memberStatus]).toEqual([outcomes, status]);
+});
+
+it.each([
+  ['Incus 7.7', {}, 'moves-stopped'],
+  ['Incus 7.8', {}, 'starts'],
+  ['Incus 7.8', { 'security.protection.start': 'true' }, 'fails'],
+] as const)(
+  'on %s, an instance that was left stopped elsewhere with %j is planned as %s',
+  (server, config, outcome) => {
+    const web = away('web', {
+      status: 'Stopped',
+      config: { 'volatile.last_state.power': 'RUNNING', ...config },
+    });
+    const plan = planRestore(stateOf(server, [web, away('off', { status: 'Stopped' })]), 'node-3');
+    expect(outcomesOf(plan)).toEqual({ web: outcome, off: 'moves-stopped' });
+  },
+);

@@ -47,9 +47,10 @@ export function planRestore(state: PlacementState, member: string, isLeftStopped
     isUnordered: !rules.restoresInOrder,
     allInstances: state.instances,
   };
-  // Every server starts the local instances first, and gives up at the first one that fails.
-  const starts = interruptAtError(stoppedOn(state, member).map(planLocalStart), interruption);
-  const returns = starts.some(({ breaksOperation }) => breaksOperation)
+  const local = stoppedOn(state, member).map(planStart);
+  const starts = rules.restoresLocalFirst ? interruptAtError(local, interruption) : local;
+  const failsBeforeMoves = rules.restoresLocalFirst && starts.some(({ breaksOperation }) => breaksOperation);
+  const returns = failsBeforeMoves
     ? moves.map((plan) => skipAfterError(plan, 'The restore fails before it moves any instance.'))
     : rules.afterRestoreError === 'continue'
       ? moves
@@ -65,7 +66,7 @@ export function planRestore(state: PlacementState, member: string, isLeftStopped
       member,
     ),
     crashes: displaced.filter((instance) => crashesDaemon(instance, rules)),
-    failure: failing.length === 0 ? null : { at: failing, memberStatus: 'Evacuated' },
+    failure: failing.length === 0 ? null : { at: failing, memberStatus: rules.statusAfterFailedRestore },
   };
 }
 
@@ -97,7 +98,7 @@ export function planMoveBack(state: PlacementState, member: string, isLeftStoppe
   };
 }
 
-/** The server returns a stopped instance without starting it. Rollcall starts it once all moves have succeeded. */
+/** Rollcall starts an instance that the server returns without starting it, once all moves have succeeded. */
 const startAfterReturn = (
   returns: readonly PlannedInstance[],
   isLeftStopped?: IsLeftStopped,
@@ -115,7 +116,7 @@ const startIfAllowed = (plan: PlannedInstance): PlannedInstance =>
 const stoppedOn = ({ instances }: PlacementState, member: string): PlacementInstance[] =>
   inServerOrder(instances.filter((each) => each.location === member && wasRunning(each)));
 
-const planLocalStart = (instance: PlacementInstance): PlannedInstance =>
+const planStart = (instance: PlacementInstance): PlannedInstance =>
   isStartProtected(instance)
     ? planned(instance, 'fails', `${START_PROTECTED_REASON} Unset it before the restore.`, {
         cause: 'start-protected',
@@ -205,6 +206,10 @@ export function planReturn(
     return isLive
       ? planned(instance, 'fails', text, { cause })
       : planned(instance, 'fails', `${text} The instance is left stopped.`, { cause, ...toMember(member) });
+  }
+  if (rules.restoreStartsLeftStopped && wasRunning(instance)) {
+    const start = { ...planStart(instance), ...toMember(member) };
+    return start.breaksOperation ? start : { ...start, startedByServer: true };
   }
   if (handling === 'unknown')
     return planned(

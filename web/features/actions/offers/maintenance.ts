@@ -54,8 +54,8 @@ export function evacuateOrRestoreOffer(member: Member, context: OfferContext): O
 }
 
 /**
- * Returns the actions that finish or undo an incomplete evacuation, or an empty array if there is no such
- * evacuation.
+ * Returns the actions that finish or undo an incomplete evacuation, or that finish a failed restore of a member that
+ * is in service again. Otherwise, the array is empty.
  */
 export function recoveryOffers(member: Member, context: OfferContext): Offer[] {
   const { server_name: name, status } = member;
@@ -63,29 +63,28 @@ export function recoveryOffers(member: Member, context: OfferContext): Offer[] {
   if (whyMemberBusy(member, context.snapshot) !== null) return [];
   const isEvacuated = status === 'Evacuated';
   const last = lastMaintenance(name, context.snapshot);
-  const hasFailed = last !== null && last.unsuccessful && last.kind !== 'restore';
+  const hasFailed = last !== null && last.unsuccessful && (last.kind !== 'restore' || status === 'Online');
   if (!hasFailed && !isEvacuationIncomplete(member)) return [];
   // Whether a failure leaves the member Evacuated depends on the server, and decides what the offers request.
   const isSettled = (context.snapshot.parts.members.observedAtMs ?? 0) > (last?.run?.endedAtMs ?? 0);
   const disabledReason =
     whyUnavailable(member, context) ?? (isSettled ? null : `Waiting for the status of ${name}.`);
   const lastAction = last?.run?.action;
-  return [
-    {
-      label: 'Retry evacuation',
-      name: `of ${name}`,
-      disabledReason,
-      preset: { kind: 'evacuate', member: name, retry: true },
-      fields: [modeField(lastAction?.kind === 'evacuate' ? lastAction.mode : 'auto', context)],
-    },
-    {
-      label: 'Move instances back',
-      name: `to ${name}`,
-      disabledReason,
-      preset: isEvacuated
-        ? { kind: 'restore', member: name, moveBack: true }
-        : { kind: 'move-back', member: name },
-      fields: [],
-    },
-  ];
+  const retry: Offer = {
+    label: 'Retry evacuation',
+    name: `of ${name}`,
+    disabledReason,
+    preset: { kind: 'evacuate', member: name, retry: true },
+    fields: [modeField(lastAction?.kind === 'evacuate' ? lastAction.mode : 'auto', context)],
+  };
+  const moveBack: Offer = {
+    label: 'Move instances back',
+    name: `to ${name}`,
+    disabledReason,
+    preset: isEvacuated
+      ? { kind: 'restore', member: name, moveBack: true }
+      : { kind: 'move-back', member: name },
+    fields: [],
+  };
+  return last?.kind === 'restore' && !isEvacuated ? [moveBack] : [retry, moveBack];
 }

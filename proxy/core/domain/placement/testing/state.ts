@@ -18,6 +18,8 @@ export const SERVERS = {
   'LXD 6.10': { product: 'lxd', version: '6.10.3' },
   'Incus 6': { product: 'incus', version: '6.0.4' },
   'Incus 7': { product: 'incus', version: '7.0.2' },
+  'Incus 7.7': { product: 'incus', version: '7.7' },
+  'Incus 7.8': { product: 'incus', version: '7.8' },
 } as const satisfies Record<string, ServerVersion>;
 export type ServerName = keyof typeof SERVERS;
 
