@@ -274,9 +274,11 @@ function setupOf(seed: number, random: Random, given: Partial<Setup>): Setup {
   }));
   for (const each of instances) if (each.type === 'virtual-machine' && random() < 0.5) each.stateful = true;
   const disorder = { maxDelayMs: oneOf(random, [0, 200, 200, 1000]), bootS: oneOf(random, [0, 2, 10, 20]) };
-  const isNewest = version === 'lxd-6' && !(given.healing ?? healing) && seed % 2 === 0;
+  const newest =
+    (version === 'lxd-6' && !(given.healing ?? healing) && 'lxd-6.10') ||
+    (version === 'incus-7' && seed > LAST_TESTED_SEED && 'incus-7.8');
   return {
-    version: isNewest ? 'lxd-6.10' : version,
+    version: (seed % 2 === 0 && newest) || version,
     access,
     members,
     instances,

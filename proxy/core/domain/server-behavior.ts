@@ -1,6 +1,7 @@
 /** The differences between servers that no API extension announces. Those of placement are in `placement/rules.ts`. */
 
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import { isAtLeast } from './is-at-least.ts';
 
 export type Server = Pick<ClusterSnapshot['cluster'], 'product' | 'serverVersion'>;
 
@@ -37,6 +38,16 @@ export const reportsStoredCephBytes = (server: Server): boolean => isFrom(server
 
 /** Whether every request for `/1.0/metrics` measures all storage pools, and so waits for one that hangs. */
 export const metricsMeasurePools = (server: Server): boolean => isFrom(server, 'incus', 7, 3);
+
+/**
+ * Whether events without a project need `can_view_privileged_events`, which also opens the daemon's log. See `broadcast`
+ * in internal/server/events/events.go.
+ */
+export const withholdsServerEvents = (server: Server): boolean =>
+  isFrom(server, 'incus', 7, 7) ||
+  (server.product === 'incus' &&
+    !isFrom(server, 'incus', 7, 1) &&
+    isAtLeast(server.serverVersion ?? '', '7.0.3'));
 
 /** Whether an operation without a project is in `default`. LXD 5.0 omits every project. */
 export const namesOperationProjects = (server: Server): boolean =>

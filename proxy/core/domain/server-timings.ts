@@ -46,6 +46,11 @@ export const heartbeatLagMs = ({
 export const offlineWithinMs = (cluster: Pick<ClusterIdentity, 'offlineThresholdMs'>): number =>
   OFFLINE_WITHIN_MS + 1.5 * heartbeatLagMs(cluster);
 
+// Operations
+
+/** How long an operation can be read after its end (`done` in internal/server/operations/operations.go of Incus 7.8). */
+export const FINISHED_OPERATION_MS = 5 * SECOND_MS;
+
 // Elections
 
 /** Most elections end within this time. Measured: 3 s on LXD 5.21.7, and 5 to 6 s on 6.9. */

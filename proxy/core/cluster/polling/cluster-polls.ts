@@ -13,7 +13,7 @@ import {
 } from '#core/domain/edits/edit-events.ts';
 import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
 import { instanceNamesOf, hasSucceeded, mayFreeze } from '#core/domain/instances/instance-requests.ts';
-import { withLocations } from '#core/domain/members/standalone.ts';
+import { withLocation, withLocations } from '#core/domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '#core/lxd/client.ts';
 import type { Endpoints } from '#core/lxd/endpoints.ts';
 import { hedge } from '#core/lxd/hedge.ts';
@@ -39,11 +39,17 @@ import { failedAt, succeededAt, missingExtension } from '../state/part.ts';
 import { withSlowPollState } from '../state/snapshot.ts';
 import { RELOAD_ABOVE, changesInstance, createInstanceFollower } from './instance-follower.ts';
 import { createInstanceReads } from './instance-reads.ts';
-import { type ListName, SCHEDULES, canStallLists, maxIntervalMs } from './list-schedules.ts';
+import {
+  type ListName,
+  SCHEDULES,
+  SILENT_OPERATIONS_MS,
+  canStallLists,
+  maxIntervalMs,
+} from './list-schedules.ts';
 import type { PollFailures } from './poll-failures.ts';
 import { type SlowPoll, type SlowPollDeps, startSlowPoll } from './slow-poll.ts';
 import type { Spacing } from './spacing.ts';
-import { followUnlisted } from './unlisted-operations.ts';
+import { followUnlisted, missesServerEvents } from './unlisted-operations.ts';
 
 /** The server needs several seconds to list thousands of instances. */
 const DEADLINE_MS = 20_000;
@@ -101,6 +107,8 @@ export type ClusterPolls = {
   /** Call with each snapshot, to detect the outages that stall requests. */
   onPublish(snapshot: ObservedSnapshot): void;
   refreshOperations(): void;
+  /** Call at a sign of an evacuation, restore or healing. Lists the operations if no event announces those. */
+  findSilentOperations(): void;
   refreshPools(): void;
   /** When the latest instance list was requested. Null before the first response. */
   instancesRequestedAtMs(): number | null;
@@ -140,12 +148,17 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
 
   const reads = createInstanceReads({ ...deps, instances: details.instances, request });
 
-  const readUnlisted = followUnlisted({
+  const unlisted = followUnlisted({
     known: operations.all,
     saved: details.instances.lastKnown(),
     snapshot,
     fetch: (id) => request((origin, options) => fetchOperation(client, origin, id, options)),
+    onRead(operation) {
+      operations.update(withLocation(operation, snapshot()), now());
+      update((before) => ({ ...before, operations: operations.list(now()) }));
+    },
     clock,
+    signal,
   });
   const readOperations = async (): ReadResult<Operation[]> => {
     const response = await request((origin, options) =>
@@ -155,14 +168,19 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     const { value: listed } = response.value;
     return ok({
       ...response.value,
-      value: [...listed, ...(await readUnlisted(listed, mayBeCutShort(response.value)))],
+      value: [...listed, ...(await unlisted.complete(listed, mayBeCutShort(response.value)))],
     });
   };
 
   let stalledAtMs = Number.NEGATIVE_INFINITY;
   let warningsRefreshedAtMs = Number.NEGATIVE_INFINITY;
   const scheduleOf = (name: ListName): Omit<SlowPollDeps, 'run' | 'onInterval'> => ({
-    everyMs: () => SCHEDULES[name].everyMs,
+    everyMs: () =>
+      name === 'operations' &&
+      snapshot().rings.operations.status !== 'failed' &&
+      missesServerEvents(snapshot())
+        ? SILENT_OPERATIONS_MS
+        : SCHEDULES[name].everyMs,
     maxMs: () => maxIntervalMs(name, details.instances.size()),
     costShare: SCHEDULES[name].costShare,
     mayHaveStalled: (sinceMs) => stalledAtMs >= sinceMs || canStallLists(snapshot(), now()),
@@ -223,6 +241,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     }),
     operations: start('operations', 'operation_description', readOperations, (list, requestedAtMs) => {
       operations.replace(withLocations(list, snapshot()), requestedAtMs, now());
+      unlisted.followSilent();
       return (before) => ({ ...before, operations: operations.list(now()) });
     }),
     warnings: start(
@@ -275,6 +294,10 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     polls.instances.refreshNow();
   };
 
+  const findSilentOperations = (): void => {
+    if (missesServerEvents(snapshot())) polls.operations.refreshNow();
+  };
+
   const follower = createInstanceFollower({
     instances: details.instances,
     fetch: reads.one,
@@ -313,7 +336,11 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       // A PATCH is saved after its event, and sends none for the instances of other members.
       if (action === PROFILE_UPDATED) clock.setTimeout(() => readUsersOf(event), EVENT_LAG_MS);
       if (CHANGES_PLACEMENT.test(action)) placementPoll.refreshSoon();
-      if (MOVES_INSTANCES.test(action)) refreshInstancesNow();
+      if (MOVES_INSTANCES.test(action)) {
+        refreshInstancesNow();
+        findSilentOperations();
+      }
+      if (INTERRUPTS_INSTANCE.test(action) && missesServerEvents(snapshot())) polls.operations.refreshSoon();
       // Events cannot update a list that has not been loaded, and a list in flight may predate the event.
       if (instancesRequestedAtMs === null || snapshot().rings.instances.status === 'refused') {
         if (changesInstance(event)) noteMissed();
@@ -334,6 +361,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
           follower.refresh({ project, name });
     },
     refreshOperations: () => polls.operations.refreshSoon(),
+    findSilentOperations,
     refreshPools: () => polls.pools.refreshSoon(),
     instancesRequestedAtMs: () => instancesRequestedAtMs,
     readInstance: follower.read,
@@ -401,6 +429,9 @@ export function withDeniedLists(
 
 /** Events that can change the location of many instances at once. */
 const MOVES_INSTANCES = /^cluster-member-(?:evacuated|restored|renamed|removed|healed)$/;
+
+/** Events that an evacuation or a scheduled snapshot can cause. */
+const INTERRUPTS_INSTANCE = /^instance-(?:shutdown|stopped|migrated|paused)$/;
 
 const SEVERITIES: ReadonlyMap<string, number> = new Map([
   ['high', 3],

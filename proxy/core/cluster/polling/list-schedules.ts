@@ -1,6 +1,7 @@
 /** Defines how often the cluster-wide lists are polled, and which response times count as their cost. */
 
 import { isInService } from '#core/domain/members/member-status.ts';
+import { FINISHED_OPERATION_MS } from '#core/domain/server-timings.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /**
@@ -20,6 +21,9 @@ export const SCHEDULES = {
   placement: { everyMs: 600_000, maxMs: 600_000, costShare: 0.0002 },
 } as const;
 export type ListName = keyof typeof SCHEDULES;
+
+/** The interval of the operations where no event announces some of them. It finds even one that ends at once. */
+export const SILENT_OPERATIONS_MS = 0.8 * FINISHED_OPERATION_MS;
 
 const LARGE_CLUSTER = { aboveInstances: 2000, maxMsFactor: 6 } as const;
 

@@ -199,6 +199,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
         // Refresh operations, because only they show whether the evacuation is still running and an event may
         // have been missed.
         if (changed.some(({ status }) => status === 'Evacuated')) clusterPolls.refreshOperations();
+        clusterPolls.findSilentOperations();
       }
       // Probe new members and those with a new status now, instead of in the next round.
       for (const member of changed) relayProbes.probeSoon(member);

@@ -1,14 +1,17 @@
 /**
- * Follows the operations that have no project, such as scheduled snapshots and evacuations. LXD omits them from the
- * list of an identity in `viewers`, which still gets their events and can read them by ID. See `operationsGet` in
- * lxd/operations.go.
+ * Follows the operations that have no project, such as scheduled snapshots and evacuations, by ID. LXD omits them from
+ * the list of an identity in `viewers`, which still gets their events. See `operationsGet` in lxd/operations.go. Newer
+ * versions of Incus do the opposite: they list them for the scriptlet's client, but withhold their events.
  */
 
 import { isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
 import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import { instanceNamesOf } from '#core/domain/instances/instance-requests.ts';
 import { unreachableSinceMs } from '#core/domain/instances/unknown-instances.ts';
+import { isDeniedOperations } from '#core/domain/maintenance/maintenance.ts';
 import { isInService } from '#core/domain/members/member-status.ts';
+import { withholdsServerEvents } from '#core/domain/server-behavior.ts';
+import { FINISHED_OPERATION_MS } from '#core/domain/server-timings.ts';
 import type { ReadResult } from '#core/lxd/read/read.ts';
 import { type Clock, isWithin } from '#core/util/clock.ts';
 import type { Instance } from '#core/wire/instance.ts';
@@ -21,25 +24,45 @@ type UnlistedDeps = {
   saved: readonly Instance[];
   snapshot(): ClusterSnapshot;
   fetch(id: string): ReadResult<Operation>;
+  /** Receives an operation that was read between two lists. */
+  onRead(operation: Operation): void;
   clock: Clock;
+  signal: AbortSignal;
 };
+
+type Unlisted = {
+  /**
+   * Returns the known operations that `listed` omits although they may still exist. A list that may have been cut
+   * short can omit any of them.
+   */
+  complete(listed: readonly Operation[], mayBeCutShort: boolean): Promise<Operation[]>;
+  /** Call after each list. Reads the operations whose end no event will announce, until they have ended. */
+  followSilent(): void;
+};
+
+/** Leaves time for a slow response, or for one more request, before the server forgets the result. */
+const FOLLOW_MS = FINISHED_OPERATION_MS / 3;
+
+/** Whether only a list can reveal an operation without a project. */
+export const missesServerEvents = (snapshot: ClusterSnapshot): boolean =>
+  withholdsServerEvents(snapshot.cluster) &&
+  snapshot.trust.grant?.kind !== 'unrestricted' &&
+  !isDeniedOperations(snapshot);
 
 const mayBeUnlisted = (operation: Operation, isInDoubt: boolean): boolean =>
   !isFinal(operation) &&
   operation.class === 'task' &&
   (isInDoubt || maintenanceOf(operation) !== null || instanceNamesOf(operation).length === 0);
 
-/**
- * The returned function gives the known operations that `listed` omits although they may still exist. A list that may
- * have been cut short can omit any of them.
- */
 export function followUnlisted({
   known,
   saved,
   snapshot,
   fetch,
+  onRead,
   clock,
-}: UnlistedDeps): (listed: readonly Operation[], mayBeCutShort: boolean) => Promise<Operation[]> {
+  signal,
+}: UnlistedDeps): Unlisted {
   /** The member of each evacuation or restore that ran when Rollcall stopped. The snapshot is still from history. */
   const savedWork = new Map<string, string>();
   for (const { maintenance, server_name } of snapshot().members)
@@ -62,7 +85,7 @@ export function followUnlisted({
     return response.error.kind === 'not-found' || response.error.kind === 'forbidden' ? 'gone' : 'unread';
   };
 
-  return async (listed, mayBeCutShort) => {
+  const complete: Unlisted['complete'] = async (listed, mayBeCutShort) => {
     const running = new Map(
       known()
         .filter((each) => mayBeUnlisted(each, mayBeCutShort))
@@ -84,5 +107,28 @@ export function followUnlisted({
     }
     unreadSinceMs = unread;
     return found;
+  };
+
+  const followed = new Set<string>();
+  const runningSilently = (): Operation[] =>
+    missesServerEvents(snapshot()) && !signal.aborted
+      ? known().filter((each) => mayBeUnlisted(each, false) && each.subjects.length === 0)
+      : [];
+  const follow = async (id: string): Promise<void> => {
+    const last = runningSilently().find((each) => each.id === id);
+    const result = last === undefined ? 'gone' : await read(id, last.location);
+    if (result === 'gone' || signal.aborted) return void followed.delete(id);
+    if (result !== 'unread') onRead(result);
+    clock.setTimeout(() => void follow(id), FOLLOW_MS);
+  };
+
+  return {
+    complete,
+    followSilent() {
+      for (const { id } of runningSilently()) {
+        if (!followed.has(id)) clock.setTimeout(() => void follow(id), FOLLOW_MS);
+        followed.add(id);
+      }
+    },
   };
 }

@@ -7,6 +7,8 @@ import { shortFingerprint } from '#core/domain/access/trust.ts';
 import { type MaintenanceKind, isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
 import { isFingerprint } from '#core/domain/activity/operator.ts';
 import { isInService } from '#core/domain/members/member-status.ts';
+import { rulesFor } from '#core/domain/placement/rules.ts';
+import type { Server } from '#core/domain/server-behavior.ts';
 import type { ActionRun } from '#core/wire/action.ts';
 import type { Maintenance } from '#core/wire/maintenance.ts';
 import type { Operation } from '#core/wire/operation.ts';
@@ -75,8 +77,18 @@ export function reportOfStatus({ server_name, status, statusSince }: Member): Ma
   };
 }
 
-/** A server with the statuses Evacuating and Restoring returns to the previous one if the work fails. */
-export function resultOfStatus(kind: MaintenanceKind, { status }: Member): Maintenance['state'] {
-  if (status !== 'Evacuated' && !isInService(status)) return 'unknown';
-  return (status === 'Evacuated') === (kind === 'evacuate') ? 'done' : 'failed';
+/**
+ * A server with the statuses Evacuating and Restoring returns to the previous one if the work fails, except for those
+ * that put a member in service after a failed restore.
+ */
+export function resultOfStatus(
+  kind: MaintenanceKind,
+  { status }: Member,
+  { product, serverVersion }: Server,
+): Maintenance['state'] {
+  if (status === 'Evacuated') return kind === 'evacuate' ? 'done' : 'failed';
+  if (!isInService(status)) return 'unknown';
+  if (kind === 'evacuate') return 'failed';
+  const { statusAfterFailedRestore } = rulesFor({ product: product ?? 'lxd', version: serverVersion ?? '' });
+  return statusAfterFailedRestore === 'Online' ? 'unknown' : 'done';
 }

@@ -141,7 +141,8 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     // An operation that has disappeared with its member did not report a success, whatever the status has become.
     const isLost = next.operation !== null && member.probe.state === 'silent' && member.probe.since.witnessed;
     const state =
-      result?.state ?? (entry.hasOwnStatus && !isLost ? resultOfStatus(record.kind, member) : 'unknown');
+      result?.state ??
+      (entry.hasOwnStatus && !isLost ? resultOfStatus(record.kind, member, snapshot.cluster) : 'unknown');
     return { ...next, state, error: result?.error ?? null, endedAtMs };
   };
 
