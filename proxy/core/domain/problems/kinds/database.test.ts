@@ -126,6 +126,12 @@ testReasons(
         'Only 2 voters: losing either stops the cluster database. node-3 is available but does not vote.',
       ],
       [
+        'two voters, and a member without a route',
+        { members: [one, two, { ...spare('node-3'), probe: notProbed(MINUTE) }] },
+        'degraded',
+        'Only 2 voters: losing either stops the cluster database. node-3 does not vote.',
+      ],
+      [
         'an evacuation leaves no fault tolerance',
         { members: [one, two, evacuated('node-3', MINUTE, { roles: [] })] },
         'notice',

@@ -30,7 +30,7 @@ import {
   textParam,
   was,
 } from '../kind.ts';
-import { namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';
+import { namesOf, namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';
 import { memberDownKey, openWithCode } from '../record.ts';
 import { atOnce, byMemberList } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
@@ -48,7 +48,7 @@ function hasJustReturned(member: Member, { snapshot: { cluster }, nowMs }: Situa
   return times.some((atMs) => nowMs - atMs <= VOTE_GRACE_MS + heartbeatLagMs(cluster));
 }
 
-/** `null` means that the member is available and nothing explains why it does not vote. */
+/** `null` means that nothing explains why the member does not vote. */
 type Cause = 'returning' | 'shutting down' | 'evacuated' | 'offline' | 'unreachable' | null;
 
 function causeOf(member: Member, situation: Situation): Cause {
@@ -81,7 +81,11 @@ export const awaitingVote = (situation: Situation): Member[] =>
 function describe(members: readonly Member[], cause: Cause): string {
   const doesNotVote = `${singularOrPlural(members, 'does', 'do')} not vote`;
   if (cause === 'returning') return `${namesWithHave(members)} just come online and ${doesNotVote} yet`;
-  if (cause === null) return `${namesWithBe(members)} available but ${doesNotVote}`;
+  if (cause === null)
+    // LXD 6 takes a failed member's vote before it lists it as Offline, so only a probe shows that it is available.
+    return members.every(({ probe }) => probe.state === 'answering')
+      ? `${namesWithBe(members)} available but ${doesNotVote}`
+      : `${namesOf(members)} ${doesNotVote}`;
   return `${namesWithBe(members)} ${cause} and ${doesNotVote}`;
 }
 
