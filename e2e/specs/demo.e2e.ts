@@ -39,12 +39,16 @@ test(
       await expect(row).not.toContainText('not watched');
     });
 
-    await checkedStep(page, 'the details assume the same healing as the predictions', async () => {
-      await page.goto('/clusters/demo/resilience');
-      await expect(page.getByRole('main')).toContainText('Healing is on');
-      await page.goto('/clusters/demo?details=cluster');
-      await expect(page.getByRole('dialog')).toContainText('HealingOn (assumed');
-    });
+    await checkedStep(
+      page,
+      'the details and the predictions both know that LXD 6.10 cannot heal',
+      async () => {
+        await page.goto('/clusters/demo/resilience');
+        await expect(page.getByRole('main')).toContainText('This server does not support healing');
+        await page.goto('/clusters/demo?details=cluster');
+        await expect(page.getByRole('dialog')).toContainText('HealingNot supported by this server');
+      },
+    );
 
     await checkedStep(page, 'the timeline opens on the last incident, and keeps a chosen range', async () => {
       await page.goto('/clusters/demo/timeline');
@@ -82,8 +86,8 @@ test(
     await checkedStep(page, 'the latest incident has its outcome and its notifications', async () => {
       await page.goto('/incidents');
       await page.getByRole('link', { name: 'rowan failed', exact: true }).first().click();
-      await expect(page.locator('main > header')).toContainText('ana restored rowan');
-      await expect(page.getByRole('region', { name: 'Impact' })).toContainText('restarted on');
+      await expect(page.locator('main > header')).toContainText('The host rebooted. Acknowledged by ana');
+      await expect(page.getByRole('region', { name: 'Impact' })).toContainText(/13 min \d+ s/);
       const log = page.getByRole('region', { name: 'Log' }).getByRole('listitem');
       await expect(log).toContainText([/rowan is unreachable · Slack notified at/]);
       await expectAccessible(page, 'a resolved incident');

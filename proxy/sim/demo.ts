@@ -31,7 +31,7 @@ const demoSeed = 788;
 export async function startDemo(
   options: Pick<SimOptions, 'version' | 'speed' | 'seed' | 'basePort'> = {},
 ): Promise<DemoSim> {
-  const demoOptions = { seed: demoSeed, ...options };
+  const demoOptions = { version: 'lxd-6.10', seed: demoSeed, ...options } as const;
   const memberNames = demoMembers.map(({ name }) => name);
   // A pool on Ceph would need a manager that reports its health.
   const sim = await startSim({

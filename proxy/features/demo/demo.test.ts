@@ -80,20 +80,20 @@ describe('an incident of the demo', () => {
     const reviews = await Promise.all((await listIncidents()).map(({ id }) => reviewOf(id)));
     const instances = reviews.flatMap((each) => each.instances).filter(({ effect }) => effect === 'unknown');
     expect(new Set(instances.map(({ outcome }) => outcome))).toEqual(
-      new Set(['keptRunning', 'restarted', 'healed', 'failed']),
+      new Set(['keptRunning', 'restarted', 'failed']),
     );
   });
 
-  test('follows a failure through healing, an acknowledgment and a restore', async () => {
+  test('follows a failure through an acknowledgment and a reboot', async () => {
     const [latest] = await listIncidents();
     const { facts, log = [], lanes, incident } = await reviewOf(latest?.id ?? '');
     expect(facts).toMatchObject({
       trigger: { value: 'rowan stopped responding', detail: 'Its host rebooted' },
       longestOutage: { value: expect.stringContaining(lanes[1]?.subject.name ?? '?') },
-      resolution: 'ana restored rowan',
-      resolutionHasActor: true,
+      resolution: 'rowan and its 3 instances are back',
+      resolutionHasActor: false,
     });
-    expect(lanes.at(-1)?.label).toMatch(/^1 min \d+ s, restarted on /);
+    expect(lanes.at(-1)?.label).toMatch(/13 min \d+ s/);
     expect(incident.acknowledgment?.by).toBe('ana');
     const changes = incident.deliveries.filter(({ kind }) => kind !== 'acknowledged');
     const reported = changes.toSorted((a, b) => a.atMs - b.atMs).map((each) => entryReportedBy(each, log));
@@ -194,11 +194,26 @@ describe('the demo history', () => {
     if (!changes.ok) throw new Error(changes.error.message);
     const of = (kind: ChangeKind) => changes.value.items.filter((change) => change.kind === kind);
     const statuses = of('status').map(({ after }) => after);
-    expect(statuses.filter((status) => status === 'Evacuated')).toHaveLength(4);
+    expect(statuses.filter((status) => status === 'Evacuated')).toHaveLength(3);
     expect(statuses.filter((status) => status === 'Offline').length).toBeGreaterThan(5);
     expect(of('leader').map(({ after }) => after)).toEqual(['ash', 'cedar']);
     expect(of('verdict').map(({ note }) => note)).toContainEqual(expect.stringMatching(/96\s?% full/));
   });
+
+  test.each([28, 20, 1])(
+    'is of LXD 6.10.3, with a leader and two other voters, %d days ago',
+    async (days) => {
+      const { cluster, members } = valueOf(await pastOf().view(endMs - days * DAY_MS)).view.snapshot;
+      expect(cluster).toMatchObject({ product: 'lxd', serverVersion: '6.10.3' });
+      expect(members.flatMap(({ roles }) => roles).toSorted()).toEqual([
+        'database-leader',
+        'database-standby',
+        'database-standby',
+        'database-voter',
+        'database-voter',
+      ]);
+    },
+  );
 
   test('has only the reboots of its story', async () => {
     const range = { fromMs: endMs - 30 * DAY_MS, toMs: endMs + 1, limit: 1000 };

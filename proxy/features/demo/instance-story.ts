@@ -7,11 +7,9 @@ import type { Instance } from '#core/wire/instance.ts';
 import type { Member } from '#core/wire/snapshot.ts';
 import {
   ABSENCES,
-  HEALING,
   LOST_POOL,
   OVERLOAD,
   UNEXPECTED_STOP,
-  healingOf,
   isAbout,
   isIn,
   periodOf,
@@ -23,17 +21,11 @@ type Phase = { atMs: number; instance: Instance };
 
 /** A server starts instances one after another. */
 const START_INTERVAL_MS = 2 * SECOND_MS;
-/** A restore starts the instances that have stayed before it moves the others back. */
-const MOVE_BACK_AFTER_MS = 12 * SECOND_MS;
-
-const isOnSharedPool = ({ pools }: Instance): boolean =>
-  pools?.every((pool) => pool === LOST_POOL.pool) ?? false;
 
 /** `instances` are the instances at `endMs`, the end of the generated history. */
 export function createInstanceStory(instances: readonly Instance[], endMs: number) {
   const unexpectedStop = periodOf(UNEXPECTED_STOP, endMs);
   const raisedLimits = raisedLimitsOf(endMs);
-  const healing = healingOf(endMs);
   const rebootedAtMs = periodOf(LOST_POOL, endMs).fromMs + LOST_POOL.rebootMinutes * MINUTE_MS;
   const lostPool = { fromMs: rebootedAtMs, toMs: rebootedAtMs + LOST_POOL.minutes * MINUTE_MS };
   const dependents = instances.filter(
@@ -49,23 +41,18 @@ export function createInstanceStory(instances: readonly Instance[], endMs: numbe
     const list = (atMs: number, instance = current): void => void phases.push({ atMs, instance });
     const stop = (atMs: number): void =>
       list(atMs, { ...current, status: 'Stopped', stoppedWithMember: true });
-    const start = (atMs: number, place: Partial<Instance> = {}): void => {
+    const start = (atMs: number): void => {
       current = { ...live, lastUsedAtMs: atMs };
-      list(atMs, { ...current, ...place });
+      list(atMs);
     };
     for (const absence of ABSENCES.filter(({ member }) => member === live.location)) {
       const { fromMs, toMs } = periodOf(absence, endMs);
-      const isHealed = fromMs === healing.fromMs;
       if (absence.kind !== 'evacuated') list(fromMs, asUnknown(current, fromMs));
       if (turn === -1 || absence.kind === 'unreachable') list(toMs);
-      else if (isHealed && isOnSharedPool(live)) {
-        const location = HEALING.targets[turn % HEALING.targets.length] ?? live.location;
-        start(healing.healedAtMs + delayMs, { location, evacuatedFrom: live.location });
-        start(healing.restore.fromMs + MOVE_BACK_AFTER_MS + delayMs);
-      } else {
+      else {
         stop(absence.kind === 'evacuated' ? fromMs : toMs);
         const awaitsPool = toMs === lostPool.fromMs && dependents.includes(live);
-        start((isHealed ? healing.restore.fromMs : awaitsPool ? lostPool.toMs : toMs) + delayMs);
+        start((awaitsPool ? lostPool.toMs : toMs) + delayMs);
       }
     }
     if (isAbout(UNEXPECTED_STOP, live)) {

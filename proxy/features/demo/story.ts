@@ -96,22 +96,8 @@ export const raisedLimitsOf = (endMs: number): DemoPeriod => ({
   toMs: periodOf(OVERLOAD, endMs).toMs + 15 * MINUTE_MS,
 });
 
-/** The member loses power for `minutes`. The cluster restarts its instances on `targets`, except the local ones. */
-export const HEALING = { member: 'rowan', targets: ['ash', 'birch'], daysAgo: 0.2, minutes: 3.25 };
-
-/** `enabled` is the time in which the cluster has healing turned on. */
-export type HealingTimes = { enabled: DemoPeriod; fromMs: number; healedAtMs: number; restore: DemoPeriod };
-
-export function healingOf(endMs: number): HealingTimes {
-  const { fromMs } = periodOf(HEALING, endMs);
-  const after = (seconds: number): number => fromMs + seconds * SECOND_MS;
-  return {
-    enabled: { fromMs: endMs - 2 * DAY_MS, toMs: endMs },
-    fromMs,
-    healedAtMs: after(64),
-    restore: { fromMs: after(772), toMs: after(806) },
-  };
-}
+/** The member loses power for `minutes`. Its instances start again when it has booted. */
+const POWER_CUT = { member: 'rowan', daysAgo: 0.2, minutes: 13 };
 
 /** Those of one member are sorted oldest first. */
 export const ABSENCES: readonly MemberAbsence[] = [
@@ -130,7 +116,7 @@ export const ABSENCES: readonly MemberAbsence[] = [
   { member: 'elm', kind: 'rebooted', daysAgo: 4.2, minutes: 12 },
   { member: 'elm', kind: 'evacuated', daysAgo: 1.7, minutes: 35 },
   { ...OVERLOAD, kind: 'rebooted' },
-  { ...HEALING, kind: 'rebooted' },
+  { ...POWER_CUT, kind: 'rebooted' },
 ];
 
 /** Each is given `minutes` after the start of its incident. */
@@ -138,7 +124,7 @@ export const ACKNOWLEDGMENTS: readonly (StoryPeriod & { by: string; comment: str
   { daysAgo: NO_QUORUM.daysAgo, minutes: 1.5, by: 'ben', comment: 'Calling the network team' },
   { daysAgo: LOST_POOL.daysAgo, minutes: 9.2, by: 'ana', comment: '' },
   { daysAgo: OVERLOAD.daysAgo, minutes: 4.4, by: 'ben', comment: 'On my way to hall A' },
-  { daysAgo: HEALING.daysAgo, minutes: 5.6, by: 'ana', comment: 'Checking the power supply first' },
+  { daysAgo: POWER_CUT.daysAgo, minutes: 5.6, by: 'ana', comment: 'Checking the power supply first' },
 ];
 
 /** Each entry names the member that becomes database leader at that time. */

@@ -1,9 +1,9 @@
 /** Computes the state of the demo cluster at any time in its generated history. */
 
+import { isVoter } from '#core/domain/database/roles.ts';
 import { countByMember } from '#core/domain/instances/instance.ts';
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
+import { DAY_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { PlacementFact } from '#core/history/stored/placement.ts';
-import type { ActionRun } from '#core/wire/action.ts';
 import type { HardwareResponse, MemberDetail } from '#core/wire/detail.ts';
 import type { Acknowledgment } from '#core/wire/incident.ts';
 import type { Instance } from '#core/wire/instance.ts';
@@ -14,12 +14,10 @@ import type { PastUsage } from './past-usage.ts';
 import {
   ABSENCES,
   ACKNOWLEDGMENTS,
-  HEALING,
   LEADERS,
   NO_QUORUM,
   STOPPED,
   STORY_MS,
-  healingOf,
   isIn,
   periodOf,
   BOOT_MS,
@@ -80,7 +78,6 @@ export function createDemoTimeline(now: DemoClusterState, usage: PastUsage, endM
     ...each,
     ...spanOf(each),
   }));
-  const healing = healingOf(endMs);
   const outageAt = (name: string, atMs: number): DemoPeriod | undefined =>
     outages.find((span) => span.member === name && isIn(span, atMs));
 
@@ -107,12 +104,7 @@ export function createDemoTimeline(now: DemoClusterState, usage: PastUsage, endM
         status: 'Offline',
         message: `No heartbeat for ${goDuration(OFFLINE_AFTER_MS, EXACT)} (${goTime(fromMs, EXACT)})`,
       },
-      ...(fromMs === healing.fromMs
-        ? [
-            { member, atMs: healing.healedAtMs, ...EVACUATED },
-            { member, atMs: healing.restore.fromMs, status: 'Online' },
-          ]
-        : [{ member, atMs: toMs + HEARTBEAT_MS, status: 'Online' }]),
+      { member, atMs: toMs + HEARTBEAT_MS, status: 'Online' },
     ];
   }).toSorted((a, b) => a.atMs - b.atMs);
 
@@ -133,7 +125,6 @@ export function createDemoTimeline(now: DemoClusterState, usage: PastUsage, endM
     const bootAtMs = reboot ? reboot.toMs - BOOT_MS : Math.min(endMs - liveS * SECOND_MS, firstMs - DAY_MS);
     return Math.round((readAtMs - bootAtMs) / SECOND_MS);
   };
-  const withHealing = now.placement && { ...now.placement, healingThresholdMs: MINUTE_MS };
   const acknowledgments = ACKNOWLEDGMENTS.map(({ by, comment, ...period }) => ({
     atMs: Math.round(spanOf(period).toMs),
     by,
@@ -154,7 +145,7 @@ export function createDemoTimeline(now: DemoClusterState, usage: PastUsage, endM
     const readAtMs = lastResponseMs(name, atMs);
     return {
       ...member,
-      roles: [...(name === leader ? ['database-leader'] : []), ...member.roles.filter(isNotLeaderRole)],
+      roles: member.roles.map((role) => pastRole(role, name === leader)),
       status: lastStatus?.status ?? 'Online',
       message: lastStatus?.message ?? 'Fully operational',
       statusSince: since(lastStatus),
@@ -188,7 +179,6 @@ export function createDemoTimeline(now: DemoClusterState, usage: PastUsage, endM
       { atMs: usage.logFlood.toMs },
       ...instanceStory.changes,
       ...acknowledgments,
-      { atMs: healing.restore.toMs },
     ]
       .map(({ atMs }) => Math.max(atMs, firstMs))
       .toSorted((a, b) => a - b),
@@ -231,14 +221,14 @@ export function createDemoTimeline(now: DemoClusterState, usage: PastUsage, endM
           ...member,
           vitals: { ...member.vitals, instances: counts.get(member.server_name) ?? member.vitals.instances },
         })),
-        actions: restoreAt(healing.restore, atMs),
+        actions: [],
         operations: [],
         warnings: [],
       };
       return {
         snapshot,
         instances,
-        placement: isIn(healing.enabled, atMs) ? withHealing : now.placement,
+        placement: now.placement,
         detail(name) {
           const readAtMs = lastResponseMs(name, atMs);
           return pastDetail(now.detail(name), readAtMs, uptimeAt(name, readAtMs));
@@ -254,26 +244,10 @@ export function createDemoTimeline(now: DemoClusterState, usage: PastUsage, endM
   };
 }
 
-const isNotLeaderRole = (role: string): boolean => role !== 'database-leader';
-
-/** Returns the operator's restore of the healed member, while it runs and shortly afterward. */
-function restoreAt({ fromMs, toMs }: DemoPeriod, atMs: number): ActionRun[] {
-  if (!isIn({ fromMs, toMs: toMs + MINUTE_MS }, atMs)) return [];
-  return [
-    {
-      id: 'demo-restore',
-      action: { kind: 'restore', member: HEALING.member, moveBack: true },
-      by: 'ana',
-      startedAtMs: fromMs,
-      ...(atMs < toMs ? { state: 'running', endedAtMs: null } : { state: 'done', endedAtMs: toMs }),
-      operation: 'demo-restore-operation',
-      progress: null,
-      moving: null,
-      instances: null,
-      stopped: [],
-      message: null,
-    },
-  ];
+/** LXD lists the leader's role instead of the voter's. */
+function pastRole(role: string, leads: boolean): string {
+  if (!isVoter([role])) return role;
+  return leads ? 'database-leader' : 'database-voter';
 }
 
 const probeAt = (now: Probe, answers: boolean, since: Since, atMs: number): Probe => ({
