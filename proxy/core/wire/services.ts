@@ -19,6 +19,8 @@ const part = <T extends z.ZodMiniType>(item: T) =>
 export const ClusterLink = z.object({
   name: z.string(),
   description: z.string(),
+  /** Such as `bidirectional` or `public`. Empty if not reported. */
+  type: z.string(),
   /** The servers of the linked cluster, with a status such as Active or Unreachable. */
   members: z.array(z.object({ address: z.string(), status: z.string() })),
 });

@@ -15,7 +15,7 @@ import { hasRunTimes, isOverdue } from './overdue.ts';
 import { policyViolation, instancesIn } from './placement.ts';
 
 const LINKS = '/1.0/cluster/links';
-const Link = z.object({ name: z.string(), description: text() });
+const Link = z.object({ name: z.string(), description: text(), type: text() });
 const LinkState = z.object({
   cluster_link_members: z.array(z.object({ address: text(), status: text('Unknown') })).nullish(),
 });
@@ -69,9 +69,9 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
 
   const [links, placementGroups, replicators, rebalancing] = await Promise.all([
     ifExtension('cluster_links', () =>
-      list(`${LINKS}?recursion=1`, Link, async ({ name, description }): Promise<ClusterLink> => {
-        const state = await read(`${LINKS}/${encodeURIComponent(name)}/state`, LinkState);
-        return { name, description, members: state.ok ? (state.value.cluster_link_members ?? []) : [] };
+      list(`${LINKS}?recursion=1`, Link, async (link): Promise<ClusterLink> => {
+        const state = await read(`${LINKS}/${encodeURIComponent(link.name)}/state`, LinkState);
+        return { ...link, members: state.ok ? (state.value.cluster_link_members ?? []) : [] };
       }),
     ),
     ifSupported(isNewLxd, () =>

@@ -72,7 +72,10 @@ async function servicesOf(extensions: string[], kind: Grant['kind'], answers = A
 test('reports cluster links, violated placement groups and overdue replicators', async () => {
   const { services, asked } = await servicesOf(['cluster_links', 'replicators'], 'unrestricted');
   expect(services).toMatchObject({
-    links: { state: 'ok', value: [{ name: 'site-b', members: [{ status: 'Unreachable' }] }] },
+    links: {
+      state: 'ok',
+      value: [{ name: 'site-b', type: 'bidirectional', members: [{ status: 'Unreachable' }] }],
+    },
     placementGroups: { value: [{ name: 'apart', instances: 2, broken: 's1, s2 are all on node-1.' }] },
     replicators: { value: [{ name: 'nightly', link: 'site-b', overdue: true }] },
     rebalancing: { state: 'unsupported', value: [] },

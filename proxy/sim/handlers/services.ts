@@ -17,7 +17,8 @@ export function getLinkState({ cluster, client, params }: SimRequest): SimRespon
   if (!mayViewAll(client)) return failure(403, cluster.world.version.restrictedError);
   const link = cluster.services.links?.find(({ name }) => name === params[0]);
   if (link === undefined) return failure(404, 'Cluster link not found');
-  const status = link.isReachable ? 'Active' : 'Unreachable';
+  const healthy = link.type === 'public' ? 'Unauthenticated' : 'Active';
+  const status = link.isReachable ? healthy : 'Unreachable';
   return success({ cluster_link_members: [{ server_name: '', address: '127.0.0.191:8443', status }] });
 }
 

@@ -65,3 +65,14 @@ test('mentions missing permissions only if the panel has other content', () => {
     'certificate lacks some permissions',
   );
 });
+
+test.each([
+  ['public', 'Unauthenticated', 'reachable'],
+  ['public', 'Unreachable', '192.0.2.1:8443 is unreachable'],
+  ['bidirectional', 'Active', 'reachable'],
+  ['bidirectional', 'Unauthenticated', '192.0.2.1:8443 is unauthenticated'],
+  ['unidirectional', 'Unauthenticated', '192.0.2.1:8443 is unauthenticated'],
+])('describes a %s link with the status %s as "%s"', (type, status, words) => {
+  const link = { name: 'site-b', description: '', type, members: [{ address: '192.0.2.1:8443', status }] };
+  expect(shown([], [], { links: { state: 'ok', value: [link] } })).toContain(`Link to site-b: ${words}.`);
+});

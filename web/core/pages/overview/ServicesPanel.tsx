@@ -139,8 +139,10 @@ function linesOf(services: Services, nowMs: number): Line[] {
   ];
 }
 
-function linkLine({ name, members }: ClusterLink): Line {
-  const inactive = members.filter(({ status }) => status !== 'Active');
+function linkLine({ name, type, members }: ClusterLink): Line {
+  // A public link sends no certificate, so the other side never trusts it.
+  const healthy = type === 'public' ? ['Active', 'Unauthenticated'] : ['Active'];
+  const inactive = members.filter(({ status }) => !healthy.includes(status));
   const statuses = inactive.map(({ address, status }) => `${address} is ${status.toLowerCase()}`).join(', ');
   const words =
     members.length === 0
