@@ -19,7 +19,7 @@ type OperationStatus = keyof typeof statusCodes;
 /** An operation, with the field names of the LXD API. */
 export type Operation = {
   id: string;
-  class: 'task' | 'websocket' | 'token';
+  class: 'task' | 'websocket' | 'token' | 'durable';
   description: string;
   created_at: string;
   updated_at: string;
@@ -33,9 +33,14 @@ export type Operation = {
   /** HTTP status of the error, or 0 if there is none. */
   err_code?: number;
   requestor?: Requestor;
+  child_count?: number;
 };
 
 export type NewOperation = {
+  /** Defaults to the next one of the cluster's seed. */
+  id?: string;
+  /** The ID of the operation that this is a step of. */
+  parent?: string;
   description: string;
   location: string;
   /** Undefined for cluster-level operations. */
@@ -47,7 +52,7 @@ export type NewOperation = {
   requestor?: Requestor;
 };
 
-export type OperationEntry = { operation: Operation; project: string | undefined };
+export type OperationEntry = { operation: Operation; project: string | undefined; parent?: string };
 
 /** The requestor of operations that the server starts itself. */
 const INTERNAL_REQUESTOR: Requestor = { username: '', protocol: 'unix', address: '' };
@@ -82,19 +87,23 @@ export class Operations {
     return [...this.#all.values()];
   }
 
+  childrenOf(id: string): Operation[] {
+    return this.list().flatMap(({ operation, parent }) => (parent === id ? operation : []));
+  }
+
   get(id: string): OperationEntry | undefined {
     return this.#all.get(id);
   }
 
   /** Starts an operation and returns a copy of its initial state. End it with `finish`. */
-  start({ project, requestor = INTERNAL_REQUESTOR, ...given }: NewOperation): Operation {
+  start({ project, parent, requestor = INTERNAL_REQUESTOR, ...given }: NewOperation): Operation {
     const { clock, random, version } = this.#options;
     const now = goTimestamp(clock.nowMs());
     const [entity, ...others] = version.usesEntityUrl
       ? Object.values(given.resources ?? {}).flatMap((paths) => paths ?? [])
       : [];
     const operation: Operation = {
-      id: seededUuid(random),
+      id: given.id ?? seededUuid(random),
       class: given.class ?? 'task',
       description: given.description,
       created_at: now,
@@ -109,7 +118,12 @@ export class Operations {
       ...(version.extensions.includes('operation_requestor') ? { requestor } : {}),
       ...(version.operationErrorCode ? { err_code: 0 } : {}),
     };
-    this.#all.set(operation.id, { operation, project });
+    this.#all.set(operation.id, { operation, project, ...(parent !== undefined && { parent }) });
+    const whole = this.#running(parent ?? '');
+    if (whole) {
+      whole.child_count = (whole.child_count ?? 0) + 1;
+      this.#bulk.add(whole.id).add(operation.id);
+    }
     this.#ends.set(operation.id, Promise.withResolvers());
     if (others.length > 0) this.#bulk.add(operation.id);
     this.#notify(operation.id);

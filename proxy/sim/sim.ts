@@ -20,6 +20,7 @@ import { SharedServer } from './shared-server.ts';
 import type { SharedServerOptions, LoggedRequest } from './shared-server.ts';
 import { Pools, type SharedDriver } from './storage/pools.ts';
 import { Volumes } from './storage/volumes.ts';
+import { scheduleSynchronization } from './synchronization.ts';
 import { timingsAt } from './timings.ts';
 import { TrustStore, viewers } from './trust.ts';
 import type { Grant, TrustedCertificate } from './trust.ts';
@@ -221,6 +222,7 @@ export async function startSim(options: SimOptions = {}) {
     },
   };
   scheduleHealing(cluster);
+  scheduleSynchronization(cluster);
   const eventSockets = new EventSockets({
     clock,
     events,

@@ -5,6 +5,7 @@ import { startError } from './instances/boot.ts';
 import { instanceTypes, pathOfInstance } from './instances/instance.ts';
 import type { Instance, InstanceStatus } from './instances/instance.ts';
 import type { Member } from './member.ts';
+import { runReplicator } from './replicator.ts';
 import type { Cluster } from './request.ts';
 import { imageToken } from './tokens.ts';
 import { severities } from './warnings.ts';
@@ -218,6 +219,21 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         // LXD 6 accepts the cancellation, and LXD 5.21 refuses it. Both continue the backup.
         if (interrupted) operations.requestCancel(id);
         return id;
+      },
+    ),
+    /** Returns the ID of the operation. */
+    runReplicator: faultWith(
+      'Runs a replicator on LXD 6.10, whose snapshot freezes the instance for `seconds`, or for good with `staysFrozen`.',
+      { ...shop, seconds: 30 },
+      z.strictObject({
+        ...InstanceRef.shape,
+        seconds: z.number().positive().max(86_400),
+        staysFrozen: z.boolean().optional(),
+      }),
+      ({ seconds, staysFrozen = false, ...named }) => {
+        if (!world.version.extensions.includes('durable_operations'))
+          throw new ControlError('not-possible', 'the run of a replicator is simulated only for LXD 6.10');
+        return runReplicator({ instance: instanceNamed(instances, named), seconds, staysFrozen }, cluster);
       },
     ),
     cancelOperation: fault(

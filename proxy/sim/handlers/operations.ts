@@ -17,8 +17,20 @@ function apiOperation(operation: Operation, version: SimulatedVersion): Operatio
   return { ...operation, metadata: Object.fromEntries(kept) };
 }
 
+/** Embeds the children if the request has at least this `recursion`. */
+function withChildren(operation: Operation, { cluster, query }: SimRequest, recursion: number): object {
+  const { version } = cluster.world;
+  const children =
+    Number(query.get('recursion')) >= recursion ? cluster.operations.childrenOf(operation.id) : [];
+  return {
+    ...apiOperation(operation, version),
+    ...(children.length > 0 && { children: children.map((child) => apiOperation(child, version)) }),
+  };
+}
+
 /** `GET /1.0/operations`, grouped by lowercase status. Returns `{}` if there are none. */
-export function getOperations({ cluster, client, query, member }: SimRequest): SimResponse {
+export function getOperations(request: SimRequest): SimResponse {
+  const { cluster, client, query, member } = request;
   const scope = operationScope(client, query, cluster.world.version);
   if (!scope.ok) return scope.response;
   const recursive = isRecursive(query);
@@ -33,12 +45,10 @@ export function getOperations({ cluster, client, query, member }: SimRequest): S
     );
   };
   const byStatus: Record<string, unknown[]> = {};
-  for (const { operation, project } of cluster.operations.list()) {
-    if (!scope.includesProject(project) || isOmitted(operation)) continue;
+  for (const { operation, project, parent } of cluster.operations.list()) {
+    if (parent !== undefined || !scope.includesProject(project) || isOmitted(operation)) continue;
     const group = (byStatus[operation.status.toLowerCase()] ??= []);
-    group.push(
-      recursive ? apiOperation(operation, cluster.world.version) : `/1.0/operations/${operation.id}`,
-    );
+    group.push(recursive ? withChildren(operation, request, 2) : `/1.0/operations/${operation.id}`);
   }
   return success(byStatus);
 }
@@ -52,7 +62,7 @@ export async function getOperation(request: SimRequest): Promise<SimResponse> {
   const member = world.find(operations.memberOfLost(request.params[0] ?? '') ?? '');
   if (member) return forwardTo(member, request, notFound);
   const found = find(request);
-  return 'httpStatus' in found ? found : success(apiOperation(found, world.version));
+  return 'httpStatus' in found ? found : success(withChildren(found, request, 1));
 }
 
 /**
@@ -93,6 +103,7 @@ function find({ cluster, client, params }: SimRequest): Operation | SimResponse 
   const { version } = cluster.world;
   const entry = cluster.operations.get(params[0] ?? '');
   if (!entry) return notFound();
+  if (entry.parent !== undefined) return failure(400, 'Child operations cannot be retrieved individually');
   if (version.name === 'lxd-5.0' || version.product === 'incus' || mayViewAll(client)) return entry.operation;
   return entry.project === undefined
     ? failure(403, version.restrictedError)
