@@ -18,7 +18,7 @@ const VANISHED_RETENTION_MS = 15_000;
 const isImageToken = ({ class: kind, subjects }: Operation): boolean =>
   kind === 'token' && subjects.some((path) => path.startsWith('/1.0/images/'));
 
-/** LXD 6 sends events for the children of a bulk state change, but lists only the parent. */
+/** LXD 6 sends events for the children of a bulk state change, but before 6.10 its list does not count them. */
 const BULK_PARENT = 'Updating the state of multiple instances';
 const BULK_CHILD = /^(?:Stopping|Restarting) instance$/;
 

@@ -26,6 +26,8 @@ type Freeze = {
   reason: InstanceReason | null;
   /** When it last had a reason, or began. */
   explainedAtMs: number;
+  /** Set for an instance that was frozen when it was first seen, until its operations are known. */
+  awaitsOperations?: boolean;
 };
 
 /** An `instance-paused` event. */
@@ -136,7 +138,7 @@ export function trackFreezes(
         const pause = pauses.get(id);
         const since = { atMs: pause?.atMs ?? nowMs, witnessed: pause !== undefined };
         const reason = previous.has(id) || pause ? null : ({ kind: 'never-seen-running' } as const);
-        freezes.set(id, begin(since, pause?.reason ?? reason));
+        freezes.set(id, { ...begin(since, pause?.reason ?? reason), awaitsOperations: reason !== null });
         // A request explains one freeze, even if the events of the next one are lost.
         if (pause) pause.reason = null;
       }
@@ -154,6 +156,12 @@ export function trackFreezes(
       return [...freezes].flatMap(([id, freeze]): InstanceProblem[] => {
         const instance = current.get(id);
         if (instance === undefined) return [];
+        if (freeze.awaitsOperations && observed.hasOperations) {
+          freeze.awaitsOperations = false;
+          // An operation that begins later, or names no instance, may have found this one paused by a user.
+          const own = observed.operationsOf(instance);
+          if (own.some((each) => mayFreeze(each) && !isFinal(each))) freeze.reason = null;
+        }
         if (freeze.reason === null || (freeze.reason.kind === 'operation' && observed.hasOperations))
           freeze.reason = reasonOf(id, instance, freeze, observed);
         if (freeze.reason !== null) freeze.explainedAtMs = observed.nowMs;

@@ -25,7 +25,7 @@ const DETOURS: readonly (readonly [description: RegExp, noun: string])[] = [
 ];
 
 /** Before LXD 6.7, a local copy is the creation of an instance. The source is among its resources. */
-const FREEZING = /^(?:Snapshotting|Backing up|Creating|Copying) (?:instance|container)$/;
+const FREEZING = /^(?:Snapshotting|Backing up|Creating|Copying) (?:instance|container)(?: for replication)?$/;
 
 export const isStopRequest = ({ description }: Pick<Operation, 'description'>): boolean =>
   STOP_REQUEST.test(description);

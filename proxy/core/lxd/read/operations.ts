@@ -1,14 +1,16 @@
 /** Reads `GET /1.0/operations`. Events of type `operation` use the same schema. */
 
 import { z } from 'zod';
+import { isFinal } from '#core/domain/activity/operation.ts';
 import { abridge } from '#core/domain/text/abridge.ts';
+import { ok } from '#core/util/result.ts';
 import type { Operation } from '#core/wire/operation.ts';
 import { errorOfOperation } from '#core/wire/rejected-values.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { withoutGoValues } from '../go-values.ts';
 import { progressOf } from './progress.ts';
 import { inProject, readAllProjects } from './projects.ts';
-import { type ReadResult, instant, read, text } from './read.ts';
+import { type ReadResult, instant, listOf, read, text } from './read.ts';
 
 /** Limits the stored resource paths, because an operation can affect hundreds of instances. */
 const MAX_SUBJECTS = 20;
@@ -79,28 +81,49 @@ export const OperationSchema = z
   }));
 
 const OperationListSchema = z
-  .record(z.string(), z.array(OperationSchema))
+  .record(z.string(), z.array(OperationSchema.and(z.object({ child_count: z.number().catch(0) }))))
   .nullable()
   .transform((byStatus) => Object.values(byStatus ?? {}).flat());
+
+const Children = z.object({ children: listOf(OperationSchema) });
+const PENDING = 105;
 
 /**
  * Fetches the operations of all members, which the server collects from the other online members.
  * `parameters` is the query string from `inProject`, or empty if the server lacks the API extension
  * `operations_get_query_all_projects`.
+ *
+ * LXD lists the steps of a replicator's run or a bulk change only inside their parent. They are read for each running
+ * parent, because `recursion=2` would also return those of all parents that ended in the last day.
  */
-const fetchOperations = (
+async function fetchOperations(
   client: LxdClient,
   origin: string,
   parameters: string,
   options: GetOptions,
-): ReadResult<Operation[]> =>
-  read(
-    client,
-    origin,
-    `/1.0/operations?recursion=1${parameters === '' ? '' : `&${parameters}`}`,
-    OperationListSchema,
-    options,
-  );
+): ReadResult<Operation[]> {
+  const path = `/1.0/operations?recursion=1${parameters === '' ? '' : `&${parameters}`}`;
+  const list = await read(client, origin, path, OperationListSchema, options);
+  if (!list.ok) return list;
+  const operations: Operation[] = [];
+  for (const { child_count: childCount, ...operation } of list.value.value) {
+    operations.push(operation);
+    if (childCount === 0 || isFinal(operation)) continue;
+    const parent = await read(
+      client,
+      origin,
+      `${operationPath(operation.id)}?recursion=1`,
+      Children,
+      options,
+    );
+    if (parent.ok)
+      operations.push(...parent.value.value.children.filter(({ status_code }) => status_code !== PENDING));
+    else if (parent.error.kind !== 'not-found') return parent;
+  }
+  return ok({ ...list.value, value: operations });
+}
+
+const operationPath = (id: string): string => `/1.0/operations/${encodeURIComponent(id)}`;
 
 /**
  * Fetches the operations of all projects that the certificate can access. Set `byProject` if the server has
@@ -125,5 +148,4 @@ export const fetchOperation = (
   origin: string,
   id: string,
   options: GetOptions,
-): ReadResult<Operation> =>
-  read(client, origin, `/1.0/operations/${encodeURIComponent(id)}`, OperationSchema, options);
+): ReadResult<Operation> => read(client, origin, operationPath(id), OperationSchema, options);
