@@ -45,13 +45,13 @@ export class EventBus {
   readonly #clock: Clock;
   readonly #version: SimulatedVersion;
   /** The requestor of changes made through the control API. */
-  readonly #operator: Requestor;
+  readonly operator: Requestor;
   readonly #listeners = new Set<Listener>();
   /** Whether an event from the member named `location` reaches the clients of `member`. */
   reaches: (location: string, member: Member) => boolean = () => true;
 
   constructor(clock: Clock, version: SimulatedVersion, username = 'simulation') {
-    this.#operator = { username, protocol: 'unix', address: '@' };
+    this.operator = { username, protocol: 'unix', address: '@' };
     this.#clock = clock;
     this.#version = version;
   }
@@ -66,7 +66,7 @@ export class EventBus {
 
   /** `location` is the member that performed the action, which may differ from the affected member. */
   lifecycle(action: string, source: string, location: string, options: LifecycleOptions = {}): void {
-    const { project = 'default', name, context, requestor = this.#operator } = options;
+    const { project = 'default', name, context, requestor = this.operator } = options;
     const namesSubject = this.#version.extensions.includes('event_lifecycle_name_and_project');
     const subject = namesSubject && name !== undefined ? { name, project } : {};
     const isAnonymous =

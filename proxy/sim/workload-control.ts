@@ -181,9 +181,11 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         const location = memberNamed(member).name;
         const resources =
           names && resourcesOf(names.map((name) => ({ name, project: project ?? 'default' })));
+        // An operation without a project stands for a task of the server.
+        const byUser = project !== undefined && { requestor: events.operator };
         if (world.version.usesEntityUrl && work.stage === 'download') imageToken(location, cluster);
         return runInBackground(
-          { ...work, project, location, resources, may_cancel: mayCancel },
+          { ...work, project, location, resources, may_cancel: mayCancel, ...byUser },
           { ...cluster, timings: world.timings },
         ).id;
       },

@@ -1,23 +1,25 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createTestClusters } from '#testing/clusters.ts';
-import { NOW_MS, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
+import { NOW_MS, operation, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
 import type { HistoryReader } from '../history/history.ts';
 import { type MemoryStore, openMemory } from '../history/testing/memory-store.ts';
 import { type ClusterRecording, recordCluster } from './recording.ts';
-import { createMemberDetails } from './state/member-details.ts';
+import { type MemberDetails, createMemberDetails } from './state/member-details.ts';
 
 let store: MemoryStore;
 let recording: ClusterRecording;
+let members: MemberDetails;
 
 // With frozen timers, only a read triggers a write.
 beforeEach(() => {
   vi.useFakeTimers({ now: NOW_MS });
   store = openMemory();
+  members = createMemberDetails();
   recording = recordCluster({
     store,
     watched: { key: 'prod', name: 'prod', demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 },
-    members: createMemberDetails(),
+    members,
     operations: () => [],
     numberFrom: () => {},
     onReadable: () => {},
@@ -60,3 +62,17 @@ it.each(Object.entries(READERS))(
     expect(await store.last('prod')).toMatchObject({ value: { atMs: NOW_MS } });
   },
 );
+
+it('stores the count of repeated operations when it stops', async () => {
+  const task = { description: 'Synchronizing operations', subjects: [], status_code: 200 };
+  for (const id of ['kept', 'first', 'second'])
+    members.repeatedOperations.count(operation(id, { ...task, createdAtMs: NOW_MS, updatedAtMs: NOW_MS }), {
+      namesRequestors: true,
+      nowMs: NOW_MS,
+      wasListed: false,
+    });
+  await recording.stop();
+  expect(await recording.history.occurrences({ fromMs: 0, toMs: NOW_MS + 1, limit: 10 })).toMatchObject({
+    value: { items: [{ operation: { id: 'second', repeats: { count: 2, sinceMs: NOW_MS } } }] },
+  });
+});

@@ -132,6 +132,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
           instanceRecords: members.instances.records,
           expectedAddresses: members.instances.expectedAddresses,
           listedVolumes: members.volumes.list,
+          repeatedOperations: members.repeatedOperations,
           placement() {
             const [settings, configuredHealing] = [members.placementSettings(), deps.configuredHealing?.()];
             return settings && configuredHealing !== undefined

@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
  */
 export const Operation = z.object({
   id: z.string(),
-  /** One of `task`, `websocket` or `token`. */
+  /** Such as `task`, `websocket`, `token` or `durable`. */
   class: z.string(),
   /** Free text that differs between versions, such as "Creating instance". */
   description: z.string(),
@@ -28,12 +28,17 @@ export const Operation = z.object({
   subjects: z.array(z.string()),
   /**
    * The project of the instance in `subjects`. Omitted if the instance URL has no project, as is the case for
-   * the default project.
+   * the default project. An operation without subjects has the project that its events name.
    */
   project: z.exactOptional(z.string()),
   /** Null if not reported. Requires API extension `operation_requestor`. */
   requestor: z.nullable(z.string()),
   /** The name of the requestor's certificate or identity, if Rollcall could look it up. */
   requestorName: z.exactOptional(z.string()),
+  /**
+   * Set in the history if this stands for `count` equal, successful operations since `sinceMs`, of which it is the
+   * last. `location` is empty if they ran on several members.
+   */
+  repeats: z.exactOptional(z.object({ count: z.number(), sinceMs: z.number() })),
 });
 export type Operation = z.infer<typeof Operation>;

@@ -151,6 +151,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const operations = createOperations(
     (name) => snapshot().members.some(({ server_name }) => server_name === name),
     userNames.nameOf,
+    details.repeatedOperations,
+    () => listPoll.extensions()?.has('operation_requestor') === true,
   );
   const withRequestor = createRequestorFinder();
   const withUser = (event: LifecycleEvent): LifecycleEvent =>

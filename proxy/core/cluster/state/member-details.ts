@@ -61,6 +61,7 @@ import {
   missingExtension,
 } from './part.ts';
 import { nextReserves } from './pool-reserves.ts';
+import { type RepeatedOperations, createRepeatedOperations } from './repeated-operations.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
 import { NO_UNREAD_POOLS, type UnreadPool, type UnreadPools, nextUnreadPools } from './unread-pools.ts';
 import { type Volumes, createVolumes } from './volumes.ts';
@@ -78,6 +79,7 @@ export type MemberDetails = {
   inspections: Inspections;
   usage: InstanceUsageState;
   volumes: Volumes;
+  repeatedOperations: RepeatedOperations;
   /** Returns the same object until a setting changes. Null until the settings have been read. */
   placementSettings(): PlacementSettings | null;
   updatePlacementSettings(response: PartResult<PlacementSettings>, nowMs: number): void;
@@ -267,6 +269,7 @@ export function createMemberDetails(): MemberDetails {
     inspections,
     usage,
     volumes: createVolumes(),
+    repeatedOperations: createRepeatedOperations(),
     placementSettings: () => placement,
     updatePlacementSettings(response, nowMs) {
       const next = response.ok ? response.value : placement && { failingSinceMs: nowMs, ...placement };

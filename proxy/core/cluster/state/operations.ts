@@ -4,6 +4,7 @@ import { MAX_OPERATIONS } from '#core/domain/activity/limits.ts';
 import { compareOperations, isFinal } from '#core/domain/activity/operation.ts';
 import { NO_LOCATION } from '#core/domain/members/standalone.ts';
 import type { Operation } from '#core/wire/operation.ts';
+import { createRepeatedOperations } from './repeated-operations.ts';
 
 /** Finished operations stay listed briefly so that users can see the result. */
 const FINISHED_RETENTION_MS = 30_000;
@@ -22,7 +23,7 @@ const isImageToken = ({ class: kind, subjects }: Operation): boolean =>
 const BULK_PARENT = 'Updating the state of multiple instances';
 const BULK_CHILD = /^(?:Stopping|Restarting) instance$/;
 
-type TrackedOperation = { operation: Operation; receivedAtMs: number };
+type TrackedOperation = { operation: Operation; receivedAtMs: number; isHidden?: boolean };
 
 export type Operations = {
   /** Applies an operation from an event. */
@@ -31,12 +32,12 @@ export type Operations = {
   replace(listed: readonly Operation[], requestedAtMs: number, nowMs: number): void;
   /**
    * Returns running operations, newest first, followed by finished ones. Returns the same array until one
-   * changes.
+   * changes. It omits those that the server repeats by itself, unless they fail or take long.
    */
   list(nowMs: number): Operation[];
   /** Adds the name of a user to the operations that they requested before it was known. */
   name(requestor: string, requestorName: string): void;
-  /** Unlike `list`, it has no limit and no order. */
+  /** Unlike `list`, it omits none and has no order. */
   all(): Operation[];
   /** Returns the running operations that a list has just omitted, although no event announced their end. */
   vanished(nowMs: number): Operation[];
@@ -45,6 +46,8 @@ export type Operations = {
 export function createOperations(
   isMember: (name: string) => boolean = () => false,
   nameOf: (requestor: string) => string | undefined = () => undefined,
+  repeats = createRepeatedOperations(),
+  namesRequestors: () => boolean = () => false,
 ): Operations {
   const tracked = new Map<string, TrackedOperation>();
   /**
@@ -72,7 +75,12 @@ export function createOperations(
       updatedAtMs: notAfter(receivedAtMs, reported.updatedAtMs),
     };
     if (was !== undefined && !supersedes(was, operation)) return;
-    tracked.set(operation.id, { operation, receivedAtMs });
+    const wasListed = listed.some(({ id }) => id === operation.id);
+    const circumstances = { namesRequestors: namesRequestors(), nowMs: receivedAtMs, wasListed };
+    const isHidden = isFinal(operation)
+      ? repeats.count(operation, circumstances)
+      : !wasListed && repeats.isRoutine(operation, circumstances);
+    tracked.set(operation.id, { operation, receivedAtMs, isHidden });
   };
   const expired = ({ operation, receivedAtMs }: TrackedOperation, nowMs: number): boolean =>
     isFinal(operation) &&
@@ -111,12 +119,14 @@ export function createOperations(
     },
     list(nowMs) {
       for (const [id, entry] of tracked) {
+        if (entry.isHidden && !isFinal(entry.operation))
+          entry.isHidden = repeats.isRoutine(entry.operation, { namesRequestors: namesRequestors(), nowMs });
         if (!expired(entry, nowMs)) continue;
         tracked.delete(id);
         expiredIds.add(id);
       }
       const now = [...tracked.values()]
-        .map(({ operation }) => operation)
+        .flatMap(({ operation, isHidden }) => (isHidden ? [] : operation))
         .toSorted(compareOperations)
         .slice(0, MAX_OPERATIONS);
       const same =

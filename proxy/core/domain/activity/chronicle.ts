@@ -23,6 +23,7 @@ import { bisect } from '../time-index.ts';
 import { isUnrecordedGap } from '../verdict/recording-gap.ts';
 import { describeAction } from './action.ts';
 import { describeChange } from './change.ts';
+import { describeRepeats } from './operation.ts';
 import { problemOfChange } from './problem-changes.ts';
 
 export type ChronicleSource =
@@ -146,7 +147,11 @@ function eventEntry(item: Occurrence, describe: (event: LifecycleEvent) => Wordi
   if (item.kind === 'lifecycle') return { ...common, ...describe(item.event) };
   if (item.kind === 'operation') {
     const { description, status, err } = item.operation;
-    return { ...common, text: `${description}: ${status}`, evidence: err === '' ? null : err };
+    return {
+      ...common,
+      text: `${description}: ${status}`,
+      evidence: err === '' ? describeRepeats(item.operation) : err,
+    };
   }
   if (item.kind === 'action')
     return { ...common, text: describeAction(item.action), evidence: item.action.message };

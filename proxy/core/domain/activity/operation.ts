@@ -1,4 +1,6 @@
 import type { Operation } from '#core/wire/operation.ts';
+import { formatDuration } from '../text/duration.ts';
+import { formatCount } from '../text/quantities.ts';
 
 export const isFinal = ({ status_code }: Operation): boolean => status_code >= 200;
 
@@ -23,6 +25,12 @@ export const compareOperations = (a: Operation, b: Operation): number =>
   Number(isRunning(b)) - Number(isRunning(a)) ||
   (b.createdAtMs ?? 0) - (a.createdAtMs ?? 0) ||
   a.id.localeCompare(b.id);
+
+/** Returns text such as `4,319 times in 23 h 59 min` for a stored operation that stands for several, or else null. */
+export const describeRepeats = ({ repeats, updatedAtMs }: Operation): string | null =>
+  repeats === undefined || repeats.count === 1
+    ? null
+    : `${formatCount(repeats.count)} times in ${formatDuration((updatedAtMs ?? repeats.sinceMs) - repeats.sinceMs)}`;
 
 export type MaintenanceKind = 'evacuate' | 'restore';
 

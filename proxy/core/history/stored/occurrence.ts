@@ -24,6 +24,7 @@ const StoredOperation = z.object({
   project: z.exactOptional(text),
   requestor: textOrNull,
   requestorName: z.exactOptional(text),
+  repeats: z.exactOptional(z.object({ count: z.number(), sinceMs: z.number() })),
 });
 
 const common = { id: z.number(), atMs: z.number(), member: textOrNull };

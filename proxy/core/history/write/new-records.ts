@@ -39,7 +39,12 @@ import {
 } from './encode.ts';
 import { type ListedInstances, createInstanceLedgers } from './instance-ledgers.ts';
 import { type Ledger, createLedger } from './ledger.ts';
-import { createActionTracker, createOperationTracker, lifecycleOccurrences } from './occurrences.ts';
+import {
+  type OperationCounts,
+  createActionTracker,
+  createOperationTracker,
+  lifecycleOccurrences,
+} from './occurrences.ts';
 
 export type MemberDataSource = {
   detail(member: string): MemberDetail | undefined;
@@ -53,6 +58,7 @@ export type MemberDataSource = {
   listedVolumes?(): readonly VolumeFact[] | null;
   /** Null until the settings have been read. */
   placement?(): PlacementFact | null;
+  repeatedOperations?: OperationCounts;
 };
 
 /**
@@ -90,6 +96,8 @@ export type RecordWriter = {
   rewrite(): void;
   recordView(view: ClusterView, delta: Delta): NewRecords;
   recordDetails(names: readonly string[], snapshot: ClusterSnapshot): Fact[];
+  /** Returns the counts of repeated operations that a stop would lose. */
+  drainCounts(nowMs: number): NewOccurrence[];
 };
 
 /** Makes the ledger contain exactly these entries. */
@@ -145,7 +153,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     volumes,
     placement,
   ];
-  const operations = createOperationTracker();
+  const operations = createOperationTracker(memberData.repeatedOperations);
   const recordedActions = new Set<string>();
   const endedActions = createActionTracker(recordedActions);
 
@@ -273,6 +281,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       if (delta.operations !== null || isFirst) {
         occurrences.push(...operations.ended(snapshot.operations, snapshot.observedAtMs));
       }
+      occurrences.push(...operations.counted(snapshot.observedAtMs, snapshot.observedAtMs));
       // The first poll has not completed, so the view still shows data from before the restart.
       if (snapshot.parts.members.status === 'pending') {
         isFirst = true;
@@ -303,6 +312,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       isFirst = false;
       return { facts: drainFacts(), occurrences };
     },
+    drainCounts: (nowMs) => operations.counted(Infinity, nowMs),
     recordDetails(names, snapshot) {
       const { observedAtMs: nowMs } = snapshot;
       const memory = new Map(snapshot.members.map(({ server_name, vitals }) => [server_name, vitals.memory]));

@@ -27,6 +27,14 @@ export const lifecycleOccurrences = ({ events }: Pick<Delta, 'events'>): NewOccu
     event,
   }));
 
+/** The operations that are counted instead of listed. */
+export type OperationCounts = {
+  /** Whether an operation has left the list because it was counted. */
+  takeWithdrawal(id: string): boolean;
+  /** Returns one operation for each count that is complete at `nowMs`. */
+  takeCounts(nowMs: number): Operation[];
+};
+
 export type OperationTracker = {
   /** Marks operations whose end was stored before the last restart, because LXD may still list them. */
   recorded(ids: readonly string[]): void;
@@ -35,9 +43,11 @@ export type OperationTracker = {
    * in its last known state.
    */
   ended(list: readonly Operation[], nowMs: number): NewOccurrence[];
+  /** Returns the counts that are complete at `dueMs`. */
+  counted(dueMs: number, nowMs: number): NewOccurrence[];
 };
 
-export function createOperationTracker(): OperationTracker {
+export function createOperationTracker(counts?: OperationCounts): OperationTracker {
   let running = new Map<string, Operation>();
   let final = new Set<string>();
   const earlier = new Set<string>();
@@ -59,9 +69,15 @@ export function createOperationTracker(): OperationTracker {
       final = new Set(list.filter(isFinal).map(({ id }) => id));
       return [
         ...ended.map((operation) => occurrence(operation, operation.updatedAtMs ?? nowMs)),
-        ...gone.map((operation) => occurrence(operation, nowMs)),
+        ...gone
+          .filter(({ id }) => !counts?.takeWithdrawal(id))
+          .map((operation) => occurrence(operation, nowMs)),
       ];
     },
+    counted: (dueMs, nowMs) =>
+      (counts?.takeCounts(dueMs) ?? []).map((operation) =>
+        occurrence(operation, operation.updatedAtMs ?? nowMs),
+      ),
   };
 }
 

@@ -347,7 +347,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
           cluster: { ownHost },
         } = snapshot;
         const facts = ownHost === undefined ? [] : [{ kind: 'shutdown', name: '', fromMs, value: {} }];
-        hold.add(fromMs, { facts, samples: sampler.drainAll() });
+        hold.add(fromMs, { facts, occurrences: writer.drainCounts(fromMs), samples: sampler.drainAll() });
       }
       if (isSynced) hold.release();
       await journal.flush();

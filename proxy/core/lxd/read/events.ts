@@ -59,10 +59,12 @@ export function toEvent(raw: unknown, nowMs: number): ClusterEvent | null {
     const moved = (time: number | null): number | null => (time === null ? null : time - skewMs);
     const times = { createdAtMs: moved(createdAtMs), updatedAtMs: moved(updatedAtMs) };
     // LXD 5.0 omits the project from the URLs of instances.
-    const project = orNull(frame.project) ?? 'default';
+    const project = orNull(frame.project);
+    // Without a subject, only the project distinguishes a user's operation from the server's housekeeping.
+    const namesProject = project !== null && (project !== 'default' || operation.subjects.length === 0);
     return {
       type: 'operation',
-      operation: { ...(project !== 'default' && { project }), ...operation, ...times },
+      operation: { ...(namesProject && { project }), ...operation, ...times },
       atMs,
     };
   }

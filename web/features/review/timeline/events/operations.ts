@@ -6,7 +6,7 @@ import {
   memberOfAction,
   partsOfAction,
 } from '~domain/activity/action.ts';
-import { isFinal } from '~domain/activity/operation.ts';
+import { describeRepeats, isFinal } from '~domain/activity/operation.ts';
 import { actorOf, actorOfOperation } from '~domain/activity/operator.ts';
 import { EVENT_LAG_MS } from '~domain/edits/edit-events.ts';
 import { hasSucceeded, instanceNamesOf } from '~domain/instances/instance-requests.ts';
@@ -81,6 +81,8 @@ function describeOperation(operation: Operation): string {
   const { description, status, status_code: code, err } = operation;
   const summary = [description, ...subjectLabels(operation)].join(' ');
   if (code < SUCCESS) return `${summary} (in progress)`;
+  const repeats = describeRepeats(operation);
+  if (repeats !== null) return `${summary} (${repeats})`;
   return code === SUCCESS ? summary : `${summary}: ${[status, err].filter((part) => part !== '').join(', ')}`;
 }
 
