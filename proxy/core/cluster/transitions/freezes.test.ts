@@ -29,3 +29,38 @@ it.each([
   read('Frozen', 60_000);
   expect(new Map(freezes.reasons()).get('db')?.kind).toBe(reason);
 });
+
+function watchFrozen() {
+  const freezes = trackFreezes([], [], 0);
+  const list = new Map([['db', instance('db', 'node-1', { status: 'Frozen' })]]);
+  /** `operations` is null until they have been listed. */
+  return (nowMs: number, operations: Operation[] | null) => {
+    freezes.applyList(list, list, nowMs);
+    freezes.advance(list, {
+      nowMs,
+      readAtMs: () => nowMs,
+      operations: operations ?? [],
+      operationsOf: () => operations ?? [],
+      seesOperations: true,
+      hasOperations: operations !== null,
+    });
+    return new Map(freezes.reasons()).get('db')?.kind;
+  };
+}
+
+it('keeps the reason of an operation that has ended until the thaw can have been read', () => {
+  const reasonAt = watchFrozen();
+  const snapshot = operation('1', { description: 'Snapshotting instance for replication' });
+  const ended = { ...snapshot, status_code: 200 };
+  expect([
+    reasonAt(0, [snapshot]),
+    reasonAt(1000, [ended]),
+    reasonAt(20_000, []),
+    reasonAt(40_000, []),
+  ]).toEqual(['operation', 'operation', 'operation', undefined]);
+});
+
+it('does not call a freeze unexplained before the operations have been listed', () => {
+  const reasonAt = watchFrozen();
+  expect([reasonAt(0, null), reasonAt(500, [])]).toEqual(['unrecorded', undefined]);
+});

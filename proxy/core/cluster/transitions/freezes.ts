@@ -26,7 +26,7 @@ type Freeze = {
   reason: InstanceReason | null;
   /** When it last had a reason, or began. */
   explainedAtMs: number;
-  /** Set for an instance that was frozen when it was first seen, until its operations are known. */
+  /** Set from the first reading of the freeze until the operations are known. */
   awaitsOperations?: boolean;
 };
 
@@ -138,7 +138,7 @@ export function trackFreezes(
         const pause = pauses.get(id);
         const since = { atMs: pause?.atMs ?? nowMs, witnessed: pause !== undefined };
         const reason = previous.has(id) || pause ? null : ({ kind: 'never-seen-running' } as const);
-        freezes.set(id, { ...begin(since, pause?.reason ?? reason), awaitsOperations: reason !== null });
+        freezes.set(id, { ...begin(since, pause?.reason ?? reason), awaitsOperations: true });
         // A request explains one freeze, even if the events of the next one are lost.
         if (pause) pause.reason = null;
       }
@@ -160,17 +160,27 @@ export function trackFreezes(
           freeze.awaitsOperations = false;
           // An operation that begins later, or names no instance, may have found this one paused by a user.
           const own = observed.operationsOf(instance);
-          if (own.some((each) => mayFreeze(each) && !isFinal(each))) freeze.reason = null;
+          const isAtWork = own.some((each) => mayFreeze(each) && !isFinal(each));
+          if (isAtWork && freeze.reason?.kind === 'never-seen-running') freeze.reason = null;
         }
-        if (freeze.reason === null || (freeze.reason.kind === 'operation' && observed.hasOperations))
-          freeze.reason = reasonOf(id, instance, freeze, observed);
+        if (freeze.reason === null || (freeze.reason.kind === 'operation' && observed.hasOperations)) {
+          const reason = reasonOf(id, instance, freeze, observed);
+          // The reading that shows the thaw comes after the operation's end, and the time between is no outage.
+          const mayBeThawed = observed.nowMs - freeze.explainedAtMs < GRACE_MS.start;
+          if (reason === null && freeze.reason !== null && mayBeThawed) return [];
+          freeze.reason = reason;
+        }
         if (freeze.reason !== null) freeze.explainedAtMs = observed.nowMs;
         if (observed.nowMs - freeze.explainedAtMs < LIMIT_MS) return [];
         const { project, name, location: member } = instance;
         return [{ project, name, member, kind: 'frozen', since: freeze.since, watched: false }];
       });
     },
-    reasons: () => Array.from(freezes, ([id, { reason }]) => [id, reason]),
+    reasons: () =>
+      Array.from(freezes, ([id, { reason, awaitsOperations }]) => [
+        id,
+        reason ?? (awaitsOperations ? { kind: 'unrecorded' } : null),
+      ]),
     explain(id, reason) {
       const freeze = freezes.get(id);
       if (freeze) freeze.reason = reason;
