@@ -55,7 +55,7 @@ current=$(incus config get authorization.scriptlet)
 # Rollcall's own scriptlet has the rules of some release, and names this certificate or one that is no longer trusted.
 digest() { if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi; }
 is_own() {
-  rules=$(printf '%s\\n' "$current" | grep -Ev -e '${DATA_LINE.source}' | digest)
+  rules=$(printf '%s\\n' "$current" | sed -E '/${DATA_LINE.source}/d' | digest)
   case "\${rules%% *}" in
     ${replaceableDigests(hasRouting).join(' | \\\n    ')}) ;;
     *) return 1 ;;

@@ -40,11 +40,11 @@ export function rowOf({ fingerprint, type, restricted, projects }: TrustedCertif
   return `    ${literal(fingerprint)}: (${literal(type)}, ${list}),\n`;
 }
 
-/** Matches the lines that differ between generated scriptlets. The installer passes it to `grep -E`. */
+/** Matches the lines that differ between generated scriptlets. The installer passes it to `sed -E`. */
 export const DATA_LINE =
   /^(ROLLCALL = "[0-9a-f]{64}"| {4}"[0-9a-f]{64}": \(.*\),|INHERITED(\[".*"] = \[.*]| = [{][}]))?$/;
 
-/** The SHA-256 of a scriptlet without its data lines. The installer computes the same with `grep` and `sha256sum`. */
+/** The SHA-256 of a scriptlet without its data lines. The installer computes the same with `sed` and `sha256sum`. */
 const digestRules = (source: string): string =>
   hash(
     'sha256',
