@@ -110,14 +110,28 @@ export function placementControls(cluster: Cluster, memberNamed: (name: string) 
       },
     ),
     createVolume: faultWith(
-      'Creates a custom volume. In a shared pool it belongs to no member. Optional: `project`, `usedBytes`.',
+      'Creates a custom volume. In a shared pool it belongs to no member. Optional: `project`, `usedBytes`, `followsInstance`.',
       { member: 'node-2', pool: 'local', name: 'uploads' },
-      z.strictObject({ ...InProject, member: Name, pool: Name, usedBytes: z.number().min(0).optional() }),
-      ({ name, project = 'default', member, pool, usedBytes = 0 }) => {
+      z.strictObject({
+        ...InProject,
+        member: Name,
+        pool: Name,
+        usedBytes: z.number().min(0).optional(),
+        followsInstance: z.boolean().optional(),
+      }),
+      ({ name, project = 'default', member, pool, usedBytes = 0, followsInstance = false }) => {
         const { id } = memberNamed(member);
         const memberId = poolNamed(pool).isShared ? null : id;
         projects.ensure(project, member);
-        volumes.add({ name, project, pool, memberId, createdAtMs: clock.nowMs(), usedBytes });
+        volumes.add({
+          name,
+          project,
+          pool,
+          memberId,
+          createdAtMs: clock.nowMs(),
+          usedBytes,
+          followsInstance,
+        });
       },
     ),
   };

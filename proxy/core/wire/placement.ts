@@ -90,7 +90,7 @@ const Options = z.record(z.string(), z.string());
 
 /** A field is null if the monitoring certificate cannot read it. */
 export const PlacementSettings = z.object({
-  /** `cluster.healing_threshold`. Healing is off if it is 0. */
+  /** `cluster.healing_threshold` plus `cluster.healing_delay`. Healing is off if it is 0. */
   healingThresholdMs: z.nullable(z.number()),
   hasScriptlet: z.nullable(z.boolean()),
   /** `cluster.offline_threshold`. Omitted if it cannot be read. */

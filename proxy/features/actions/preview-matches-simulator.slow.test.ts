@@ -155,7 +155,7 @@ describe.each(versionNames)('on the simulated %s', (version) => {
     expect(await mismatchesOf(RESTORE)).toEqual([]);
   });
 
-  it('predicts which dependent volumes move', async () => {
+  it('predicts which local volumes move', async () => {
     await populate(version, 3, 0);
     const block = { type: 'disk', pool: 'local', source: 'data', dependent: 'true' };
     const running = { member: 'node-2', status: 'Running' } as const;
@@ -167,6 +167,17 @@ describe.each(versionNames)('on the simulated %s', (version) => {
     });
     await sim.control.createInstance({ ...vm, name: 'b', devices: { data: { ...block, path: '/data' } } });
     await sim.control.createInstance({ ...vm, name: 'c', devices: { data: block } });
+    for (const [name, followsInstance] of [
+      ['d', true],
+      ['e', false],
+    ] as const) {
+      await sim.control.createVolume({ member: 'node-2', pool: 'local', name, followsInstance });
+      await sim.control.createInstance({
+        ...vm,
+        name,
+        devices: { data: { type: 'disk', pool: 'local', source: name } },
+      });
+    }
     expect(await mismatchesOf(EVACUATE)).toEqual([]);
     expect(await mismatchesOf(RESTORE)).toEqual([]);
   });

@@ -15,6 +15,7 @@ export type Context = Pick<
   | 'operations'
   | 'instances'
   | 'pools'
+  | 'volumes'
   | 'projects'
   | 'networks'
   | 'placementGroups'

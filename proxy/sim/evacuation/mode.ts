@@ -1,6 +1,7 @@
 import type { Device, Instance } from '../instances/instance.ts';
 import { settingsOf } from '../instances/settings.ts';
 import { isTrue } from '../permissions.ts';
+import type { Volume } from '../storage/volumes.ts';
 import { rulesOf } from './context.ts';
 import type { Context } from './context.ts';
 
@@ -30,11 +31,29 @@ const localVolumes = (instance: Instance, context: Context): Device[] =>
 export const hasLocalVolume = (instance: Instance, context: Context): boolean =>
   localVolumes(instance, context).length > 0;
 
-const isCarried = ({ dependent }: Device, context: Context): boolean =>
-  rulesOf(context).carriesDependentVolumes && isTrue(dependent ?? null);
+const volumeOf = (
+  { pool, source }: Device,
+  { project, memberId }: Instance,
+  { volumes }: Context,
+): Volume | undefined =>
+  volumes
+    .list()
+    .find(
+      (each) =>
+        each.pool === pool && each.name === source && each.project === project && each.memberId === memberId,
+    );
+
+const isCarried = (device: Device, instance: Instance, context: Context): boolean =>
+  rulesOf(context).carriesDependentVolumes &&
+  (isTrue(device['dependent'] ?? null) || volumeOf(device, instance, context)?.followsInstance === true);
+
+export const carriedVolumes = (instance: Instance, context: Context): Volume[] =>
+  localVolumes(instance, context).flatMap((device) =>
+    isCarried(device, instance, context) ? (volumeOf(device, instance, context) ?? []) : [],
+  );
 
 export const leavesVolumeBehind = (instance: Instance, context: Context): boolean =>
-  localVolumes(instance, context).some((device) => !isCarried(device, context));
+  localVolumes(instance, context).some((device) => !isCarried(device, instance, context));
 
 export const isStatefulVm = ({ type, config }: Instance): boolean =>
   type === 'virtual-machine' && isTrue(config['migration.stateful'] ?? null);
@@ -60,7 +79,7 @@ function canMigrateDisk(device: Device, instance: Instance, context: Context): b
   const { path, pool, source = '' } = device;
   if (path === '/') return true;
   // Only a file system has a path, and it cannot follow a live migration.
-  if (pool && isCarried(device, context) && !(path && isStatefulVm(instance))) return true;
+  if (pool && isCarried(device, instance, context) && !(path && isStatefulVm(instance))) return true;
   if (pool) return context.pools.find(pool)?.isShared === true;
   return rulesOf(context).portableDiskSources.some((prefix) => source.startsWith(prefix));
 }

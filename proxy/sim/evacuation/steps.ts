@@ -7,7 +7,14 @@ import type { Member } from '../member.ts';
 import type { Requestor } from '../operations.ts';
 import { requestorIn, rulesOf } from './context.ts';
 import type { Context } from './context.ts';
-import { isStartProtected, isStatefulVm, leavesVolumeBehind, modeOf, shouldAutostart } from './mode.ts';
+import {
+  carriedVolumes,
+  isStartProtected,
+  isStatefulVm,
+  leavesVolumeBehind,
+  modeOf,
+  shouldAutostart,
+} from './mode.ts';
 import { chooseTarget, projectAllows } from './targets.ts';
 
 export const ORIGIN = 'volatile.evacuate.origin';
@@ -197,6 +204,7 @@ export function migrationError(instance: Instance, target: Member, context: Cont
 export function migrate(instance: Instance, target: Member, context: Context): Instance {
   const { requestors, movesByCopy } = rulesOf(context);
   const requestor = requestorIn(requestors.migration, target, undefined);
+  for (const volume of carriedVolumes(instance, context)) volume.memberId = target.id;
   // A copy does not include the stored backups.
   const moving = movesByCopy ? context.instances.update(instance, { backups: [] }) : instance;
   return context.instances.moveTo(moving, target, { requestor, byCopy: movesByCopy });

@@ -16,8 +16,9 @@ export function getVolumes({ cluster, client, params, query }: SimRequest): SimR
   const listed = [...instances.list(), ...volumes.list().map((volume) => ({ ...volume, type: 'custom' }))]
     .filter((each) => each.pool === pool.name && scope.includesProject(each.project))
     .filter(({ type }) => (wantedType === undefined || type === wantedType) && mayViewVolume(client, type))
-    .map(({ name, project, type, memberId, createdAtMs }) => ({
-      config: {},
+    .map(({ name, project, type, memberId, createdAtMs, ...rest }) => ({
+      config:
+        'followsInstance' in rest && rest.followsInstance ? { 'migration.follow_instance': 'true' } : {},
       description: '',
       name,
       type,

@@ -9,6 +9,8 @@ export type Volume = {
   createdAtMs: number;
   /** 0 stands for a pool that does not measure it. */
   usedBytes: number;
+  /** `migration.follow_instance` */
+  followsInstance?: boolean;
 };
 
 export class Volumes {

@@ -8,6 +8,7 @@ import { PlacementGroups } from '../placement-groups.ts';
 import { Projects } from '../projects.ts';
 import { seededRandom } from '../random.ts';
 import { Pools } from '../storage/pools.ts';
+import { Volumes } from '../storage/volumes.ts';
 import { timingsAt } from '../timings.ts';
 import { versions } from '../versions.ts';
 import type { VersionName } from '../versions.ts';
@@ -60,6 +61,7 @@ export function createTestWorld(
     operations,
     instances,
     pools,
+    volumes: new Volumes(),
     projects,
     networks: new Networks(projects),
     placementGroups: new PlacementGroups(),
