@@ -208,7 +208,8 @@ async function restore(context: StepContext): Observed {
   if (!(await context.heartbeatWait.isOver(cluster, attempt, context.now()))) return null;
   const placement = await readPlacement(cluster, member);
   if (!placement.ok) return notYet(`The state of ${name} could not be read: ${placement.error.message}`);
-  if (placement.value.isBusy) return notYet(`Another evacuation or restore of ${name} is still running.`);
+  if (placement.value.isBusy)
+    return notYet(`${name} was not restored because another evacuation or restore is still running.`);
   if (isFullyRestored(placement.value) && member.turn?.wasEvacuated === true)
     return { kind: 'found-restored' };
   const target = { member: name, ...(formerNames.length > 0 && { formerNames }) };

@@ -61,7 +61,10 @@ function conflictOf(action: MaintenanceAction, { name }: Member, context: Contex
   if (action === 'evacuate' && evacuating.length > 0)
     return rejectDuring('another cluster member evacuation');
   return rulesOf(context).hasExclusiveRestore && evacuating.length + restoring.length > 0
-    ? { status: 409, message: 'An operation with this conflict reference is already running' }
+    ? {
+        status: 409,
+        message: `Failed creating "${operationDescriptions[action]}" operation record: An operation with this conflict reference is already running`,
+      }
     : undefined;
 }
 

@@ -15,7 +15,11 @@ import type { Operation } from '#core/wire/operation.ts';
 import type { Member } from '#core/wire/snapshot.ts';
 
 /** An evacuation or restore as reported by one source. `id` is unique among all sources. */
-export type MaintenanceReport = Omit<Maintenance, 'progress'> & { member: string };
+export type MaintenanceReport = Omit<Maintenance, 'progress'> & {
+  member: string;
+  /** Set while the server may still reject the request of an action. */
+  isPending?: boolean;
+};
 
 const SUCCESS = 200;
 
@@ -41,6 +45,8 @@ export function reportOfOperation(operation: Operation, nowMs: number): Maintena
 export function reportOfRun(run: ActionRun): MaintenanceReport | null {
   const { id, action, state, operation, by, startedAtMs, endedAtMs, message } = run;
   if (action.kind !== 'evacuate' && action.kind !== 'restore') return null;
+  // The server has rejected the request, so nothing happened to the member.
+  if (state === 'failed' && operation === null) return null;
   const error = state === 'failed' ? message : null;
   return {
     member: action.member,
@@ -53,6 +59,7 @@ export function reportOfRun(run: ActionRun): MaintenanceReport | null {
     startedAtMs,
     endedAtMs,
     error,
+    isPending: state === 'running' && operation === null,
   };
 }
 

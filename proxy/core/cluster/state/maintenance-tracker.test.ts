@@ -144,9 +144,27 @@ it("treats Rollcall's run and its operation as one evacuation", () => {
   ]);
 });
 
+it('records nothing for a request that the server has rejected', () => {
+  const { step, changes } = setUp();
+  const member = online('node-3');
+  const rejected: ActionRun = { ...run, state: 'failed', message: 'LXD: 409', endedAtMs: NOW_MS };
+  step({ member, runs: [run] });
+  for (let count = 0; count < 4; count += 1) step({ member, runs: [rejected] });
+  expect(changes()).toEqual([]);
+  step({ runs: [rejected], operations: [{ ...running, requestor: 'ben' }] });
+  expect(changes()).toEqual([['evacuation started', 'by ben']]);
+});
+
+it('records a request without a response, because the server may have accepted it', () => {
+  const { step, changes } = setUp();
+  step({ runs: [run] });
+  step({ runs: [{ ...run, state: 'unknown', endedAtMs: NOW_MS }] });
+  expect(changes()).toEqual([['evacuation started', 'by ana']]);
+});
+
 it('has no counts if instances are not visible', () => {
   const { step } = setUp();
-  expect(step({ runs: [run], instances: null })?.maintenance).toMatchObject({
+  expect(step({ runs: [{ ...run, operation: 'op' }], instances: null })?.maintenance).toMatchObject({
     state: 'running',
     progress: null,
   });

@@ -85,12 +85,14 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
   let earlierInstances: readonly Instance[] | null = null;
 
   const start = (entry: Tracked, reports: readonly MaintenanceReport[], snapshot: ClusterSnapshot): void => {
-    const report = reports.find(
+    const fresh = reports.filter(
       ({ id, state, endedAtMs }) =>
         !handled.has(id) && (state === 'running' || (endedAtMs ?? 0) >= snapshot.watchedSinceMs),
     );
-    if (report === undefined) return;
-    const { member, ...record } = report;
+    const [report] = fresh;
+    // A pending request only names the user of work that another source reports.
+    if (report === undefined || fresh.every(({ isPending }) => isPending)) return;
+    const { member, isPending: _isPending, ...record } = report;
     entry.record = { ...record, state: 'running', endedAtMs: null, error: null, progress: null };
     entry.hasOwnStatus = false;
     const instances = record.startedAtMs >= snapshot.watchedSinceMs ? earlierInstances : null;
