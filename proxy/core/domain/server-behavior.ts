@@ -36,6 +36,12 @@ export const hasLostHealing = (server: HealingServer): boolean =>
 /** Whether the usage of a Ceph RBD pool is the stored data, without its replicas. */
 export const reportsStoredCephBytes = (server: Server): boolean => isFrom(server, 'lxd', 6, 10);
 
+/**
+ * Whether a server without `user.microcloud` is not part of a MicroCloud. Earlier servers hide the key from most
+ * clients, and can belong to a MicroCloud that does not set it.
+ */
+export const identifiesMicroCloud = (server: Server): boolean => isFrom(server, 'lxd', 6, 10);
+
 /** Whether every request for `/1.0/metrics` measures all storage pools, and so waits for one that hangs. */
 export const metricsMeasurePools = (server: Server): boolean => isFrom(server, 'incus', 7, 3);
 

@@ -105,6 +105,19 @@ describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
   },
 );
 
+it('warns of a removal on LXD 6.10 only once the server says that it is a MicroCloud', async () => {
+  await start({ version: 'lxd-6.10', instances: 0 });
+  const mentions = async () =>
+    (await previewOf({ kind: 'remove-member', member: 'node-2', force: false })).effects.filter(({ text }) =>
+      text.includes('MicroCloud'),
+    );
+  expect(await mentions()).toEqual([]);
+  await sim.control.setServerConfig({ 'user.microcloud': '3.1' });
+  expect(await mentions()).toEqual([
+    { weight: 'warning', text: expect.stringContaining('microcloud remove') },
+  ]);
+});
+
 it('starts an action once for repeated requests', async () => {
   await start();
   const id = randomUUID();

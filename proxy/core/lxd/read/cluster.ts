@@ -68,8 +68,9 @@ const ServerSchema = z
     api_version: text(),
     auth_methods: strings,
     environment: Environment.nullish(),
+    config: orNull(z.object({ 'user.microcloud': text() })).catch(null),
   })
-  .transform(({ auth, environment, ...open }) => {
+  .transform(({ auth, environment, config, ...open }) => {
     if (environment === null || environment === undefined) return { auth, info: null };
     const { server_clustered, ...facts } = environment;
     const extensions = internExtensions(open.api_extensions);
@@ -78,6 +79,7 @@ const ServerSchema = z
       serverName: environment.server_name,
       version: environment.server_version,
       clustered: server_clustered === true,
+      ...(config?.['user.microcloud'] ? { isMicroCloud: true } : {}),
       apiExtensions: extensions.set,
       facts: { ...open, ...facts, api_extensions: extensions.list },
     };
@@ -92,6 +94,8 @@ export type ServerInfo = {
   serverName: string;
   version: string;
   clustered: boolean;
+  /** Set if the configuration has MicroCloud's key. See `identifiesMicroCloud` for what its absence proves. */
+  isMicroCloud?: true;
   apiExtensions: ReadonlySet<string>;
   /** Server details for the member page. */
   facts: ServerFacts;

@@ -1,8 +1,10 @@
 import { instanceLabel } from '#core/domain/instances/instance.ts';
 import { planned } from '#core/domain/placement/instance.ts';
+import { identifiesMicroCloud } from '#core/domain/server-behavior.ts';
 import type { Action } from '#core/wire/action.ts';
 import {
   type Context,
+  type Effect,
   type Findings,
   findMember,
   listNames,
@@ -10,6 +12,7 @@ import {
   noSuchMember,
   plain,
   visibilityEffects,
+  warning,
 } from './findings.ts';
 import { removalQuorum } from './quorum.ts';
 
@@ -35,14 +38,10 @@ export function previewRemoval(
       return { refusal: `${name} is offline, so it can only be removed by force.` };
   }
 
-  const effects = [loss('removal', `${name} leaves the cluster. It can only rejoin as an empty server.`)];
-  // Rollcall does not detect MicroCloud, which is always based on LXD.
-  if (context.server.product === 'lxd')
-    effects.push(
-      plain(
-        `If this is a MicroCloud, use "microcloud remove" instead. Rollcall does not remove ${name} from MicroCloud, MicroCeph or MicroOVN.`,
-      ),
-    );
+  const effects = [
+    loss('removal', `${name} leaves the cluster. It can only rejoin as an empty server.`),
+    ...microCloudEffects(name, context),
+  ];
   if (force) {
     if (member.status === 'Online')
       effects.push(
@@ -70,4 +69,11 @@ export function previewRemoval(
       limits: [],
     },
   };
+}
+
+function microCloudEffects(name: string, { server: { product, version, isMicroCloud } }: Context): Effect[] {
+  const advice = `use "microcloud remove" instead. Rollcall does not remove ${name} from MicroCloud, MicroCeph or MicroOVN.`;
+  if (isMicroCloud) return [warning('microcloud', `This cluster is a MicroCloud, so ${advice}`)];
+  if (product !== 'lxd' || identifiesMicroCloud({ product, serverVersion: version })) return [];
+  return [plain(`If this is a MicroCloud, ${advice}`)];
 }
