@@ -86,6 +86,8 @@ export type TestCluster = {
   killInit(instance: InstanceName): Promise<void>;
   /** Makes every start of a running instance fail, until the returned function is called. */
   breakStart(instance: InstanceName): Promise<() => Promise<void>>;
+  /** Like `breakStart`, but the start fails inside LXC, which cannot execute the init program `/missing`. */
+  removeInit(instance: InstanceName): Promise<() => Promise<void>>;
   makeJoinToken(memberName: string): Promise<Token>;
   makeTrustToken(clientName: string): Promise<Token>;
   /** Returns a trust token as `lxc` or `incus` prints it. Null `projects` means unrestricted. */

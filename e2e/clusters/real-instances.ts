@@ -20,7 +20,7 @@ const PASSWORD = 'user.password=rollcall-test-password';
 export function realInstances(
   roster: Roster,
   dir: string,
-): Pick<TestCluster, 'createInstance' | 'deleteInstance' | 'killInit' | 'breakStart'> {
+): Pick<TestCluster, 'createInstance' | 'deleteInstance' | 'killInit' | 'breakStart' | 'removeInit'> {
   let image: Promise<void> | undefined;
   return {
     async createInstance({ name, member, project = 'default', stopsAfterS = 0, devices = {} }) {
@@ -66,6 +66,13 @@ export function realInstances(
       return async () => {
         await device('remove');
       };
+    },
+    async removeInit({ name, project = 'default' }) {
+      const setRawConfig = async (value: string): Promise<void> => {
+        await roster.agent().client(['config', 'set', name, `raw.lxc=${value}`, '--project', project]);
+      };
+      await setRawConfig('lxc.init.cmd=/missing');
+      return () => setRawConfig('');
     },
     async deleteInstance({ name, project = 'default' }) {
       await roster.agent().client(['delete', name, '--force', '--project', project]);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SimControl } from '#sim/control.ts';
 import { startSim, type SimOptions } from '#sim/sim.ts';
+import { versions } from '#sim/versions.ts';
 import { makeAdministrator } from './administrator.ts';
 import { cancellable } from './cancellable.ts';
 import type { TestCluster } from './cluster.ts';
@@ -11,7 +12,7 @@ import { pollFor } from './poll-for.ts';
 import { tokenHandles } from './tokens.ts';
 
 /** The simulated versions that can be compared with real daemons. */
-export type ContractVersion = 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'incus-6';
+export type ContractVersion = 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'lxd-6.10' | 'incus-6' | 'incus-7.8';
 
 export type SimulatedOptions = Pick<SimOptions, 'members' | 'speed' | 'seed'> & { version: ContractVersion };
 
@@ -47,7 +48,7 @@ export async function startSimulated({
 
   return {
     label: `simulated ${version}`,
-    product: version === 'incus-6' ? 'incus' : 'lxd',
+    product: versions[version].product,
     serverCertPem,
     serverFingerprint,
     admin,
@@ -95,6 +96,15 @@ export async function startSimulated({
         name,
         project,
         error: 'Failed start validation for device "data": Missing source path',
+      });
+      return () => control.setStartError({ name, project, error: '' });
+    },
+    async removeInit({ name, project = 'default' }) {
+      await control.setStartError({
+        name,
+        project,
+        error: 'Failed running: lxd forkstart: exit status 1',
+        log: 'No such file or directory - Failed to exec "/missing"',
       });
       return () => control.setStartError({ name, project, error: '' });
     },

@@ -1,10 +1,12 @@
 import { once } from 'node:events';
-import { createServer, type ServerResponse } from 'node:http';
+import type { ServerResponse } from 'node:http';
+import { createServer } from 'node:https';
+import { selfSigned } from '#core/util/self-signed.ts';
 
 /** An image server whose single download never finishes. */
 export type SlowImage = {
   /** The `source` for `POST /1.0/images`. LXD 6 rejects the simpler type `url`. */
-  source: { type: 'image'; mode: 'pull'; server: string; fingerprint: string };
+  source: { type: 'image'; mode: 'pull'; server: string; certificate: string; fingerprint: string };
   close(): void;
 };
 
@@ -28,7 +30,13 @@ export async function serveSlowImage(): Promise<SlowImage> {
     response.once('close', () => clearInterval(timer));
   };
 
-  const server = createServer(({ url = '' }, response) => {
+  const { certPem, keyPem } = await selfSigned({
+    commonName: 'images',
+    usage: 'server',
+    fromMs: Date.now(),
+    years: 1,
+  });
+  const server = createServer({ cert: certPem, key: keyPem }, ({ url = '' }, response) => {
     const [path = ''] = url.split('?');
     if (path !== `${IMAGE}/export`) {
       const metadata = METADATA[path];
@@ -45,10 +53,10 @@ export async function serveSlowImage(): Promise<SlowImage> {
   await once(server, 'listening');
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('the image server has no port');
-  const origin = `http://127.0.0.1:${address.port}`;
+  const origin = `https://127.0.0.1:${address.port}`;
 
   return {
-    source: { type: 'image', mode: 'pull', server: origin, fingerprint: FINGERPRINT },
+    source: { type: 'image', mode: 'pull', server: origin, certificate: certPem, fingerprint: FINGERPRINT },
     close() {
       for (const timer of trickles) clearInterval(timer);
       server.close();

@@ -76,7 +76,11 @@ export type Difference =
   /** `member_config` has the values of the responding member. */
   | 'member-values'
   /** Trusted clients are looked up in the database, so even their `/1.0` needs a leader. */
-  | 'clients-looked-up';
+  | 'clients-looked-up'
+  /** Every trusted client sees a few keys of the server's configuration. */
+  | 'public-config'
+  /** The denial of an instance does not name its project. */
+  | 'project-unnamed-in-denial';
 
 export const SIMULATED: readonly Difference[] = [
   'warnings-kept',
@@ -119,6 +123,8 @@ export const LXD_6: readonly Difference[] = [
   'join-tokens-outside-projects',
   'clients-looked-up',
 ];
+
+export const LXD_6_10: readonly Difference[] = [...LXD_6, 'public-config', 'project-unnamed-in-denial'];
 
 /** `secrets-hidden` comes from a Debian security update that the simulated version lacks. */
 export const INCUS_6: readonly Difference[] = [

@@ -1,3 +1,4 @@
+import { versions } from '#sim/versions.ts';
 import type { Product, TestCluster } from '../clusters/cluster.ts';
 import type { IncusMajor } from '../clusters/incus-packages.ts';
 import { findIncus } from '../clusters/incus.ts';
@@ -5,7 +6,16 @@ import { findLxd } from '../clusters/lxd.ts';
 import { startReal } from '../clusters/real.ts';
 import { startSimulated, type ContractVersion } from '../clusters/simulated.ts';
 import type { MaybeAvailable, Software } from '../clusters/software.ts';
-import { type Difference, INCUS_6, INCUS_7, LXD_5_0, LXD_5_21, LXD_6, SIMULATED } from './differences.ts';
+import {
+  type Difference,
+  INCUS_6,
+  INCUS_7,
+  LXD_5_0,
+  LXD_5_21,
+  LXD_6,
+  LXD_6_10,
+  SIMULATED,
+} from './differences.ts';
 import type { Traits } from './subject.ts';
 
 /** A cluster to check, or the reason to skip it. */
@@ -39,7 +49,8 @@ export async function realLxd(): Promise<Target> {
 
 function lxdDifferences({ label }: Software): readonly Difference[] {
   if (label.startsWith('LXD 5.0.')) return LXD_5_0;
-  return label.startsWith('LXD 5.') ? LXD_5_21 : LXD_6;
+  if (label.startsWith('LXD 5.')) return LXD_5_21;
+  return /^LXD 6\.\d\b/.test(label) ? LXD_6 : LXD_6_10;
 }
 
 export const realIncus = async (major: IncusMajor): Promise<Target> =>
@@ -50,12 +61,15 @@ const SIMULATED_RELEASES: Record<ContractVersion, readonly Difference[]> = {
   'lxd-5.0': LXD_5_0,
   'lxd-5.21': LXD_5_21,
   'lxd-6': LXD_6,
+  'lxd-6.10': LXD_6_10,
   'incus-6': ['unmeasured-disks-omitted'],
+  // The simulator has no filters, which Rollcall never sends, and the same series of file systems on every version.
+  'incus-7.8': INCUS_7.filter((each) => each !== 'members-filtered' && each !== 'no-file-system-on-dir'),
 };
 
 export const simulated = (version: ContractVersion): Target => ({
   title: `simulated ${version}`,
-  product: version === 'incus-6' ? 'incus' : 'lxd',
+  product: versions[version].product,
   real: false,
   start: () => startSimulated({ version, speed: SIMULATED_SPEED }),
   // The simulator uses the default of 20 s.

@@ -82,10 +82,11 @@ export class EventBus {
   }
 
   operation({ operation, project }: OperationEntry): void {
+    const isSecret = operation.class === 'token' && this.#version.hidesTokens;
     this.#publish({
       type: 'operation',
       timestamp: goTimestamp(this.#clock.nowMs()),
-      metadata: operation,
+      metadata: isSecret ? { ...operation, metadata: null } : operation,
       location: operation.location,
       ...(project === undefined ? {} : { project }),
     });

@@ -117,6 +117,7 @@ export class Operations {
       location: given.location,
       ...(version.extensions.includes('operation_requestor') ? { requestor } : {}),
       ...(version.operationErrorCode ? { err_code: 0 } : {}),
+      ...(version.extensions.includes('operation_child_count') ? { child_count: 0 } : {}),
     };
     this.#all.set(operation.id, { operation, project, ...(parent !== undefined && { parent }) });
     const whole = this.#running(parent ?? '');

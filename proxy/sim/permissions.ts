@@ -55,6 +55,8 @@ export function instanceScope(client: Client, query: URLSearchParams, version: S
   const wantsAll = isTrue(query.get('all-projects'));
   if (wantsAll && named !== '') return denied(400, 'Cannot specify a project when requesting all projects');
   const project = named || 'default';
+  if (version.filtersLists)
+    return allowed((each) => each !== undefined && mayView(client, each) && (wantsAll || each === project));
   if (wantsAll) {
     // LXD 5.0 checks access to the default project even with `all-projects`.
     if (version.name === 'lxd-5.0' && !mayView(client, project)) return denied(403, version.restrictedError);
@@ -96,8 +98,8 @@ export function projectAccessError(
   if (mayView(client, project)) return undefined;
   return failure(
     403,
-    version.name === 'lxd-5.0'
-      ? version.restrictedError
-      : `User does not have permission for project "${project}"`,
+    version.namesDeniedProject
+      ? `User does not have permission for project "${project}"`
+      : version.restrictedError,
   );
 }

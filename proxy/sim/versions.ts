@@ -111,6 +111,14 @@ const defaults = {
   omitsUnmeasuredDisks: false,
   /** Otherwise, this is the usage of such a disk. */
   unmeasuredDiskUsage: 0,
+  /** Every client sees `user.microcloud`, and every trusted one `volatile.uuid`. */
+  publishesConfig: false,
+  /** The denial of an object in another project names that project, instead of using `restrictedError`. */
+  namesDeniedProject: false,
+  /** A restricted certificate gets filtered lists of instances and pools, instead of an error. */
+  filtersLists: false,
+  /** Only admins can list tokens, and the events of a token omit its secret. */
+  hidesTokens: false,
   /** The `server_lts` field of the versions that have it. */
   isLts: false,
   assignableRoles: ['event-hub', 'ovn-chassis'],
@@ -150,6 +158,7 @@ const lxd521: SimulatedVersion = {
   ...lxd50,
   name: 'lxd-5.21',
   serverVersion: '5.21.7',
+  namesDeniedProject: true,
   keepsOldName: false,
   isLts: true,
   extensions: [...lxd50.extensions, ...lxd521Extensions],
@@ -213,6 +222,8 @@ const lxd610: SimulatedVersion = {
   ...lxd6,
   name: 'lxd-6.10',
   serverVersion: '6.10.3',
+  publishesConfig: true,
+  namesDeniedProject: false,
   isLts: true,
   extensions: [...lxd6.extensions.filter((name) => name !== 'cluster_healing'), ...lxd610Extensions],
 };
@@ -225,6 +236,7 @@ const incus6: SimulatedVersion = {
   extensions: [...sharedExtensions, ...incus6Extensions],
   tokenFields: ['trust_token'],
   hiddenConfig: {},
+  namesDeniedProject: true,
   restrictedError: 'Certificate is restricted',
   groupNotFoundError: 'Cluster_group not found',
   refusedEventsStatus: 403,
@@ -242,6 +254,7 @@ const incus7: SimulatedVersion = {
   ...incus6,
   name: 'incus-7',
   serverVersion: '7.3',
+  assignableRoles: ['database-client', ...defaults.assignableRoles],
   hidesExtensions: true,
   evacuatesAtShutdown: true,
   waitsForExec: false,
@@ -259,6 +272,8 @@ const incus78: SimulatedVersion = {
   ...incus7,
   name: 'incus-7.8',
   serverVersion: '7.8',
+  filtersLists: true,
+  hidesTokens: true,
   guardsServerEvents: true,
   extensions: [...incus7.extensions, ...incus78Extensions],
 };

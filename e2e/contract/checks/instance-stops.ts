@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
+import { findStartError } from '#core/lxd/read/start-log.ts';
 import { makeIdentity } from '#e2e/clusters/identity.ts';
 import { connectToServer } from '#e2e/system/placement/server-api.ts';
 import { type Listener, listen } from '../events.ts';
@@ -101,6 +102,18 @@ export function instanceStopChecks(subject: () => Subject): void {
     it('stays stopped if a restart cannot start it, with the error in the operation', async () => {
       const repair = await subject().cluster.breakStart({ name: NAME });
       await expect(change('restart')).rejects.toThrow(/device "data": Missing source path/);
+      await becomes('Stopped', 'STOPPED');
+      await repair();
+      await change('start');
+    });
+
+    it('has the cause of a failed start in lxc.log, which another member forwards', async () => {
+      const { cluster, as } = subject();
+      await change('stop');
+      const repair = await cluster.removeInit({ name: NAME });
+      await expect(change('start')).rejects.toThrow(/forkstart.*exit status 1/);
+      const { body } = await as('admin', firstOf(cluster.memberNames)).ask(`${PATH}/logs/lxc.log`);
+      expect(findStartError(String(body))).toBe('No such file or directory - Failed to exec "/missing"');
       await becomes('Stopped', 'STOPPED');
       await repair();
       await change('start');

@@ -63,10 +63,13 @@ export function permissionChecks(subject: () => Subject): void {
     });
 
     it('is not shown the configuration', async () => {
-      const { cluster, as } = subject();
+      const { cluster, as, has } = subject();
       const configSeenBy = async (caller: 'admin' | 'restricted') =>
         Server.parse(Success.parse((await as(caller).ask('/1.0')).body).metadata).config;
-      expect(await configSeenBy('restricted')).toEqual(cluster.product === 'lxd' ? null : {});
+      const nothing = cluster.product === 'lxd' ? null : {};
+      expect(await configSeenBy('restricted')).toEqual(
+        has('public-config') ? { 'volatile.uuid': expect.any(String) } : nothing,
+      );
       expect(await configSeenBy('admin')).toHaveProperty(['core.https_address']);
     });
 

@@ -103,8 +103,10 @@ export function visibilityChecks(subject: () => Subject): void {
         const { cluster, has } = subject();
         const { restricted, restrictedWithProjects } =
           expected[has('weak-restrictions') ? 'lxd50' : cluster.product];
-        const expectedOf = (outcome: string) =>
-          has('lists-cut') && outcome.startsWith(REFUSED_LIST) ? '200' : outcome;
+        const expectedOf = (outcome: string) => {
+          if (has('project-unnamed-in-denial') && outcome.startsWith('403')) return DENIED;
+          return has('lists-cut') && outcome.startsWith(REFUSED_LIST) ? '200' : outcome;
+        };
         expect({
           restricted: await summaryOf('restricted', path),
           restrictedWithProjects: await summaryOf('restrictedWithProjects', path),

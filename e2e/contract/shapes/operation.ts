@@ -15,6 +15,8 @@ export const Operation = z.strictObject({
   err: z.string(),
   /** LXD 6 only. */
   err_code: z.optional(z.int()),
+  /** LXD 6.10 and later. */
+  child_count: z.optional(z.int()),
   /** LXD 5.21 and later. */
   requestor: z.optional(Requestor),
   /** `none` if the operation started before clustering was enabled. */

@@ -47,6 +47,7 @@ export function getOperations(request: SimRequest): SimResponse {
   const byStatus: Record<string, unknown[]> = {};
   for (const { operation, project, parent } of cluster.operations.list()) {
     if (parent !== undefined || !scope.includesProject(project) || isOmitted(operation)) continue;
+    if (operation.class === 'token' && world.version.hidesTokens && client.trust !== 'admin') continue;
     const group = (byStatus[operation.status.toLowerCase()] ??= []);
     group.push(recursive ? withChildren(operation, request, 2) : `/1.0/operations/${operation.id}`);
   }

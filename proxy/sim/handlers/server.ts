@@ -6,6 +6,7 @@ import { resourcesOf } from '../hardware/resources.ts';
 import { guestRamOn } from '../instances/limits.ts';
 import type { Member } from '../member.ts';
 import { mayViewWarnings } from '../permissions.ts';
+import { seededRandom, seededUuid } from '../random.ts';
 import { isRecursive } from '../request.ts';
 import type { Cluster, SimRequest } from '../request.ts';
 
@@ -30,7 +31,7 @@ export async function getServer(request: SimRequest): Promise<SimResponse> {
   if (client.trust === 'untrusted') {
     return success({
       ...(version.product === 'incus' || version.reportsClientCertificate
-        ? { config: version.hiddenConfig }
+        ? { config: publicConfig(request) ?? version.hiddenConfig }
         : {}),
       ...publicFields,
       ...(version.hidesExtensions ? { api_extensions: null } : {}),
@@ -38,7 +39,10 @@ export async function getServer(request: SimRequest): Promise<SimResponse> {
   }
   return forwardToTarget(request, (member) => {
     const metadata = {
-      config: client.trust === 'admin' ? serverConfig(member, cluster) : version.hiddenConfig,
+      config:
+        client.trust === 'admin'
+          ? { ...serverConfig(member, cluster), ...publicConfig(request) }
+          : (publicConfig(request) ?? version.hiddenConfig),
       ...publicFields,
       ...(version.extensions.includes('auth_user')
         ? { auth_user_name: client.fingerprint, auth_user_method: 'tls' }
@@ -47,6 +51,17 @@ export async function getServer(request: SimRequest): Promise<SimResponse> {
     };
     return success(metadata, metadata);
   });
+}
+
+/** Returns null if the client may see no key. */
+function publicConfig({ cluster, client }: SimRequest): Record<string, string> | null {
+  if (!cluster.world.version.publishesConfig) return null;
+  const microCloud = cluster.serverConfig['user.microcloud'];
+  const config = {
+    ...(microCloud !== undefined && { 'user.microcloud': microCloud }),
+    ...(client.trust !== 'untrusted' && { 'volatile.uuid': seededUuid(seededRandom(cluster.seed)) }),
+  };
+  return Object.keys(config).length === 0 ? null : config;
 }
 
 /** Includes the cluster-wide keys only while the database is available. */

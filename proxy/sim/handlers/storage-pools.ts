@@ -11,13 +11,13 @@ import type { Pool } from '../storage/pools.ts';
 const noPool = 'Storage pool not found';
 
 /**
- * `GET /1.0/storage-pools`. On Incus, restricted certificates cannot list pools, although they can read
+ * `GET /1.0/storage-pools`. On older Incus, restricted certificates cannot list pools, although they can read
  * individual pools.
  */
 export function getStoragePools(request: SimRequest): SimResponse {
   const { cluster, client } = request;
   const { version } = cluster.world;
-  if (version.product === 'incus' && client.trust === 'restricted')
+  if (version.product === 'incus' && !version.filtersLists && client.trust === 'restricted')
     return failure(500, version.restrictedError);
   return listOf(request, '/1.0/storage-pools', cluster.pools.list(), (pool) => apiPool(pool, request));
 }
