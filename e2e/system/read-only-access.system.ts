@@ -142,6 +142,14 @@ for (const [label, software] of Object.entries({ 'Incus 6': incus6, 'Incus 7': i
       expect.soft(operations.text.includes(token.secret)).toBe(false);
       await token.cancel();
 
+      // Like an evacuation, the rename of a project is an operation without a project.
+      await client('project', 'create', 'draft');
+      await client('project', 'rename', 'draft', 'final');
+      const list = 'GET /1.0/operations?all-projects=true&recursion=1';
+      expect.soft((await send(cluster, own, list)).text).toContain('Renaming project');
+      expect.soft((await send(cluster, others['project shop'], list)).text).not.toContain('Renaming project');
+      await client('project', 'delete', 'final');
+
       // A certificate that is added later has no projects wherever the copy of the trust store applies.
       const later = await trusted('later', 'client', ['shop']);
       const statusOf = async (line: string) => (await send(cluster, later, line)).status;

@@ -99,7 +99,7 @@ it('generates the rules that installations have', () => {
   const source = scriptletSource({ fingerprint: OWN, trustStore: [], hasRouting: false });
   expect(hasCurrentRules(source)).toBe(true);
   expect(createHash('sha256').update(source).digest('hex')).toBe(
-    '76eb9acf61efc57c71b8d88e54778c363a134abf113fa7ec6601206daebbbe86',
+    '20e6036bcd7fe549d8bfeee7b6dea7ddd5d817b8eeb57dd6dc263fc39eb359ca',
   );
 });
 

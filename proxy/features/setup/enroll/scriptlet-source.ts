@@ -104,6 +104,8 @@ const RULES = `MONITORED = {
     "network": ["can_view"],
     "storage_pool": ["can_view"],
     "certificate": ["can_view"],
+    # Operations without a project, such as evacuations, are checked against an empty object.
+    "": ["can_view_operations"],
 }
 GLOBAL = ["server", "storage_pool", "certificate"]
 ADMIN_ONLY = ["network_integration", "security_tag", "user"]
