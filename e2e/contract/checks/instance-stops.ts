@@ -111,7 +111,7 @@ export function instanceStopChecks(subject: () => Subject): void {
       const { cluster, as } = subject();
       await change('stop');
       const repair = await cluster.removeInit({ name: NAME });
-      await expect(change('start')).rejects.toThrow(/forkstart.*exit status 1/);
+      await expect(change('start')).rejects.toThrow(/fork(start|lxc).*exit status 1/);
       const { body } = await as('admin', firstOf(cluster.memberNames)).ask(`${PATH}/logs/lxc.log`);
       expect(findStartError(String(body))).toBe('No such file or directory - Failed to exec "/missing"');
       await becomes('Stopped', 'STOPPED');

@@ -158,6 +158,16 @@ describe('a start that fails', () => {
     expect(s.logReads).toEqual(['db']);
   });
 
+  it('quotes lxc.log on Incus 7, whose helper has another name', async () => {
+    const error =
+      'Failed to run: /usr/libexec/incus/incusd forklxc db /var/lib/incus/containers: exit status 1';
+    const s = begin({ status: 'Stopped' });
+    s.startError = NO_INIT;
+    s.failStart(error);
+    await s.wait(MINUTE);
+    expect(s.problems).toMatchObject([{ operation: { error: `${error}. lxc.log: ${NO_INIT}` } }]);
+  });
+
   it('stays dismissed while its operation is listed', async () => {
     const s = begin({ status: 'Stopped' });
     s.failStart();

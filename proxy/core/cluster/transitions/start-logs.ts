@@ -8,8 +8,11 @@ import type { InstanceRef } from '#core/wire/instance-problem.ts';
 const MAX_ATTEMPTS = 1000;
 const LABEL = '. lxc.log: ';
 
-/** After any other error, LXC has not run, or has succeeded. See `Start` in lxd/instance/drivers/driver_lxc.go. */
-const isOfLxc = (error: string): boolean => / forkstart /.test(error);
+/**
+ * After any other error, LXC has not run, or has succeeded. Incus 7 calls the helper `forklxc`. See `Start` in
+ * lxd/instance/drivers/driver_lxc.go.
+ */
+const isOfLxc = (error: string): boolean => / fork(start|lxc) /.test(error);
 
 export type ReadStartError = (instance: InstanceRef) => Promise<string | null>;
 
