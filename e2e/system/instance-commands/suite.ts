@@ -81,6 +81,8 @@ function defineTests(software: Software): void {
     if (hasProcess && error === null) return [id === 'pause' ? 'requested' : 'running'];
     if (hasProcess) return ['running', 'frozen', ...(requestsStop ? (['requested'] as const) : [])];
     if (!requestsStop) return ['problem'];
+    // `publish` starts the instance again, and succeeds even if that fails.
+    if (id === 'publish' && error === null) return ['problem'];
     const intended = id === 'delete' ? 'deleted' : 'requested';
     return error === null ? [intended] : [intended, 'requested', 'problem'];
   }
