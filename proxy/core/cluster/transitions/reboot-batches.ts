@@ -4,7 +4,7 @@ import { isVoter } from '#core/domain/database/roles.ts';
 import { downtimeParams } from '#core/domain/instances/downtime.ts';
 import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
-import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
+import { type InstanceRecord, wasDownBeforeHost } from '#core/domain/instances/interruption.ts';
 import type { Reboot } from '#core/domain/members/reboot.ts';
 import type { PendingReboot } from '#core/wire/host.ts';
 import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
@@ -33,7 +33,7 @@ function pendingOf({ server_name, disruption }: Member, first: ClusterSnapshot):
 }
 
 function withInstances(member: string, reboot: PendingReboot, records: readonly InstanceRecord[]): Reboot {
-  const own = records.filter(({ by }) => by?.kind === 'outage' && by.member === member);
+  const own = records.filter((each) => each.by?.member === member && !wasDownBeforeHost(each));
   const [restarted = [], healed = []] = ['restarted', 'healed'].map((result) =>
     own.filter(
       ({ state }) => state.is === 'running' && state.result === result && state.atMs >= reboot.lastSeenAtMs,

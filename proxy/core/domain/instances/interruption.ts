@@ -155,3 +155,9 @@ export type DatabaseGap = { fromMs: number; toMs: number };
 /** Whether the instance is known to have gone down with its host. */
 export const isByHost = ({ by }: InstanceRecord): boolean =>
   by?.kind === 'outage' && by.downSince !== undefined;
+
+/** Whether the instance was already seen down when its host went down. The server marks the stops of a shutdown. */
+export const wasDownBeforeHost = ({ by, evidence }: InstanceRecord): boolean =>
+  by?.kind === 'outage' &&
+  evidence.withMember === undefined &&
+  (evidence.seenDownAtMs ?? Infinity) < by.outageAtMs;

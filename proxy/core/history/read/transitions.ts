@@ -9,6 +9,7 @@ import {
   type InstanceRecord,
   diagnosisOf,
   isByHost,
+  wasDownBeforeHost,
 } from '#core/domain/instances/interruption.ts';
 import { firstStopOf } from '#core/domain/instances/stop-evidence.ts';
 import { OUTCOMES, type OutageResult, resultOf } from '#core/domain/instances/workloads.ts';
@@ -112,13 +113,9 @@ export function doubtsOf({ record, untilMs }: Interruption): Period[] {
   return periods.filter(({ fromMs, toMs }) => toMs - fromMs > GRACE_MS.lateEvent);
 }
 
-/** Whether the instance had failed by itself when its host went down. The server marks the stops of a shutdown. */
-export const failedBeforeHost = ({ record: { by, evidence }, diagnosis }: Interruption): boolean =>
-  by?.kind === 'outage' &&
-  diagnosis !== undefined &&
-  diagnosis.cause === undefined &&
-  evidence.withMember === undefined &&
-  (evidence.seenDownAtMs ?? Infinity) < by.outageAtMs;
+/** Whether the instance had failed by itself when its host went down. */
+export const failedBeforeHost = ({ record, diagnosis }: Interruption): boolean =>
+  diagnosis !== undefined && diagnosis.cause === undefined && wasDownBeforeHost(record);
 
 function resultOfOutage({ record, diagnosis }: Interruption): OutageResult {
   if (diagnosis) return 'failed';
