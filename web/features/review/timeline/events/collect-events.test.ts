@@ -110,6 +110,22 @@ describe('an operation', () => {
     expect(only({ occurrences: [ended(401, 'Cancelled')] })).toMatchObject([{ shape: 'attention' }]);
   });
 
+  it.each([
+    [1410, 'Creating instance web-1 (1,410 times in 23 h 30 min)'],
+    [1, 'Creating instance web-1'],
+  ])('says how many runs it stands for, with a count of %i', (count, text) => {
+    const repeats = { count, sinceMs: NOW_MS - 1410 * MINUTE };
+    const counted = operation('a', { status_code: 200, status: 'Success', updatedAtMs: NOW_MS, repeats });
+    const occurrence: Occurrence = {
+      id: 1,
+      atMs: NOW_MS,
+      member: 'node-1',
+      kind: 'operation',
+      operation: counted,
+    };
+    expect(only({ occurrences: [occurrence] })).toMatchObject([{ member: 'node-1', text, shape: null }]);
+  });
+
   it('has no end time until its completion is recorded', () => {
     const live = { ...NOTHING, operations: [operation('a')] };
     expect(only({ live })).toMatchObject([{ endMs: null, text: 'Creating instance web-1 (in progress)' }]);
