@@ -64,8 +64,8 @@ it.each(Object.entries(READERS))(
 );
 
 it('stores the count of repeated operations when it stops', async () => {
-  const task = { description: 'Synchronizing operations', subjects: [], status_code: 200 };
-  for (const id of ['kept', 'first', 'second'])
+  const task = { description: 'Polishing the widgets', subjects: [], status_code: 200 };
+  for (const id of [...Array.from({ length: 30 }, (_, index) => `kept-${index}`), 'first', 'second'])
     members.repeatedOperations.count(operation(id, { ...task, createdAtMs: NOW_MS, updatedAtMs: NOW_MS }), {
       namesRequestors: true,
       nowMs: NOW_MS,

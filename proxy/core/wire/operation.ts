@@ -37,7 +37,7 @@ export const Operation = z.object({
   requestorName: z.exactOptional(z.string()),
   /**
    * Set in the history if this stands for `count` equal, successful operations since `sinceMs`, of which it is the
-   * last. `location` is empty if they ran on several members.
+   * last.
    */
   repeats: z.exactOptional(z.object({ count: z.number(), sinceMs: z.number() })),
 });

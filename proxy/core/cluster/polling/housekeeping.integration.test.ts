@@ -11,17 +11,33 @@ const everListed = ({ snapshots }: Watching, description: string): Operation[] =
 };
 
 test.each(['viewer', 'admin'] as const)(
-  'counts each run of the housekeeping of LXD 6.10 once, instead of listing it, as %s',
+  'lists the housekeeping of LXD 6.10 only if it fails, as %s',
   async (who) => {
-    const { watch, pass } = await startCluster({ version: 'lxd-6.10', who, instances: 0 });
+    const { sim, watch, pass } = await startCluster({ version: 'lxd-6.10', who, instances: 0 });
     const watching = watch({ intervalMs: 10 * SECOND });
     await pass(5 * MINUTE + 30 * SECOND);
-    expect(everListed(watching, 'Synchronizing operations')).toHaveLength(1);
-    expect(watching.register.repeatedOperations.takeCounts(Infinity)).toMatchObject([
-      { description: 'Synchronizing operations', repeats: { count: 3 * 5 - 1 } },
-    ]);
+    const description = 'Synchronizing operations';
+    await sim.control.startOperation({ member: 'node-2', description, seconds: 0.01, error: 'locked' });
+    await pass(SECOND);
+    expect(everListed(watching, description)).toMatchObject([{ location: 'node-2', err: 'locked' }]);
+    expect(watching.register.repeatedOperations.takeCounts(Infinity)).toEqual([]);
   },
 );
+
+test.each(['viewer', 'admin'] as const)('counts each run of an unknown task once, as %s', async (who) => {
+  const { sim, watch, pass, until } = await startCluster({ version: 'lxd-6.10', who, instances: 0 });
+  const watching = watch({ intervalMs: 10 * SECOND });
+  await until(() => expect(watching.latest().rings.events.status).toBe('ok'));
+  const description = 'Polishing the widgets';
+  for (let index = 0; index < 44; index += 1) {
+    await sim.control.startOperation({ member: 'node-1', description, seconds: 0.01 });
+    await pass(SECOND);
+  }
+  expect(everListed(watching, description)).toHaveLength(30);
+  expect(watching.register.repeatedOperations.takeCounts(Infinity)).toMatchObject([
+    { description, repeats: { count: 14 } },
+  ]);
+});
 
 test.each(['lxd-6.10', 'incus-7'] as const)(
   "lists each of a user's equal operations on %s",

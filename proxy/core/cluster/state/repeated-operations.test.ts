@@ -9,6 +9,12 @@ const UNKNOWN_TASK = { description: 'Polishing the widgets', subjects: [] };
 
 type Run = Partial<Operation> & { tookMs?: number };
 
+const FAULTS: readonly (readonly [what: string, fields: Run])[] = [
+  ['fails', { status: 'Failure', status_code: 400, err: 'database is locked' }],
+  ['is canceled', { status: 'Cancelled', status_code: 401 }],
+  ['was stuck', { tookMs: 31 * MINUTE }],
+];
+
 /** Connects the live list to the history, as the poller and the recorder do. */
 function begin({ namesRequestors = true } = {}) {
   const repeats = createRepeatedOperations();
@@ -59,56 +65,44 @@ describe('an unknown operation that runs every minute', () => {
   const MONTH = (30 * DAY) / MINUTE;
 
   it.each([
-    { what: 'is brief', rowsPerDay: 2 },
-    { what: 'takes half a minute', fields: { tookMs: 30 * SECOND }, rowsPerDay: 51 },
-    { what: 'has a subject', fields: { project: 'shop', subjects: ['/1.0/widgets/a'] }, rowsPerDay: 51 },
-    { what: 'is on a server without requestors', namesRequestors: false, rowsPerDay: 51 },
-  ])('takes $rowsPerDay rows a day for a month, which count all runs, if it $what', (given) => {
+    { what: 'is brief' },
+    { what: 'takes half a minute', fields: { tookMs: 30 * SECOND } },
+    { what: 'has a subject', fields: { project: 'shop', subjects: ['/1.0/widgets/a'] } },
+    { what: 'is on a server without requestors', namesRequestors: false },
+  ])('takes 31 rows a day for a month, which count all runs, if it $what', (given) => {
     const { repeat, stop } = begin(given);
     repeat(MONTH, given.fields);
     const stored = stop();
-    expect(stored.length).toBeLessThanOrEqual(30 * given.rowsPerDay);
+    expect(stored.length).toBeLessThanOrEqual(30 * 31);
     expect(runsIn(stored)).toBe(MONTH);
     expect(new Set(stored.map(({ status }) => status))).toEqual(new Set(['Success']));
   });
 
-  it('is listed only the first time', () => {
-    const { run } = begin();
-    expect([run(), run(), run({ location: 'node-2' })].flat()).toEqual([
-      true,
-      true,
-      false,
-      false,
-      false,
-      false,
+  it('is listed only the first 30 times on each member', () => {
+    const { run, repeat } = begin();
+    repeat(29);
+    expect([run(), run(), run({ location: 'node-2' })]).toEqual([
+      [true, true],
+      [false, false],
+      [true, true],
     ]);
   });
 
   it('has its count stored after a day, also if it no longer runs', () => {
     const { run, repeat, stored } = begin();
-    repeat(4);
+    repeat(33);
     run({ description: 'Something else', tookMs: DAY });
     expect(stored).toContainEqual(
-      expect.objectContaining({ location: 'node-1', repeats: { count: 3, sinceMs: NOW_MS + MINUTE } }),
+      expect.objectContaining({ location: 'node-1', repeats: { count: 3, sinceMs: NOW_MS + 30 * MINUTE } }),
     );
   });
 
-  it('is counted for no member if it ran on several', () => {
-    const { run, stop } = begin();
-    for (const location of ['node-1', 'node-1', 'node-2', 'node-1']) run({ location });
-    expect(stop().at(-1)).toMatchObject({ location: '', repeats: { count: 3 } });
-  });
-
-  it.each([
-    ['fails', { status: 'Failure', status_code: 400, err: 'database is locked' }],
-    ['is canceled', { status: 'Cancelled', status_code: 401 }],
-    ['was stuck', { tookMs: 31 * MINUTE }],
-  ])('is listed and stored each time that it %s', (_what, fields) => {
+  it.each(FAULTS)('is listed and stored each time that it %s', (_what, fields) => {
     const { run, repeat, stop } = begin();
-    repeat(3);
+    repeat(33);
     repeat(60, fields);
     expect(run(fields)[1]).toBe(true);
-    expect(stop().filter(({ repeats }) => repeats === undefined)).toHaveLength(1 + 61);
+    expect(stop().filter(({ repeats }) => repeats === undefined)).toHaveLength(30 + 61);
   });
 
   it('is listed while it takes long', () => {
@@ -117,6 +111,37 @@ describe('an unknown operation that runs every minute', () => {
     repeat(60, { tookMs: 15 * SECOND });
     expect(run({ tookMs: 15 * SECOND })[0]).toBe(true);
   });
+});
+
+describe('the housekeeping of LXD 6.10', () => {
+  const description = 'Synchronizing operations';
+
+  it('is neither listed nor stored', () => {
+    const { run, stop } = begin();
+    expect([run({ description }), run({ description })].flat()).not.toContain(true);
+    expect(stop()).toEqual([]);
+  });
+
+  it.each([...FAULTS, ['is slow', { tookMs: 15 * SECOND }] as const])(
+    'is listed and stored if it %s',
+    (_what, fields) => {
+      const { run, stop } = begin();
+      run({ description });
+      expect(run({ description, ...fields })).toEqual([fields.tookMs !== undefined, true]);
+      expect(stop()).toHaveLength(1);
+    },
+  );
+});
+
+it('lists and stores each run of hourly snapshots on ten members', () => {
+  const { run, repeat, stop } = begin();
+  const description = 'Creating scheduled instance snapshots';
+  for (let hour = 0; hour < 48; hour += 1) {
+    for (let member = 1; member <= 10; member += 1)
+      expect(run({ description, location: `node-${member}` })).toEqual([true, true]);
+    repeat(50, { description: 'Synchronizing operations' });
+  }
+  expect(stop()).toHaveLength(48 * 10);
 });
 
 it.each([

@@ -1,6 +1,6 @@
 /**
  * Counts the successful operations that a server keeps repeating by itself, so that they fill neither the list nor the
- * history. LXD 6.10 runs one on each member every minute. No description is known here, so new ones are covered too.
+ * history. Known housekeeping is not even counted.
  */
 
 import { isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
@@ -10,8 +10,10 @@ import { DAY_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { Operation } from '#core/wire/operation.ts';
 
 const BRIEF_MS = 10 * SECOND_MS;
-/** How many equal operations a day are kept one by one, unless they are certainly housekeeping. */
-const KEPT_IN_DOUBT = 50;
+/** How many equal operations of a member are kept one by one. It covers a task that runs every hour. */
+const KEPT_PER_DAY = 30;
+/** LXD 6.10 runs it on each member every minute. */
+const HOUSEKEEPING = 'Synchronizing operations';
 
 /** The equal operations within a day of the first one. */
 type Series = {
@@ -25,9 +27,9 @@ type Series = {
 type Circumstances = { namesRequestors: boolean; nowMs: number };
 
 export type RepeatedOperations = {
-  /** Takes each finished operation once. Returns true if it was counted, so that it must not be listed. */
+  /** Takes each finished operation once. Returns true if it must not be listed. */
   count(operation: Operation, circumstances: Circumstances & { wasListed: boolean }): boolean;
-  /** Whether a running operation has only just begun, and will be counted if it succeeds. */
+  /** Whether a running operation has only just begun, and will not be listed if it succeeds. */
   isRoutine(operation: Operation, circumstances: Circumstances): boolean;
   /** Whether an operation has left the list because it was counted. True only once. */
   takeWithdrawal(id: string): boolean;
@@ -40,22 +42,18 @@ function durationMs(operation: Operation, nowMs: number): number {
   return endMs - (operation.createdAtMs ?? endMs);
 }
 
-/** Returns the operation's series and how many of it are kept, or null if each one is. */
-function classify(
-  operation: Operation,
-  { namesRequestors, nowMs }: Circumstances,
-): { key: string; limit: number } | null {
-  const { description, project, subjects, requestor } = operation;
+const isHousekeeping = (operation: Operation, nowMs: number): boolean =>
+  operation.description === HOUSEKEEPING && durationMs(operation, nowMs) < BRIEF_MS;
+
+/** Returns the key of the operation's series, or null if each such operation is kept. */
+function seriesKey(operation: Operation, { namesRequestors, nowMs }: Circumstances): string | null {
+  const { description, location, project, subjects, requestor } = operation;
   const tookMs = durationMs(operation, nowMs);
   if (requestor !== null || maintenanceOf(operation) !== null || tookMs >= STALLED_AFTER_MS) return null;
   const isServerWide = project === undefined && subjects.length === 0;
   // Without requestors, only the lack of a project and a subject suggests that no user asked for it.
   if (!namesRequestors && !isServerWide) return null;
-  const isBrief = tookMs < BRIEF_MS;
-  return {
-    key: JSON.stringify([description, project, subjects, isBrief]),
-    limit: namesRequestors && isServerWide && isBrief ? 1 : KEPT_IN_DOUBT,
-  };
+  return JSON.stringify([description, location, project, subjects, tookMs < BRIEF_MS]);
 }
 
 export function createRepeatedOperations(): RepeatedOperations {
@@ -65,18 +63,18 @@ export function createRepeatedOperations(): RepeatedOperations {
   return {
     count(operation, circumstances) {
       const { nowMs, wasListed } = circumstances;
-      const kind = hasSucceeded(operation) ? classify(operation, circumstances) : null;
-      if (kind === null) return false;
-      const series = allSeries.get(kind.key) ?? { startedAtMs: nowMs, kept: 0 };
-      allSeries.set(kind.key, series);
-      if (series.kept < kind.limit) {
+      const key = hasSucceeded(operation) ? seriesKey(operation, circumstances) : null;
+      if (key === null) return false;
+      if (!wasListed && isHousekeeping(operation, nowMs)) return true;
+      const series = allSeries.get(key) ?? { startedAtMs: nowMs, kept: 0 };
+      allSeries.set(key, series);
+      if (series.kept < KEPT_PER_DAY) {
         series.kept += 1;
         return false;
       }
-      const { location, repeats } = series.counted ?? operation;
+      const repeats = series.counted?.repeats;
       series.counted = {
         ...operation,
-        location: location === operation.location ? location : '',
         repeats: {
           count: (repeats?.count ?? 0) + 1,
           sinceMs: repeats?.sinceMs ?? operation.createdAtMs ?? nowMs,
@@ -87,8 +85,9 @@ export function createRepeatedOperations(): RepeatedOperations {
     },
     isRoutine(operation, circumstances) {
       if (isFinal(operation) || durationMs(operation, circumstances.nowMs) >= BRIEF_MS) return false;
-      const kind = classify(operation, circumstances);
-      return kind !== null && (allSeries.get(kind.key)?.kept ?? 0) >= kind.limit;
+      const key = seriesKey(operation, circumstances);
+      if (key === null) return false;
+      return isHousekeeping(operation, circumstances.nowMs) || allSeries.get(key)?.kept === KEPT_PER_DAY;
     },
     takeWithdrawal: (id) => withdrawn.delete(id),
     takeCounts(nowMs) {
