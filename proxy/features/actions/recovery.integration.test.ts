@@ -150,3 +150,26 @@ it('moves back what a failed restore on Incus 7.8 has left behind', { tags: 'slo
   expect(await carryOut(MOVE_BACK)).toMatchObject({ state: 'done' });
   expect(await states()).toEqual(['web Running here']);
 });
+
+it('starts what a failed restore on Incus 7.8 has returned but left stopped', { tags: 'slow' }, async () => {
+  await startCluster({ version: 'incus-7.8', members: 3, instances: 0 });
+  await serve(undefined, null, sim.viewer);
+  const config = { 'boot.autostart': 'true' };
+  await sim.control.createInstance({ member: 'node-2', name: 'web', status: 'Running', config });
+  await sim.control.createInstance({ member: 'node-2', name: 'wiki', status: 'Running', config });
+  await carryOut(EVACUATE);
+  await waitFor(async () =>
+    expect((await snapshot()).members).toContainEqual(expect.objectContaining({ leftRunning: 0 })),
+  );
+  await sim.control.setStartError({ name: 'web', error: 'Missing device' });
+  await sim.control.setBackups({ name: 'wiki', backups: ['backup0'] });
+  expect(await carryOut(RESTORE)).toMatchObject({ state: 'failed' });
+  await sim.control.setBackups({ name: 'wiki', backups: [] });
+  await waitFor(async () => expect((await snapshot()).instanceProblems).toHaveLength(2));
+  // A start that fails again prevents no move.
+  expect(await carryOut(MOVE_BACK)).toMatchObject({ state: 'failed' });
+  expect(await states()).toEqual(['web Stopped here', 'wiki Stopped here']);
+  await sim.control.setStartError({ name: 'web', error: '' });
+  expect(await carryOut(MOVE_BACK)).toMatchObject({ state: 'done' });
+  expect(await states()).toEqual(['web Running here', 'wiki Running here']);
+});

@@ -54,7 +54,13 @@ export function stepsOf(action: Action, inputs: StepInputs = {}): Step[] {
     }
     case 'move-back': {
       const listed = new Map(instances.map((each) => [instanceKey(each), each]));
-      const moves = plan.flatMap((row) => moveBack(row, action.member, listed.get(instanceKey(row))));
+      // A failed start resets the power state. Another failure must not prevent a move.
+      const hasFailedHere = (row: InstancePlan): boolean =>
+        row.location === action.member &&
+        listed.get(instanceKey(row))?.config['volatile.last_state.power'] === 'STOPPED';
+      const moves = plan
+        .toSorted((a, b) => Number(hasFailedHere(a)) - Number(hasFailedHere(b)))
+        .flatMap((row) => moveBack(row, action.member, listed.get(instanceKey(row))));
       return [...moves, ...startReturned(plan, action.member)];
     }
     case 'edit-member':

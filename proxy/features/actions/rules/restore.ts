@@ -33,7 +33,7 @@ import {
 } from './obstacles.ts';
 import { inServerOrder, interruptAtError, skipAfterError } from './order.ts';
 
-/** Whether a stopped instance was running until an evacuation moved it and failed to start it. */
+/** Whether a stopped instance was running until an evacuation or restore moved it and failed to start it. */
 export type IsLeftStopped = (instance: PlacementInstance) => boolean;
 
 const WAS_RUNNING = 'The instance was running before the evacuation.';
@@ -88,7 +88,7 @@ export function planMoveBack(state: PlacementState, member: string, isLeftStoppe
           caveat: { kind: 'stays', text: `Stays on ${instance.location}.` },
         });
   });
-  const starts = stoppedOn(state, member).map((instance) =>
+  const starts = stoppedOn(state, member, isLeftStopped).map((instance) =>
     startIfAllowed(planned(instance, 'unchanged', WAS_RUNNING)),
   );
   return {
@@ -112,9 +112,19 @@ const startIfAllowed = (plan: PlannedInstance): PlannedInstance =>
     ? { ...plan, caveat: { kind: 'start-protected', text: `Stays stopped. ${START_PROTECTED_REASON}` } }
     : { ...plan, outcome: 'starts', reason: WAS_RUNNING };
 
-/** The instances that an evacuation stopped in place. */
-const stoppedOn = ({ instances }: PlacementState, member: string): PlacementInstance[] =>
-  inServerOrder(instances.filter((each) => each.location === member && wasRunning(each)));
+/** The instances that an evacuation stopped in place, or that a restore returned and failed to start. */
+const stoppedOn = (
+  { instances }: PlacementState,
+  member: string,
+  isLeftStopped?: IsLeftStopped,
+): PlacementInstance[] =>
+  inServerOrder(
+    instances.filter(
+      (each) =>
+        each.location === member &&
+        (wasRunning(each) || (each.status === 'Stopped' && isLeftStopped?.(each))),
+    ),
+  );
 
 const planStart = (instance: PlacementInstance): PlannedInstance =>
   isStartProtected(instance)
