@@ -85,7 +85,7 @@ it('reports the crash of an instance whose key was hidden before two restarts', 
 it('shows no edit for keys that become hidden or visible, and reads them after the update', async () => {
   expect(await lacks()).toBeUndefined();
   await sim.control.setScriptlet('outdated');
-  await expect.poll(lacks, POLL).toEqual(['volumes', 'user-keys']);
+  await expect.poll(lacks, POLL).toEqual(['volumes', 'operations', 'user-keys']);
   await create('new', { 'user.rollcall.watch': 'true', 'boot.autostart': '' });
   await configure('limits.cpu', '7');
   await expect.poll(() => isWatched('new'), POLL).toBe(false);

@@ -22,6 +22,6 @@ export const Grant = z.object({
   /** Set if that scriptlet also lets it view custom volumes. */
   viewsVolumes: z.exactOptional(z.literal(true)),
   /** Set if that scriptlet is outdated, to what the current one would show on this server. */
-  scriptletLacks: z.exactOptional(z.array(z.enum(['user-keys', 'volumes']))),
+  scriptletLacks: z.exactOptional(z.array(z.enum(['operations', 'user-keys', 'volumes']))),
 });
 export type Grant = z.infer<typeof Grant>;

@@ -77,10 +77,10 @@ test('notices within two minutes that an upgrade has outdated the scriptlet', as
     alter: (_path, body) => (isUpgraded ? body : body.replace('"authorization_view_sensitive",', '')),
   });
   await pass(MINUTE);
-  expect(latest().trust.grant?.scriptletLacks).toEqual(['volumes']);
+  expect(latest().trust.grant?.scriptletLacks).toEqual(['volumes', 'operations']);
   isUpgraded = true;
   await pass(2 * MINUTE);
-  expect(latest().trust.grant?.scriptletLacks).toEqual(['volumes', 'user-keys']);
+  expect(latest().trust.grant?.scriptletLacks).toEqual(['volumes', 'operations', 'user-keys']);
 });
 
 test('keeps the settings of an instance that is renamed', async () => {

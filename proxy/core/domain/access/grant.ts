@@ -90,11 +90,16 @@ export const hidesUserKeys = (grant: Grant | null): boolean =>
 
 /** Says what an outdated scriptlet costs, without a capital or a final period. Null if it costs nothing. */
 export function describeOutdatedScriptlet(grant: Grant | null): string | null {
-  const names = { 'user-keys': 'the user.* keys of instances', volumes: 'custom volumes' };
-  const lacks = grant?.scriptletLacks?.map((each) => names[each]).join(' or ');
+  const names = {
+    operations: 'the errors of evacuations',
+    'user-keys': 'the user.* keys of instances',
+    volumes: 'custom volumes',
+  };
+  const lacks = grant?.scriptletLacks?.map((each) => names[each]);
   if (lacks === undefined) return null;
+  const list = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(lacks);
   const effect = hidesUserKeys(grant) ? ', and misses changes to user.rollcall.watch' : '';
-  return `the authorization scriptlet is outdated, so Rollcall cannot read ${lacks}${effect}`;
+  return `the authorization scriptlet is outdated, so Rollcall cannot read ${list}${effect}`;
 }
 
 /** Whether the certificate sees only the projects that it lists. */

@@ -33,12 +33,14 @@ it.each([
 });
 
 const INCUS_7_6 = ['authorization_scriptlet_request'];
-const INCUS_7_8 = [...INCUS_7_6, 'authorization_view_sensitive'];
+const INCUS_7_7 = [...INCUS_7_6, 'events_target'];
+const INCUS_7_8 = [...INCUS_7_7, 'authorization_view_sensitive'];
 
 it.each([
   ['any scriptlet on Incus 7.5', [], 404, {}],
   ['an outdated one on 7.6', INCUS_7_6, 404, { scriptletLacks: ['volumes'] }],
-  ['an outdated one on 7.8', INCUS_7_8, 404, { scriptletLacks: ['volumes', 'user-keys'] }],
+  ['an outdated one on 7.7', INCUS_7_7, 404, { scriptletLacks: ['volumes', 'operations'] }],
+  ['an outdated one on 7.8', INCUS_7_8, 404, { scriptletLacks: ['volumes', 'operations', 'user-keys'] }],
   ['the current one on 7.5', [], 403, {}],
   ['the current one on 7.8', INCUS_7_8, 403, { viewsVolumes: true }],
 ])('finds what %s shows', async (_title, extensions, markerStatus, expected) => {

@@ -81,6 +81,7 @@ async function probeProject(
 /** What only the current scriptlet shows, on a server with this API extension. */
 const SCRIPTLET_EXTRAS = [
   { extra: 'volumes', extension: 'authorization_scriptlet_request' },
+  { extra: 'operations', extension: 'events_target' },
   { extra: 'user-keys', extension: 'authorization_view_sensitive' },
 ] as const;
 

@@ -22,6 +22,9 @@ test('names what the scriptlet hides, and gives the command that updates it', ()
   expect(shown({ scriptletLacks: ['volumes', 'user-keys'] })).toMatch(
     /custom volumes.*user\.rollcall\.watch.*rollcall enroll --scriptlet --name \S+ --local/,
   );
+  expect(shown({ scriptletLacks: ['volumes', 'operations', 'user-keys'] })).toContain(
+    'custom volumes, the errors of evacuations or the user.* keys',
+  );
   expect(shown({ scriptletLacks: ['volumes'] })).not.toContain('user.');
 });
 
