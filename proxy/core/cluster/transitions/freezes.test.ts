@@ -64,3 +64,18 @@ it('does not call a freeze unexplained before the operations have been listed', 
   const reasonAt = watchFrozen();
   expect([reasonAt(0, null), reasonAt(500, [])]).toEqual(['unrecorded', undefined]);
 });
+
+it.each([
+  { endedAgoMs: 100, reasons: ['operation', undefined] },
+  { endedAgoMs: 10_000, reasons: [undefined, undefined] },
+])(
+  'gives a freeze $reasons if it is first read $endedAgoMs ms after a snapshot',
+  ({ endedAgoMs, reasons }) => {
+    const reasonAt = watchFrozen();
+    const snapshot = (updatedAtMs: number): Operation =>
+      operation('1', { description: 'Snapshotting instance', status_code: 200, updatedAtMs });
+    expect([reasonAt(20_000, [snapshot(20_000 - endedAgoMs)]), reasonAt(50_000, [snapshot(50_000)])]).toEqual(
+      reasons,
+    );
+  },
+);

@@ -115,10 +115,12 @@ export function trackFreezes(
     // Every pause event has a requestor, so only the operation shows whether a user requested the freeze.
     if (!seesOperations && pause !== undefined)
       return { kind: 'requested', by: pause.by, atMs: since.atMs, assumed: true };
+    // The reading that shows a brief freeze can arrive after its operation has ended.
+    const isRecent = (atMs: number | null): boolean => atMs !== null && nowMs - atMs < GRACE_MS.lateEvent;
     const running = [
       ...own.filter(mayFreeze),
       ...operations.filter((each) => mayFreezeAny(each, instance.location)),
-    ].find((each) => !isFinal(each));
+    ].find((each) => !isFinal(each) || (isRecent(since.atMs) && isRecent(each.updatedAtMs)));
     return running && nowMs - since.atMs < GRACE_MS.work
       ? { kind: 'operation', id: running.id, description: running.description }
       : null;
