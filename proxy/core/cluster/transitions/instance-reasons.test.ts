@@ -83,6 +83,24 @@ it('reports a crash during a copy, without blaming the copy', () => {
   expect(s.problems.map((each) => [each.kind, each.operation])).toEqual([['stopped', undefined]]);
 });
 
+it('keeps the reason of a stopped instance that was read in Error while it moved', () => {
+  const s = createScenario([instance('db', 'node-2', { status: 'Stopped' })]);
+  const move = { description: 'Migrating instance', subjects: ['/1.0/instances/db'] };
+  const createdAtMs = s.nowMs;
+  s.operations = [operation('1', { ...move, createdAtMs, updatedAtMs: s.nowMs })];
+  s.set('db', 'Error');
+  s.list();
+  s.advance(SECOND);
+  s.operations = [operation('1', { ...move, ...DONE, createdAtMs, updatedAtMs: s.nowMs })];
+  s.set('db', 'Stopped');
+  const reasons = Array.from({ length: 40 }, () => {
+    s.list();
+    s.advance(SECOND);
+    return s.instances.annotated()?.[0]?.reason?.kind;
+  });
+  expect(new Set(reasons.slice(20))).toEqual(new Set(['never-seen-running']));
+});
+
 it('reports a stop that the server forced, if it would have seen the operation of a user', () => {
   const s = begin();
   s.change('Stopped', 'stopped');

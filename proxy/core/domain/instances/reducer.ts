@@ -303,7 +303,9 @@ const isMarkedLate = (before: InstanceRecord, { evidence }: InstanceRecord): boo
 
 /** Events and operations arrive in any order, so a stop that seemed to be a user's can turn out not to be. */
 function isOverturned(before: InstanceRecord, record: InstanceRecord): boolean {
-  const { evidence } = record;
+  const { evidence, state } = record;
+  // No such evidence changes this decision, so it would be repeated forever.
+  if (state.is === 'idle' && state.reason.kind === 'never-seen-running') return false;
   const hasStoppedAgain = evidence.start !== undefined && restartOf(evidence) === undefined;
   const isByOperation = operationOf(evidence) !== undefined && !isStopIntended(evidence);
   return (
