@@ -87,7 +87,7 @@ test(
       await page.goto('/incidents');
       await page.getByRole('link', { name: 'rowan failed', exact: true }).first().click();
       await expect(page.locator('main > header')).toContainText('The host rebooted. Acknowledged by ana');
-      await expect(page.getByRole('region', { name: 'Impact' })).toContainText(/13 min \d+ s/);
+      await expect(page.getByRole('region', { name: 'Impact' })).toContainText(/13\smin\s\d+\ss, restarted/);
       const log = page.getByRole('region', { name: 'Log' }).getByRole('listitem');
       await expect(log).toContainText([/rowan is unreachable · Slack notified at/]);
       await expectAccessible(page, 'a resolved incident');
