@@ -4,7 +4,7 @@ import { isVoter } from '#core/domain/database/roles.ts';
 import { downtimeParams } from '#core/domain/instances/downtime.ts';
 import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
-import { type InstanceRecord, wasDownBeforeHost } from '#core/domain/instances/interruption.ts';
+import { type InstanceRecord, diagnosisOf, wasDownBeforeHost } from '#core/domain/instances/interruption.ts';
 import type { Reboot } from '#core/domain/members/reboot.ts';
 import type { PendingReboot } from '#core/wire/host.ts';
 import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
@@ -33,7 +33,7 @@ function pendingOf({ server_name, disruption }: Member, first: ClusterSnapshot):
 }
 
 function withInstances(member: string, reboot: PendingReboot, records: readonly InstanceRecord[]): Reboot {
-  const own = records.filter((each) => each.by?.member === member && !wasDownBeforeHost(each));
+  const own = records.filter(({ by }) => by?.kind === 'outage' && by.member === member);
   const [restarted = [], healed = []] = ['restarted', 'healed'].map((result) =>
     own.filter(
       ({ state }) => state.is === 'running' && state.result === result && state.atMs >= reboot.lastSeenAtMs,
@@ -73,6 +73,17 @@ function isSettled(member: Member, snapshot: ClusterSnapshot, records: readonly 
   );
 }
 
+const interruptionId = (record: InstanceRecord): string => `${qualifiedName(record)}@${record.noticedAtMs}`;
+
+/** A record loses its diagnosis when the instance runs again, so `known` carries it over. */
+function findOwnFailures(records: readonly InstanceRecord[], known?: ReadonlySet<string>): Set<string> {
+  const failures = records.filter((each) => {
+    const diagnosis = diagnosisOf(each);
+    return diagnosis ? diagnosis.cause === undefined : known?.has(interruptionId(each));
+  });
+  return new Set(failures.map(interruptionId));
+}
+
 /** `first` is the state from history. The returned pass sets `pendingReboot`, and `reboots` when they are due. */
 export function batchReboots(
   first: ClusterSnapshot,
@@ -89,6 +100,7 @@ export function batchReboots(
   let heldUntilMs = 0;
   /** The instances that have started again. Another outage can replace their records before the report is due. */
   const started = new Map<string, InstanceRecord>();
+  let ownFailures = findOwnFailures(records());
 
   return (snapshot) => {
     const { members, parts, observedAtMs: nowMs } = snapshot;
@@ -105,11 +117,13 @@ export function batchReboots(
       else if (dueAtMs > 0) pending.set(member.server_name, reboot);
     }
     const added = found.filter(({ isNew }) => isNew);
+    ownFailures = findOwnFailures(records(), ownFailures);
     for (const record of pending.size + added.length > 0 ? records() : [])
       if (
         record.by?.kind === 'outage' &&
         record.state.is === 'running' &&
-        record.state.result !== 'keptRunning'
+        record.state.result !== 'keptRunning' &&
+        !(ownFailures.has(interruptionId(record)) && wasDownBeforeHost(record))
       )
         started.set(qualifiedName(record), record);
     const isDue =
