@@ -12,6 +12,7 @@ const ADDED = [
   'load.Average5Min',
   'load.Average10Min',
   'load.Processes',
+  'child_count',
   'client_certificate',
   'environment.backup_metadata_version_range',
   'environment.instance_types',
