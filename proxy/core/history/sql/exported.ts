@@ -107,7 +107,7 @@ export const TABLE_NAMES = Object.keys(EXPORTED).filter(isExportedTable);
 type Row = Record<string, unknown>;
 
 export const encodeRow = (row: Row): Row =>
-  Buffer.isBuffer(row['data']) ? { ...row, data: row['data'].toString('base64') } : row;
+  row['data'] instanceof Uint8Array ? { ...row, data: Buffer.from(row['data']).toString('base64') } : row;
 
 export const decodeRow = (row: Row): Row =>
   typeof row['data'] === 'string' ? { ...row, data: Buffer.from(row['data'], 'base64') } : row;
