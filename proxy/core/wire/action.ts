@@ -2,79 +2,90 @@
 
 import * as z from 'zod/mini';
 import { InstancePlan } from './instance-plan.ts';
+import type { InstanceRef } from './instance-problem.ts';
 import { InstanceOutcomeCounts } from './occurrence.ts';
 
+type ActionFields = {
+  name: z.ZodMiniType<string, string>;
+  text: z.ZodMiniType<string, string>;
+  uuid: z.ZodMiniType<string, string>;
+  names: z.ZodMiniType<string[], string[]>;
+  instances: z.ZodMiniType<InstanceRef[], InstanceRef[]>;
+};
+
+/** Takes the schemas of the fields, because the limits of a request do not apply to a stored action. */
+export function actionSchema({ name, text, uuid, names, instances }: ActionFields) {
+  /** A rename does not update the origin of evacuated instances. Those from these names also move back. */
+  const formerNames = z.exactOptional(names);
+  return z.discriminatedUnion('kind', [
+    /** Mode `auto` follows each instance's `cluster.evacuate` setting. */
+    z.object({
+      kind: z.literal('evacuate'),
+      member: name,
+      mode: z.enum(['auto', 'stop', 'migrate', 'live-migrate', 'refresh-migrate']),
+      /**
+       * Set to retry a failed evacuation. If the member is still Evacuated, it is first restored without moving
+       * its instances back.
+       */
+      retry: z.exactOptional(z.boolean()),
+    }),
+    /**
+     * Moves instances back after a failed evacuation. The server cannot restore the member in this case,
+     * because it is already Online.
+     */
+    z.object({ kind: z.literal('move-back'), member: name, formerNames }),
+    /** If `moveBack` is false, evacuated instances stay on their current members. */
+    z.object({ kind: z.literal('restore'), member: name, moveBack: z.boolean(), formerNames }),
+    /** Omitted fields are unchanged. A null value in `config` removes the key. */
+    z.object({
+      kind: z.literal('edit-member'),
+      member: name,
+      description: z.exactOptional(text),
+      failure_domain: z.exactOptional(name),
+      groups: z.exactOptional(names),
+      roles: z.exactOptional(names),
+      config: z.exactOptional(z.record(name, z.nullable(text))),
+    }),
+    z.object({ kind: z.literal('rename-member'), member: name, to: name }),
+    /** `force` removes a member that is permanently unreachable. */
+    z.object({ kind: z.literal('remove-member'), member: name, force: z.boolean() }),
+    z.object({ kind: z.literal('add-member'), member: name }),
+    z.object({ kind: z.literal('create-group'), group: name, description: text, members: names }),
+    z.object({
+      kind: z.literal('edit-group'),
+      group: name,
+      description: z.exactOptional(text),
+      members: z.exactOptional(names),
+    }),
+    z.object({ kind: z.literal('remove-group'), group: name }),
+    /** Canceling the operation of a join token revokes the token. */
+    z.object({ kind: z.literal('cancel-operation'), operation: uuid }),
+    z.object({ kind: z.literal('acknowledge-warning'), warning: uuid }),
+    z.object({ kind: z.literal('delete-warning'), warning: uuid }),
+    /** `force` skips the graceful shutdown. */
+    z.object({
+      kind: z.literal('change-instances'),
+      change: z.enum(['start', 'stop', 'restart', 'freeze', 'unfreeze']),
+      instances,
+      force: z.boolean(),
+    }),
+    z.object({ kind: z.literal('move-instances'), instances, to: name }),
+  ]);
+}
+
 const name = z.string().check(z.minLength(1), z.maxLength(255));
-const text = z.string().check(z.maxLength(10_000));
-const names = z.array(name).check(z.maxLength(1000));
-
-/** A rename does not update the origin of evacuated instances. Those from these names also move back. */
-const formerNames = z.exactOptional(names);
-
-const InstanceName = z.object({ project: name, name });
 
 /**
  * The actions that an operator can request. The proxy builds the LXD request from these fields and never
  * forwards a raw request.
  */
-export const Action = z.discriminatedUnion('kind', [
-  /** Mode `auto` follows each instance's `cluster.evacuate` setting. */
-  z.object({
-    kind: z.literal('evacuate'),
-    member: name,
-    mode: z.enum(['auto', 'stop', 'migrate', 'live-migrate', 'refresh-migrate']),
-    /**
-     * Set to retry a failed evacuation. If the member is still Evacuated, it is first restored without moving
-     * its instances back.
-     */
-    retry: z.exactOptional(z.boolean()),
-  }),
-  /**
-   * Moves instances back after a failed evacuation. The server cannot restore the member in this case,
-   * because it is already Online.
-   */
-  z.object({ kind: z.literal('move-back'), member: name, formerNames }),
-  /** If `moveBack` is false, evacuated instances stay on their current members. */
-  z.object({ kind: z.literal('restore'), member: name, moveBack: z.boolean(), formerNames }),
-  /** Omitted fields are unchanged. A null value in `config` removes the key. */
-  z.object({
-    kind: z.literal('edit-member'),
-    member: name,
-    description: z.exactOptional(text),
-    failure_domain: z.exactOptional(name),
-    groups: z.exactOptional(names),
-    roles: z.exactOptional(names),
-    config: z.exactOptional(z.record(name, z.nullable(text))),
-  }),
-  z.object({ kind: z.literal('rename-member'), member: name, to: name }),
-  /** `force` removes a member that is permanently unreachable. */
-  z.object({ kind: z.literal('remove-member'), member: name, force: z.boolean() }),
-  z.object({ kind: z.literal('add-member'), member: name }),
-  z.object({ kind: z.literal('create-group'), group: name, description: text, members: names }),
-  z.object({
-    kind: z.literal('edit-group'),
-    group: name,
-    description: z.exactOptional(text),
-    members: z.exactOptional(names),
-  }),
-  z.object({ kind: z.literal('remove-group'), group: name }),
-  /** Canceling the operation of a join token revokes the token. */
-  z.object({ kind: z.literal('cancel-operation'), operation: z.uuid() }),
-  z.object({ kind: z.literal('acknowledge-warning'), warning: z.uuid() }),
-  z.object({ kind: z.literal('delete-warning'), warning: z.uuid() }),
-  /** `force` skips the graceful shutdown. */
-  z.object({
-    kind: z.literal('change-instances'),
-    change: z.enum(['start', 'stop', 'restart', 'freeze', 'unfreeze']),
-    instances: z.array(InstanceName).check(z.minLength(1), z.maxLength(100)),
-    force: z.boolean(),
-  }),
-  z.object({
-    kind: z.literal('move-instances'),
-    instances: z.array(InstanceName).check(z.minLength(1), z.maxLength(100)),
-    to: name,
-  }),
-]);
+export const Action = actionSchema({
+  name,
+  text: z.string().check(z.maxLength(10_000)),
+  uuid: z.uuid(),
+  names: z.array(name).check(z.maxLength(1000)),
+  instances: z.array(z.object({ project: name, name })).check(z.minLength(1), z.maxLength(100)),
+});
 export type Action = z.infer<typeof Action>;
 export type ActionKind = Action['kind'];
 

@@ -3,12 +3,12 @@
 import * as z from 'zod/mini';
 import type { Attribution, InstanceRecord } from '#core/domain/instances/interruption.ts';
 import type { InstanceProblem } from '#core/wire/instance-problem.ts';
+import { Since } from '#core/wire/since.ts';
 import { instanceName } from '../facts.ts';
 import { decodeFacts } from '../read/decode.ts';
 import { unwrap } from '../read/store-reads.ts';
 import { writeFacts } from '../sql/facts.ts';
 import type { Fact } from '../store.ts';
-import { StoredSince } from '../stored/part.ts';
 import type { ConversionStep } from './step.ts';
 
 const PendingStop = z.object({
@@ -19,7 +19,7 @@ const PendingStop = z.object({
   noticedAtMs: z.number(),
   lastRunningAtMs: z.nullable(z.number()),
   lastUsedAtMs: z._default(z.nullable(z.number()), null),
-  outage: z.optional(z.object({ member: z.string(), since: StoredSince })),
+  outage: z.optional(z.object({ member: z.string(), since: Since })),
   work: z.optional(
     z.object({ member: z.string(), kind: z.enum(['evacuate', 'restore']), parked: z.optional(z.boolean()) }),
   ),

@@ -1,25 +1,16 @@
 /** Rows of `records` that hold the current state of alerting. */
 
 import * as z from 'zod/mini';
+import { Alert, AlertMessage, Silence, WEEKDAYS } from '#core/wire/alerts.ts';
+import { Acknowledgment } from '#core/wire/incident.ts';
 import { StoredIncidentSummary } from './incident-records.ts';
 import { IncidentState } from './incident-state.ts';
 import { TIME_OF_DAY, isTimeZone } from './wall-clock.ts';
 
 const text = z.string();
-const textOrNull = z.nullable(text);
-
-const alert = {
-  id: text,
-  cluster: text,
-  level: z.enum(['ok', 'degraded', 'critical', 'unknown']),
-  members: z.array(text),
-  text,
-  beganAtMs: z.number(),
-  endedAtMs: z.nullable(z.number()),
-};
 
 /** Kind `alert`. An open one has the keys of its `problems`, from which a lost state is rebuilt. */
-export const StoredAlert = z.object({ ...alert, problems: z.exactOptional(z.array(text)) });
+export const StoredAlert = z.extend(Alert, { problems: z.exactOptional(z.array(text)) });
 export type StoredAlert = z.infer<typeof StoredAlert>;
 
 export const STATE_KIND = 'incident-state';
@@ -41,16 +32,7 @@ export const StoredClusterState = z.object({
 export type StoredClusterState = z.infer<typeof StoredClusterState>;
 
 /** Kind `silence`. */
-export const StoredSilence = z.object({
-  id: text,
-  cluster: textOrNull,
-  member: textOrNull,
-  instance: z.exactOptional(z.object({ project: text, name: text })),
-  fromMs: z.number(),
-  toMs: z.number(),
-  why: text,
-  by: textOrNull,
-});
+export const StoredSilence = z.omit(Silence, { repeat: true });
 
 /** Unlike a one-time silence, it never expires. */
 export const RECURRING_SILENCE_KIND = 'recurring-silence';
@@ -58,7 +40,7 @@ export const RECURRING_SILENCE_KIND = 'recurring-silence';
 /** `fromMs` and `toMs` are the first window. */
 export const StoredRecurringSilence = z.extend(StoredSilence, {
   repeat: z.object({
-    weekdays: z.array(z.enum(['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'])).check(z.minLength(1)),
+    weekdays: z.array(z.enum(WEEKDAYS)).check(z.minLength(1)),
     time: text.check(z.regex(TIME_OF_DAY)),
     durationMinutes: z.int32().check(z.positive()),
     timeZone: text.check(z.refine(isTimeZone)),
@@ -66,13 +48,7 @@ export const StoredRecurringSilence = z.extend(StoredSilence, {
 });
 
 /** Kind `acknowledgment`. The evaluating proxy deletes the row when it has applied it to the incident. */
-export const StoredAcknowledgment = z.object({
-  id: text,
-  incident: text,
-  atMs: z.number(),
-  by: textOrNull,
-  comment: text,
-});
+export const StoredAcknowledgment = z.object({ id: text, incident: text, ...Acknowledgment.shape });
 export type StoredAcknowledgment = z.infer<typeof StoredAcknowledgment>;
 
 /** `recipient` is an email address, or empty for another type of channel. */
@@ -100,36 +76,10 @@ export const StoredMessage = z.object({
   repeatTo: z.exactOptional(z.array(text)),
   /** Those of `repeatTo` for whom the repeat is due now. */
   repeatDueTo: z.exactOptional(z.array(text)),
-  message: z.object({
-    id: text,
-    kind: z.enum([
-      'began',
-      'ended',
-      'undelivered',
-      'test',
-      'updated',
-      'flapping',
-      'acknowledged',
-      'reminder',
-      'maintenance',
-    ]),
-    atMs: z.number(),
-    title: text,
-    text,
-    link: textOrNull,
-    incidentLink: z.exactOptional(text),
-    alert: z.nullable(z.object(alert)),
+  message: z.extend(AlertMessage, {
     incident: z.exactOptional(StoredIncidentSummary),
     /** Not validated, because it is only passed on to the webhook. */
     account: z.exactOptional(z.any()),
-    maintenance: z.exactOptional(
-      z.object({
-        cluster: text,
-        run: text,
-        event: z.enum(['ready', 'paused', 'done', 'aborted']),
-        member: textOrNull,
-      }),
-    ),
   }),
 });
 export type StoredMessage = z.infer<typeof StoredMessage>;

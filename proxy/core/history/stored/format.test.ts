@@ -34,16 +34,38 @@ test('a longer tuple changes the description of a format', () => {
   expect(describe(z.tuple([z.string()]))).toEqual([['Row[0]', 'string']]);
 });
 
+async function storedSchemas(): Promise<[string, z.core.$ZodType][]> {
+  const files = readdirSync(import.meta.dirname).filter((file) => /^[a-z-]+\.ts$/.test(file));
+  const schemas: [string, z.core.$ZodType][] = [];
+  for (const file of files.toSorted())
+    for (const [name, schema] of Object.entries(await import(join(import.meta.dirname, file))))
+      if (schema instanceof z.core.$ZodType) schemas.push([name, schema]);
+  return schemas;
+}
+
 // Old rows must stay readable. Update the snapshot only for a new optional field or a new value.
 test('the stored format changes only on purpose', async () => {
-  const files = readdirSync(import.meta.dirname).filter((file) => /^[a-z-]+\.ts$/.test(file));
   const lines = [];
-  for (const file of files.toSorted())
-    for (const [name, schema] of Object.entries(await import(join(import.meta.dirname, file)))) {
-      if (!(schema instanceof z.core.$ZodType)) continue;
-      const fields = fieldsOf(z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }), name);
-      for (const [path, types] of Map.groupBy(fields, ([each]) => each))
-        lines.push(`${path}: ${[...new Set(types.map(([, type]) => type))].join(' | ')}`);
-    }
+  for (const [name, schema] of await storedSchemas()) {
+    const fields = fieldsOf(z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }), name);
+    for (const [path, types] of Map.groupBy(fields, ([each]) => each))
+      lines.push(`${path}: ${[...new Set(types.map(([, type]) => type))].join(' | ')}`);
+  }
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('format.txt');
+});
+
+function replacesInvalidValues(schema: z.core.$ZodType): boolean {
+  let hasCatch = false;
+  z.toJSONSchema(schema, {
+    io: 'input',
+    unrepresentable: 'any',
+    override: ({ zodSchema }) => void (hasCatch ||= zodSchema instanceof z.core.$ZodCatch),
+  });
+  return hasCatch;
+}
+
+test('no stored schema hides a damaged row by replacing an invalid value', async () => {
+  expect(replacesInvalidValues(z.object({ list: z.array(z.catch(z.string(), '')) }))).toBe(true);
+  const replacing = (await storedSchemas()).filter(([, schema]) => replacesInvalidValues(schema));
+  expect(replacing.map(([name]) => name)).toEqual([]);
 });

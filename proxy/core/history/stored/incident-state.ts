@@ -1,6 +1,7 @@
 /** The stored state of one cluster's incident tracking. Fields that are added later need defaults. */
 
 import * as z from 'zod/mini';
+import { Alert } from '#core/wire/alerts.ts';
 import { PastIncident } from './incident-records.ts';
 import { ProblemFact } from './problem.ts';
 
@@ -48,14 +49,7 @@ const TrackedProblem = z.object({
 });
 export type TrackedProblem = z.infer<typeof TrackedProblem>;
 
-const OpenAlert = z.object({
-  id: z.string(),
-  cluster: z.string(),
-  level: z.enum(['ok', 'degraded', 'critical', 'unknown']),
-  members: z.array(z.string()),
-  text: z.string(),
-  beganAtMs: z.number(),
-  endedAtMs: z.nullable(z.number()),
+const OpenAlert = z.extend(Alert, {
   /** The keys of its problems that are still open. */
   keys: z.array(z.string()),
   endedKeys: z._default(z.array(z.string()), []),

@@ -1,6 +1,7 @@
 /** The history records for the rows of the status timeline, stored with kind `lane`. */
 
 import * as z from 'zod/mini';
+import { Level } from '#core/wire/verdict.ts';
 
 /**
  * A member's timeline row, stored under the name `member:NAME`. `status` is reported by the cluster, and
@@ -22,4 +23,4 @@ export type MemberLane = z.infer<typeof MemberLane>;
 export const LeaderLane = z.object({ member: z.nullable(z.string()) });
 
 /** The timeline row for overall cluster health, stored under the name `verdict`. */
-export const VerdictLane = z.object({ level: z.enum(['ok', 'degraded', 'critical', 'unknown']) });
+export const VerdictLane = z.object({ level: Level });

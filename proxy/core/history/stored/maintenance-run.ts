@@ -1,6 +1,8 @@
 /** Rows of `records` for rolling maintenance. */
 
 import * as z from 'zod/mini';
+import { InstanceDowntime, MaintenanceRun, RunMember } from '#core/wire/maintenance-run.ts';
+import { MaintenanceHold } from '#core/wire/maintenance-summary.ts';
 import { StoredAuthMethod } from './audit.ts';
 
 /** The newest run of each cluster, by cluster. Its `atMs` increases with every write and acts as a revision. */
@@ -27,38 +29,13 @@ const Baseline = z.object({
   ),
 });
 
-const Member = z.object({
-  name: text,
+const Member = z.extend(z.omit(RunMember, { status: true }), {
   /** Identifies the member after a rename. Missing until the run has seen it in a member list. */
   url: z.exactOptional(text),
   /** Its earlier names in this run that no other member has taken. */
   formerNames: z.exactOptional(z.array(text)),
-  step: z.enum([
-    'waiting',
-    'gates',
-    'evacuating',
-    'ready',
-    'returning',
-    'restoring',
-    'verifying',
-    'done',
-    'skipped',
-  ]),
-  stepSinceMs: z.number(),
-  gates: z.array(
-    z.object({
-      id: text,
-      label: text,
-      state: z.enum(['passed', 'failed', 'unknown', 'overridden']),
-      message: text,
-      causes: z.exactOptional(z.array(text)),
-    }),
-  ),
   /** The accepted failures, each a gate ID and a cause on separate lines. They apply to one evacuation and the reboot after it. */
   overrides: z.array(text),
-  evidence: z.nullable(z.enum(['uptime', 'kernel', 'daemon-restart', 'continue'])),
-  kernelBefore: textOrNull,
-  kernelAfter: textOrNull,
   /** Set if the member was skipped after its evacuation had started, so it must be restored first. */
   isSkipped: z.boolean(),
   /** Null until the first evacuation is requested. */
@@ -88,20 +65,12 @@ export const StoredMaintenanceRun = z.object({
   ),
   /** When a proxy last drove the run, to within a minute. Null if unknown. */
   drivenAtMs: z._default(numberOrNull, null),
-  waitFor: z.enum(['reboot', 'continue']),
+  waitFor: MaintenanceRun.shape.waitFor,
   startedAtMs: z.number(),
   end: z.nullable(z.object({ state: z.enum(['done', 'aborted']), atMs: z.number() })),
-  pause: z.nullable(
-    z.object({
-      kind: z.enum(['operator', 'gate', 'failure', 'blocked']),
-      message: text,
-      atMs: z.number(),
-      needsConsent: z.exactOptional(z.literal(true)),
-      error: z.exactOptional(text),
-    }),
-  ),
+  pause: MaintenanceRun.shape.pause,
   /** Set in the step `ready` while the gates do not allow a reboot. `reason` is null until they are checked. */
-  hold: z._default(z.nullable(z.object({ reason: textOrNull, sinceMs: z.number() })), null),
+  hold: z._default(z.nullable(MaintenanceHold), null),
   /** When the current step was entered or last resumed. Timeouts count from here. */
   attemptSinceMs: z.number(),
   /** The action that the current step waits for. It is stored before the action starts. */
@@ -109,7 +78,7 @@ export const StoredMaintenanceRun = z.object({
   /** The number of actions that have ended. The ID of the next action is derived from it. */
   endedActions: z.number(),
   members: z.array(Member),
-  log: z.array(z.object({ atMs: z.number(), by: textOrNull, text, error: z.exactOptional(text) })),
+  log: MaintenanceRun.shape.log,
 });
 export type StoredMaintenanceRun = z.infer<typeof StoredMaintenanceRun>;
 
@@ -117,18 +86,4 @@ export type StoredMaintenanceRun = z.infer<typeof StoredMaintenanceRun>;
 export const LOST_RUN_KIND = 'maintenance-lost';
 export const StoredLostRun = z.object({ cluster: text });
 
-export const StoredDowntime = z.object({
-  cluster: text,
-  instances: z.array(
-    z.object({
-      project: text,
-      name: text,
-      member: text,
-      interruptions: z.number(),
-      downtimeMs: numberOrNull,
-      isExact: z.boolean(),
-      status: text,
-      location: text,
-    }),
-  ),
-});
+export const StoredDowntime = z.object({ cluster: text, instances: z.array(InstanceDowntime) });

@@ -1,9 +1,11 @@
 /**
- * Schemas shared by several kinds of rows. This folder defines the stored format independently of the API. A
- * field added after the first release needs a default, so that older rows still parse.
+ * Schemas shared by several kinds of rows. This folder defines the stored format, mostly from the API's schemas, and
+ * `format.txt` lists the result. A new field must be optional or have a default, so that older rows still parse. A
+ * schema with `z.catch` would hide a damaged row, and the limits of a request would reject a valid one.
  */
 
 import * as z from 'zod/mini';
+import { PartState } from '#core/wire/snapshot.ts';
 
 /**
  * The time of the last observation, or null if there was none. `fresh` means that the value was up to date
@@ -12,43 +14,8 @@ import * as z from 'zod/mini';
 export const ObservedTime = z.union([z.literal('fresh'), z.nullable(z.number())]);
 export type ObservedTime = z.infer<typeof ObservedTime>;
 
-export const StoredSince = z.object({
-  atMs: z.number(),
-  witnessed: z.boolean(),
-  afterMs: z.exactOptional(z.number()),
-});
-
-export const StoredFailure = z.object({
-  kind: z.enum([
-    'refused',
-    'unreachable',
-    'dns',
-    'timeout',
-    'tls-timeout',
-    'reset',
-    'pin-mismatch',
-    'untrusted',
-    'forbidden',
-    'not-found',
-    'not-implemented',
-    'not-clustered',
-    'other-member',
-    'lxd-error',
-    'garbage',
-    'blocked',
-    'stale-view',
-  ]),
-  message: z.string(),
-  wasSent: z.exactOptional(z.literal(true)),
-});
-
 /** The fetch status of one polled resource, such as the member list. */
-export const StoredPart = z.object({
-  status: z.enum(['pending', 'ok', 'refused', 'unsupported', 'failed']),
-  failure: z.nullable(StoredFailure),
-  failingSinceMs: z.nullable(z.number()),
-  observed: ObservedTime,
-});
+export const StoredPart = z.extend(z.omit(PartState, { observedAtMs: true }), { observed: ObservedTime });
 export type StoredPart = z.infer<typeof StoredPart>;
 
 export const StoredSlowPoll = z.extend(StoredPart, { everyMs: z.number() });

@@ -1,51 +1,12 @@
-/** The stored forms of disruptions and instance states. */
+/** The stored form of instance states. */
 
 import * as z from 'zod/mini';
-import { InstanceProblemFact } from './instance-problem.ts';
-import { StoredReason } from './instance-reason.ts';
-import { StoredSince } from './part.ts';
+import { InstanceProblem } from '#core/wire/instance-problem.ts';
+import { InstanceReason } from '#core/wire/instance-reason.ts';
+import { Since } from '#core/wire/since.ts';
 
 const text = z.string();
 const time = z.number();
-
-/** A field of the member's record. */
-export const StoredDisruption = z.object({
-  cause: z.enum(['failure', 'healing', 'evacuation', 'restore', 'unknown']),
-  phase: z.enum(['working', 'stopping', 'away', 'starting', 'evacuated', 'over']),
-  since: StoredSince,
-  phaseAtMs: time,
-  quietAtMs: z.nullable(time),
-  healed: z.boolean(),
-  work: z.exactOptional(
-    z.object({
-      startedAtMs: time,
-      end: z.nullable(StoredSince),
-      failed: z.boolean(),
-      result: z.exactOptional(z.enum(['done', 'failed', 'unknown'])),
-    }),
-  ),
-  outage: z.exactOptional(
-    z.object({
-      since: StoredSince,
-      lastSeenAtMs: time,
-      contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
-      silentSince: z.nullable(StoredSince),
-      wasHeard: z.exactOptional(z.literal(true)),
-      silentAgainAtMs: z.exactOptional(time),
-      unacceptedAtMs: z.exactOptional(time),
-      bootingAtMs: z.exactOptional(time),
-      refusingAtMs: z.exactOptional(time),
-      acceptingAtMs: z.exactOptional(time),
-      backAtMs: z.nullable(time),
-      restarted: z.boolean(),
-      rebooted: z.nullable(z.boolean()),
-      bootAtMs: z.nullable(time),
-      planned: z.boolean(),
-      withRollcall: z.boolean(),
-      shutDownAtMs: z.exactOptional(time),
-    }),
-  ),
-});
 
 const eventTime = { atMs: time, seenAtMs: time };
 
@@ -104,8 +65,8 @@ export const InstanceStateFact = z.object({
         kind: z.literal('outage'),
         member: text,
         outageAtMs: time,
-        since: StoredSince,
-        downSince: z.exactOptional(StoredSince),
+        since: Since,
+        downSince: z.exactOptional(Since),
         bootAtMs: z.exactOptional(time),
         isShutdown: z.exactOptional(z.literal(true)),
       }),
@@ -113,11 +74,11 @@ export const InstanceStateFact = z.object({
   ),
   state: z.union([
     z.object({ is: z.literal('due'), atMs: time, dueAtMs: time }),
-    z.object({ is: z.literal('excused'), reason: z.exactOptional(StoredReason) }),
+    z.object({ is: z.literal('excused'), reason: z.exactOptional(InstanceReason) }),
     z.object({
       is: z.enum(['down', 'unreadable']),
       atMs: time,
-      diagnosis: z.pick(InstanceProblemFact, {
+      diagnosis: z.pick(InstanceProblem, {
         kind: true,
         since: true,
         lastRunningAtMs: true,
@@ -128,13 +89,13 @@ export const InstanceStateFact = z.object({
     z.object({
       is: z.literal('idle'),
       atMs: time,
-      reason: z.union([StoredReason, z.object({ kind: z.literal('removed') })]),
+      reason: z.union([InstanceReason, z.object({ kind: z.literal('removed') })]),
     }),
     IdleOfFormat6,
     z.object({
       is: z.literal('running'),
       atMs: time,
-      since: StoredSince,
+      since: Since,
       afterMs: time,
       on: text,
       result: z.enum(['keptRunning', 'restarted', 'healed']),

@@ -3,18 +3,6 @@
  * use the same schema.
  */
 
-import * as z from 'zod/mini';
+import { Warning } from '#core/wire/warning.ts';
 
-export const WarningFact = z.object({
-  uuid: z.string(),
-  location: z.string(),
-  project: z.string(),
-  type: z.string(),
-  severity: z.string(),
-  status: z.string(),
-  count: z.number(),
-  last_message: z.string(),
-  entity_url: z.string(),
-  firstSeenAtMs: z.nullable(z.number()),
-  lastSeenAtMs: z.nullable(z.number()),
-});
+export const WarningFact = Warning;

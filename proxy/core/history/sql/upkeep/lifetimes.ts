@@ -6,9 +6,9 @@ import { MINUTE_MS } from '#core/domain/time.ts';
 import { instanceName, memberOfInstanceKind } from '#core/history/facts.ts';
 import { InstanceProblemFact } from '#core/history/stored/instance-problem.ts';
 import { InstanceFact } from '#core/history/stored/instance.ts';
-import { StoredSince } from '#core/history/stored/part.ts';
 import { ProblemFact } from '#core/history/stored/problem.ts';
 import { parseJson } from '#core/history/stored/read.ts';
+import { Since } from '#core/wire/since.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';
 
@@ -42,7 +42,7 @@ const Episode = z.partial(
   z.object({
     noticedAtMs: z.number(),
     seenAtMs: z.number(),
-    since: StoredSince,
+    since: Since,
     createdAtMs: z.nullable(z.number()),
   }),
 );
