@@ -173,10 +173,6 @@ async function sendDetached(
   identity: PinnedIdentity,
   deps: Omit<ClusterCallsDeps, 'client'>,
 ): Promise<Result<LxdResponse, Failure>> {
-  const client = createLxdClient(identity, { connectTimeoutMs: CONNECT_TIMEOUT_MS });
-  try {
-    return await createClusterCalls({ ...deps, client }).send(request);
-  } finally {
-    await client.close();
-  }
+  await using client = createLxdClient(identity, { connectTimeoutMs: CONNECT_TIMEOUT_MS });
+  return await createClusterCalls({ ...deps, client }).send(request);
 }

@@ -33,20 +33,17 @@ const CHUNK_BYTES = 16_384;
 
 /** Counts while reading, because pipes and devices report no size. */
 function readLimited(path: string): Buffer {
-  const descriptor = openSync(path, 'r');
-  try {
-    const chunks: Buffer[] = [];
-    for (let total = 0; total <= MAX_FILE_BYTES;) {
-      const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
-      const length = readSync(descriptor, chunk);
-      if (length === 0) return Buffer.concat(chunks);
-      chunks.push(chunk.subarray(0, length));
-      total += length;
-    }
-    throw Object.assign(new Error(TOO_LARGE), { code: 'EFBIG' });
-  } finally {
-    closeSync(descriptor);
+  using stack = new DisposableStack();
+  const descriptor = stack.adopt(openSync(path, 'r'), closeSync);
+  const chunks: Buffer[] = [];
+  for (let total = 0; total <= MAX_FILE_BYTES;) {
+    const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
+    const length = readSync(descriptor, chunk);
+    if (length === 0) return Buffer.concat(chunks);
+    chunks.push(chunk.subarray(0, length));
+    total += length;
   }
+  throw Object.assign(new Error(TOO_LARGE), { code: 'EFBIG' });
 }
 
 const ENCODING = { what: 'it is not valid UTF-8', remedy: 'save it as UTF-8, not as UTF-16 or ANSI' };

@@ -101,7 +101,7 @@ export type RequestResult = FailureKind | 'answered';
 export function createLxdClient(
   initial: PinnedIdentity,
   { connectTimeoutMs = CONNECT_TIMEOUT_MS } = {},
-): LxdClient {
+): LxdClient & AsyncDisposable {
   let identity = initial;
   let pinned: PresentedCertificate | null = null;
   const mismatches = new Map<string, PresentedCertificate>();
@@ -204,6 +204,9 @@ export function createLxdClient(
     async close() {
       queue.close();
       anonymousQueue.close();
+    },
+    [Symbol.asyncDispose]() {
+      return this.close();
     },
   };
 }

@@ -36,13 +36,9 @@ export async function examineCluster(
   remembered: KnownAddresses,
   tools: DoctorContext,
 ): Promise<Finding[]> {
-  const client = createLxdClient(cluster);
-  try {
-    const parts = [examineAll(cluster, remembered, tools, client), examineCeph(cluster, tools.signal)];
-    return (await Promise.all(parts)).flat();
-  } finally {
-    await client.close();
-  }
+  await using client = createLxdClient(cluster);
+  const parts = [examineAll(cluster, remembered, tools, client), examineCeph(cluster, tools.signal)];
+  return (await Promise.all(parts)).flat();
 }
 
 /** A server that trusts the client certificate. */

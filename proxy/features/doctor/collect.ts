@@ -34,10 +34,6 @@ export async function collect(
  */
 export async function within<T>(ms: number, promise: Promise<T>): Promise<T | null> {
   const late = Promise.withResolvers<null>();
-  const timer = setTimeout(() => late.resolve(null), ms);
-  try {
-    return await Promise.race([promise, late.promise]);
-  } finally {
-    clearTimeout(timer);
-  }
+  using _timer = setTimeout(() => late.resolve(null), ms);
+  return await Promise.race([promise, late.promise]);
 }

@@ -20,29 +20,25 @@ async function readNames(
 ): Promise<ClusterNames> {
   const { key } = cluster;
   const origins = knownOrigins(cluster, await cache.load(key));
-  const client = createLxdClient(cluster);
+  await using client = createLxdClient(cluster);
   const options = { deadlineMs: timeouts.listMs, signal };
-  try {
-    // Query the servers concurrently, so that a former member does not delay the others by its timeout.
-    const race = raceForMemberList(client, options);
-    const askIfResponding = async (origin: string): Promise<void> => {
-      if ((await fetchServer(client, origin, options)).ok) race.ask(origin);
-    };
-    void Promise.all(origins.map(askIfResponding)).then(() => race.close());
-    const attempt = await race.result;
-    // The other checks report why.
-    if (attempt === null) return { key, members: null, instances: null };
-    const { origin, list } = attempt;
-    const instances = await fetchInstanceNames(client, origin, options);
-    return {
-      key,
-      members: list.ok ? list.value.value.map(({ server_name }) => server_name) : null,
-      // The list is also empty for a certificate that may not see the instances.
-      instances: instances.ok && instances.value.value.length > 0 ? instances.value.value : null,
-    };
-  } finally {
-    await client.close();
-  }
+  // Query the servers concurrently, so that a former member does not delay the others by its timeout.
+  const race = raceForMemberList(client, options);
+  const askIfResponding = async (origin: string): Promise<void> => {
+    if ((await fetchServer(client, origin, options)).ok) race.ask(origin);
+  };
+  void Promise.all(origins.map(askIfResponding)).then(() => race.close());
+  const attempt = await race.result;
+  // The other checks report why.
+  if (attempt === null) return { key, members: null, instances: null };
+  const { origin, list } = attempt;
+  const instances = await fetchInstanceNames(client, origin, options);
+  return {
+    key,
+    members: list.ok ? list.value.value.map(({ server_name }) => server_name) : null,
+    // The list is also empty for a certificate that may not see the instances.
+    instances: instances.ok && instances.value.value.length > 0 ? instances.value.value : null,
+  };
 }
 
 export async function examineNames(

@@ -37,12 +37,8 @@ async function withFile(
   flags: string | number,
   use: (file: FileHandle) => unknown,
 ): Promise<void> {
-  const file = await open(path, flags, 0o600);
-  try {
-    await use(file);
-  } finally {
-    await file.close();
-  }
+  await using file = await open(path, flags, 0o600);
+  await use(file);
 }
 
 /**

@@ -35,25 +35,20 @@ export async function importFrom(
       ? dataInUse(dataDir, lock.error.pid, 'stop that process before importing')
       : failureOutput(`${dataDir} could not be locked`, lock.error);
   }
-  try {
-    const file = formatLocation(place);
-    const rows = await importHistory(place, readLines(from), options);
-    if (!rows.ok) return failureOutput(`${from} could not be imported into ${file}`, rows.error);
-    let warnings = '';
-    const opened = await openStore(place, {
-      clusters: options.clusters,
-      log(level, message) {
-        if (level === 'warn') warnings += `rollcall: ${message}\n`;
-      },
-    });
-    if (!opened.ok)
-      return failureOutput(`${from} was imported, but is not converted until Rollcall starts`, opened.error);
-    await opened.value.close();
-    return successOutput(
-      `${file}: ${formatCount(rows.value.rows)} rows\n${formatNotes(rows.value)}`,
-      warnings,
-    );
-  } finally {
-    lock.value.release();
-  }
+  using stack = new DisposableStack();
+  stack.defer(() => lock.value.release());
+  const file = formatLocation(place);
+  const rows = await importHistory(place, readLines(from), options);
+  if (!rows.ok) return failureOutput(`${from} could not be imported into ${file}`, rows.error);
+  let warnings = '';
+  const opened = await openStore(place, {
+    clusters: options.clusters,
+    log(level, message) {
+      if (level === 'warn') warnings += `rollcall: ${message}\n`;
+    },
+  });
+  if (!opened.ok)
+    return failureOutput(`${from} was imported, but is not converted until Rollcall starts`, opened.error);
+  await opened.value.close();
+  return successOutput(`${file}: ${formatCount(rows.value.rows)} rows\n${formatNotes(rows.value)}`, warnings);
 }

@@ -8,13 +8,11 @@ import { inheritOwner } from '#core/util/ownership.ts';
  * is left unchanged.
  */
 export function createPrivateFile(path: string): void {
-  let descriptor: number | undefined;
+  using stack = new DisposableStack();
   try {
-    descriptor = openSync(path, 'wx', 0o600);
+    const descriptor = stack.adopt(openSync(path, 'wx', 0o600), closeSync);
     inheritOwner(descriptor, dirname(path));
   } catch {
     // The file exists or cannot be created. Opening the database reports the second case.
-  } finally {
-    if (descriptor !== undefined) closeSync(descriptor);
   }
 }

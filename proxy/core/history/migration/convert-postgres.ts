@@ -18,7 +18,7 @@ export async function convertPostgres(
   options: ConversionOptions,
 ): Promise<void> {
   // The lock belongs to the connection, so it ends with the process, and a new connection takes it again.
-  const db = connectPostgres(location, {
+  await using db = connectPostgres(location, {
     writes: true,
     maxConnections: 1,
     queryTimeoutMs: 0,
@@ -35,11 +35,7 @@ export async function convertPostgres(
   });
   const unusedSpace = "the unused space of PostgreSQL's files";
   const copies = (): string => "PostgreSQL's write-ahead log and older backups and exports";
-  try {
-    await convertOldRows({ db, store, compact: () => compact(db), unusedSpace, copies }, options);
-  } finally {
-    await db.destroy();
-  }
+  await convertOldRows({ db, store, compact: () => compact(db), unusedSpace, copies }, options);
 }
 
 /** ANALYZE replaces the sample values in the planner's statistics. Samples are only numbers. */

@@ -57,9 +57,7 @@ async function withClient<T>(
   work: (client: Client, server: PostgresServer) => Promise<T>,
 ): Promise<T> {
   const { client, server } = await connectClient(location, { writes, queryTimeoutMs: QUERY_TIMEOUT_MS });
-  try {
-    return await work(client, server);
-  } finally {
-    await client.end();
-  }
+  await using stack = new AsyncDisposableStack();
+  stack.defer(() => client.end());
+  return await work(client, server);
 }

@@ -10,14 +10,10 @@ export async function checkMetricsAccess(
   origin: string,
   deadlineMs: number,
 ): Promise<PermissionResult> {
-  const client = createLxdClient(identity);
-  try {
-    const response = await client.get(origin, '/1.0/metrics', { deadlineMs });
-    if (!response.ok) return 'unknown';
-    const { status } = response.value;
-    if (status === 401 || status === 403) return 'refused';
-    return status === 200 ? 'allowed' : 'unknown';
-  } finally {
-    await client.close();
-  }
+  await using client = createLxdClient(identity);
+  const response = await client.get(origin, '/1.0/metrics', { deadlineMs });
+  if (!response.ok) return 'unknown';
+  const { status } = response.value;
+  if (status === 401 || status === 403) return 'refused';
+  return status === 200 ? 'allowed' : 'unknown';
 }

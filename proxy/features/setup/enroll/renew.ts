@@ -148,12 +148,8 @@ async function firstTrustingServer(
   identity: PinnedIdentity,
   origins: readonly string[],
 ): Promise<Result<TrustingServer, Failure>> {
-  const client = createLxdClient(identity);
-  try {
-    return await firstTrusting(client, origins);
-  } finally {
-    await client.close();
-  }
+  await using client = createLxdClient(identity);
+  return await firstTrusting(client, origins);
 }
 
 /** `settled` is true if the new certificate is definitely untrusted, so its files can be deleted. */
@@ -209,25 +205,21 @@ async function renewWithToken(
     const remedy = `if its certificate was changed, accept that first: ${INVOCATION.command} enroll --accept FINGERPRINT --name NAME`;
     return err({ settled: true, failure: configFailure(what, remedy) });
   }
-  const client = createLxdClient(next, ENROLL_CLIENT_OPTIONS);
-  try {
-    const issuer = await findIssuer(client, token);
-    if (!issuer.ok)
-      return err({
-        settled: true,
-        failure: serverFailure(issuer.error.message, 'check that this machine can reach that address'),
-      });
-    const redeemed = await redeem(client, token, issuer.value);
-    if (redeemed.ok) return ok(issuer.value.origin);
-    const { responded, isNameTaken, message } = redeemed.error;
-    if (isNameTaken === true) return err({ settled: true, failure: serverFailure(message, NAME_TAKEN_HINT) });
-    const remedy = responded
-      ? `create a new token (this one may be used up) and try again; ${PKI_HINT}`
-      : `the new certificate may already be trusted; ${RETRY_HINT}`;
-    return err({ settled: responded, failure: serverFailure(message, remedy) });
-  } finally {
-    await client.close();
-  }
+  await using client = createLxdClient(next, ENROLL_CLIENT_OPTIONS);
+  const issuer = await findIssuer(client, token);
+  if (!issuer.ok)
+    return err({
+      settled: true,
+      failure: serverFailure(issuer.error.message, 'check that this machine can reach that address'),
+    });
+  const redeemed = await redeem(client, token, issuer.value);
+  if (redeemed.ok) return ok(issuer.value.origin);
+  const { responded, isNameTaken, message } = redeemed.error;
+  if (isNameTaken === true) return err({ settled: true, failure: serverFailure(message, NAME_TAKEN_HINT) });
+  const remedy = responded
+    ? `create a new token (this one may be used up) and try again; ${PKI_HINT}`
+    : `the new certificate may already be trusted; ${RETRY_HINT}`;
+  return err({ settled: responded, failure: serverFailure(message, remedy) });
 }
 
 type Activation = { next: PinnedIdentity; by: RenewedCertificate['by']; origin: string };

@@ -24,14 +24,10 @@ export async function replaceCertificate(
   const [path, json] = isIdentity
     ? [`/1.0/auth/identities/tls/${fingerprint}`, { tls_certificate: clientCertPem }]
     : [`/1.0/certificates/${fingerprint}`, { certificate: clientCertPem }];
-  const client = createLxdClient(old, ENROLL_CLIENT_OPTIONS);
-  try {
-    const response = await client.send(origin, 'PATCH', path, json);
-    if (!response.ok) return err({ responded: false, message: `${origin}: ${response.error.message}` });
-    const { body, status } = response.value;
-    const done = parseEnvelope(body.toString(), status, z.unknown(), `PATCH ${path}`);
-    return done.ok ? ok(null) : err({ responded: true, message: done.error.message });
-  } finally {
-    await client.close();
-  }
+  await using client = createLxdClient(old, ENROLL_CLIENT_OPTIONS);
+  const response = await client.send(origin, 'PATCH', path, json);
+  if (!response.ok) return err({ responded: false, message: `${origin}: ${response.error.message}` });
+  const { body, status } = response.value;
+  const done = parseEnvelope(body.toString(), status, z.unknown(), `PATCH ${path}`);
+  return done.ok ? ok(null) : err({ responded: true, message: done.error.message });
 }

@@ -49,12 +49,8 @@ export async function prepareScriptlet({
   if (!cluster.ok) return cluster;
   const identity = loadIdentity(place, cluster.value.files, cluster.value.pin);
   if (!identity.ok) return identity;
-  const client = createLxdClient(identity.value, ENROLL_CLIENT_OPTIONS);
-  try {
-    return await prepare(client, cluster.value);
-  } finally {
-    await client.close();
-  }
+  await using client = createLxdClient(identity.value, ENROLL_CLIENT_OPTIONS);
+  return await prepare(client, cluster.value);
 }
 
 /** Runs the installer, which first checks that `admin` reaches the same cluster. Returns its output. */

@@ -62,48 +62,42 @@ export async function becomeTrusted<Files extends PairFiles, T>(
     clientKeyPem: pair.keyPem,
     serverFingerprint: token.fingerprint,
   };
-  const client = createLxdClient(identity, ENROLL_CLIENT_OPTIONS);
-  try {
-    const issuer = await findIssuer(client, token);
-    if (!issuer.ok)
-      return err(serverFailure(issuer.error.message, 'check that this machine can reach that address'));
-    const files = filesFor(issuer.value);
-    const texts = new Map([
-      [files.clientKey, pair.keyPem],
-      [files.clientCert, pair.certPem],
-      ...(files.serverCert === undefined ? [] : [[files.serverCert, client.serverCertPem() ?? ''] as const]),
-    ]);
-    // The files come first, so that a full disk does not waste the single-use token.
-    const { certPem, keyPem } = pair;
-    const written = writeKeyFiles(
-      place,
-      progress,
-      texts,
-      { name: files.name, pair: { certPem, keyPem } },
-      files.later,
-    );
-    if (!written.ok) return written;
-    const known = earlier && (await fetchServer(client, issuer.value.origin, REQUEST_OPTIONS));
-    if (known?.ok === false && known.error.kind !== 'untrusted')
-      return err(serverFailure(known.error.message, RESUME_HINT));
-    const redeemed = known?.ok === true ? known : await redeem(client, token, issuer.value);
-    if (!redeemed.ok) {
-      const { responded, isNameTaken, message } = redeemed.error;
-      if (!responded)
-        return err(
-          serverFailure(
-            message,
-            `the certificate may already be trusted, so ${files.clientKey} was kept; ${RESUME_HINT}`,
-          ),
-        );
-      if (isConfigured) progress.clear();
-      else discardKeyFiles(place, progress);
+  await using client = createLxdClient(identity, ENROLL_CLIENT_OPTIONS);
+  const issuer = await findIssuer(client, token);
+  if (!issuer.ok)
+    return err(serverFailure(issuer.error.message, 'check that this machine can reach that address'));
+  const files = filesFor(issuer.value);
+  const texts = new Map([
+    [files.clientKey, pair.keyPem],
+    [files.clientCert, pair.certPem],
+    ...(files.serverCert === undefined ? [] : [[files.serverCert, client.serverCertPem() ?? ''] as const]),
+  ]);
+  // The files come first, so that a full disk does not waste the single-use token.
+  const { certPem, keyPem } = pair;
+  const written = writeKeyFiles(
+    place,
+    progress,
+    texts,
+    { name: files.name, pair: { certPem, keyPem } },
+    files.later,
+  );
+  if (!written.ok) return written;
+  const known = earlier && (await fetchServer(client, issuer.value.origin, REQUEST_OPTIONS));
+  if (known?.ok === false && known.error.kind !== 'untrusted')
+    return err(serverFailure(known.error.message, RESUME_HINT));
+  const redeemed = known?.ok === true ? known : await redeem(client, token, issuer.value);
+  if (!redeemed.ok) {
+    const { responded, isNameTaken, message } = redeemed.error;
+    if (!responded)
       return err(
-        serverFailure(message, isNameTaken === true ? NAME_TAKEN_HINT : `${RETRY_HINT}; ${PKI_HINT}`),
+        serverFailure(
+          message,
+          `the certificate may already be trusted, so ${files.clientKey} was kept; ${RESUME_HINT}`,
+        ),
       );
-    }
-    return await finish({ client, identity, origin: issuer.value.origin, files });
-  } finally {
-    await client.close();
+    if (isConfigured) progress.clear();
+    else discardKeyFiles(place, progress);
+    return err(serverFailure(message, isNameTaken === true ? NAME_TAKEN_HINT : `${RETRY_HINT}; ${PKI_HINT}`));
   }
+  return await finish({ client, identity, origin: issuer.value.origin, files });
 }

@@ -35,7 +35,7 @@ const hasHostName = (url: string): boolean =>
 export async function readCoverage(cluster: ClusterConfig, dataDir: string): Promise<Coverage> {
   const { key: id, name } = cluster;
   const origins = knownOrigins(cluster, await createEndpointCache(dataDir, () => {}).load(id));
-  const client = createLxdClient(cluster, ENROLL_CLIENT_OPTIONS);
+  await using client = createLxdClient(cluster, ENROLL_CLIENT_OPTIONS);
   async function unlessDenied<T>(request: ReadResult<T>): Promise<T | null> {
     const response = await request;
     if (response.ok) return response.value.value;
@@ -45,24 +45,18 @@ export async function readCoverage(cluster: ClusterConfig, dataDir: string): Pro
       `${cluster.name} cannot be read: ${message}; run ${INVOCATION.command} doctor for details`,
     );
   }
-  try {
-    const { origin, server } = orThrow(await firstResponding(client, { id, name, origins }));
-    const identity = { fingerprint: client.clientFingerprint(), extensions: server.apiExtensions };
-    const members = server.clustered
-      ? await unlessDenied(fetchMembers(client, origin, REQUEST_OPTIONS))
-      : null;
-    const named = (members ?? []).filter(
-      ({ server_name, url }) => cluster.members?.[server_name] === undefined && hasHostName(url),
-    );
-    return {
-      server,
-      memberCount: members?.length ?? null,
-      unresolved: (await locateMembers(client, origin, named, origins)).unresolved,
-      grant: await unlessDenied(fetchGrant(client, origin, identity, REQUEST_OPTIONS)),
-      instances: await unlessDenied(fetchAllInstances(client, origin, REQUEST_OPTIONS)),
-      rights: await checkPermissions(client, origin, server.apiExtensions),
-    };
-  } finally {
-    await client.close();
-  }
+  const { origin, server } = orThrow(await firstResponding(client, { id, name, origins }));
+  const identity = { fingerprint: client.clientFingerprint(), extensions: server.apiExtensions };
+  const members = server.clustered ? await unlessDenied(fetchMembers(client, origin, REQUEST_OPTIONS)) : null;
+  const named = (members ?? []).filter(
+    ({ server_name, url }) => cluster.members?.[server_name] === undefined && hasHostName(url),
+  );
+  return {
+    server,
+    memberCount: members?.length ?? null,
+    unresolved: (await locateMembers(client, origin, named, origins)).unresolved,
+    grant: await unlessDenied(fetchGrant(client, origin, identity, REQUEST_OPTIONS)),
+    instances: await unlessDenied(fetchAllInstances(client, origin, REQUEST_OPTIONS)),
+    rights: await checkPermissions(client, origin, server.apiExtensions),
+  };
 }

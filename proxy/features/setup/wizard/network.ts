@@ -138,14 +138,12 @@ async function askListen(setup: Setup, config: Config, isWritten: boolean): Prom
 }
 
 async function checkAvailable(address: ListenAddress): Promise<void> {
-  const server = createServer().listen(address);
+  await using server = createServer().listen(address);
   try {
     await once(server, 'listening');
   } catch (error) {
     const what = `--listen: the address cannot be used (${reasonOf(error)})`;
     throw usageError(what, 'choose an address of this host and a free port');
-  } finally {
-    server.close();
   }
 }
 
