@@ -116,7 +116,5 @@ export function createAnalysisCache(cluster: Cluster, now: () => number): Analys
 const caches = new WeakMap<Cluster, AnalysisCache>();
 
 export function analysisCacheOf(cluster: Cluster, now: () => number): AnalysisCache {
-  const cache = caches.get(cluster) ?? createAnalysisCache(cluster, now);
-  caches.set(cluster, cache);
-  return cache;
+  return caches.getOrInsertComputed(cluster, () => createAnalysisCache(cluster, now));
 }

@@ -145,13 +145,12 @@ export function createVolumePoll(deps: VolumePollDeps): VolumePoll {
       const hasNewAccess = wasFiltered !== isFiltered(snapshot());
       wasFiltered = isFiltered(snapshot());
       for (const pool of pools) {
-        const listing = listings.get(pool) ?? {
+        const listing = listings.getOrInsertComputed(pool, () => ({
           dueMs: now() + SETTLE_MS,
           readAtMs: 0,
           isDenied: false,
           targets: [],
-        };
-        listings.set(pool, listing);
+        }));
         const hasChanged = [...changed].some((key) => key.startsWith(`${pool}/`));
         if (hasNewAccess && listing.readAtMs > 0) listing.dueMs = now();
         if (hasChanged || edited.includes(encodeURIComponent(pool))) listing.dueMs = now();

@@ -61,8 +61,7 @@ export function createPollEach<T extends { url: string }>(deps: PollEachDeps<T>)
   };
 
   const runDueQueries = async (target: T): Promise<void> => {
-    const own = cooldowns.get(target.url) ?? new Map<MemberQuery<T>, Cooldown>();
-    cooldowns.set(target.url, own);
+    const own = cooldowns.getOrInsertComputed(target.url, () => new Map());
     inFlight.add(target.url);
     await semaphore.acquire();
     for (const query of queries) {

@@ -25,8 +25,7 @@ export type PollFailures = {
 export function createPollFailures(now: () => number): PollFailures {
   const failing = new Map<QuietPoll, Map<string, number>>();
   const markFailing = (poll: QuietPoll, subject: string): void => {
-    const own = failing.get(poll) ?? new Map<string, number>();
-    failing.set(poll, own.set(subject, own.get(subject) ?? now()));
+    failing.getOrInsert(poll, new Map()).getOrInsert(subject, now());
   };
   const record: PollFailures['record'] = (poll, subject, result) => {
     markFailing(poll, subject);

@@ -80,11 +80,8 @@ export function createProber(deps: ProberDeps): Prober {
   const { client, endpoints, onFinding, spacing, clock, signal } = deps;
   const semaphore = createSemaphore(MAX_PROBES);
   const states = new Map<string, TargetState>();
-  const stateFor = ({ url }: ProbeTarget): TargetState => {
-    const state = states.get(url) ?? { isPending: false, isConnected: false, sent: null };
-    states.set(url, state);
-    return state;
-  };
+  const stateFor = ({ url }: ProbeTarget): TargetState =>
+    states.getOrInsert(url, { isPending: false, isConnected: false, sent: null });
 
   const probeOne = async (member: ProbeTarget, state: TargetState): Promise<void> => {
     if (signal.aborted) return;

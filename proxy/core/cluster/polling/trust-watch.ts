@@ -150,8 +150,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
     for (const gone of sinceMs.keys()) if (!groups.has(gone)) sinceMs.delete(gone);
     return [...groups]
       .map(([fingerprint, presented]): OtherCertificate => {
-        const firstMs = sinceMs.get(fingerprint) ?? now();
-        sinceMs.set(fingerprint, firstMs);
+        const firstMs = sinceMs.getOrInsert(fingerprint, now());
         const notAfterMs = presented[0]?.notAfterMs ?? null;
         const by = presented.map(({ origin }) => names.get(origin) ?? origin).toSorted();
         return { fingerprint, notAfterMs, by, sinceMs: firstMs };

@@ -62,13 +62,12 @@ export function createCheckSensor({ request, published, now }: CheckSensorDeps):
     const open = problems?.find(
       (each) => each.code === 'check-failing' && each.params.id === check.name && isOpenProblem(each),
     );
-    const state = states.get(check.name) ?? {
+    const state = states.getOrInsertComputed(check.name, () => ({
       requestedAtMs: -Infinity,
       isRunning: false,
       excusedAtMs: open?.planned ? now() : -Infinity,
       member: null,
-    };
-    states.set(check.name, state);
+    }));
     void requestIfDue(check, state);
 
     const member = members.find(({ server_name }) => server_name === check.member);

@@ -59,10 +59,7 @@ export function mergeAlike<T extends Attachment>(
     const entry = { position: merged.length, group: [...group] satisfies Group<T> };
     merged.push(entry.group);
     for (const key of own) {
-      const cells = filed.get(key) ?? new Map<number, (typeof entry)[]>();
-      const entries = cells.get(cell) ?? [];
-      entries.push(entry);
-      filed.set(key, cells.set(cell, entries));
+      filed.getOrInsert(key, new Map()).getOrInsert(cell, []).push(entry);
     }
   }
   return merged;

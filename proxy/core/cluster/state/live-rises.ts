@@ -41,8 +41,7 @@ export function createLiveRises({
 
   function recordedOf({ subject, level }: Parameters<RisesOf>[0], member: string, nowMs: number): Recorded {
     const key = JSON.stringify([subject.kind, subject.name, subject.member]);
-    const own = bySubject.get(key) ?? { level: '', sinceMs: 0, readAtMs: 0, askedAtMs: 0, rises: [] };
-    bySubject.set(key, own);
+    const own = bySubject.getOrInsert(key, { level: '', sinceMs: 0, readAtMs: 0, askedAtMs: 0, rises: [] });
     if (own.level !== level) Object.assign(own, { level, sinceMs: nowMs, readAtMs: 0 });
     own.askedAtMs = nowMs;
     const pauseMs = Math.min(PAUSE.maxMs, Math.max(PAUSE.minMs, own.readAtMs - own.sinceMs));

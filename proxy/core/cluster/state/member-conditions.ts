@@ -74,8 +74,7 @@ export function createMemberConditions(
   };
 
   const withConditions = (member: Member, snapshot: ClusterSnapshot, isUnrequested: boolean): Member => {
-    const entry = tracked.get(member.url) ?? track();
-    tracked.set(member.url, entry);
+    const entry = tracked.getOrInsertComputed(member.url, () => track());
     const server = details.serverOf(member.url);
     if (isUnrequested) entry.unrequested = { atMs: snapshot.observedAtMs, pid: server.value?.server_pid };
     detectShutdown(entry, member, server.value?.server_pid, snapshot.observedAtMs);

@@ -159,15 +159,10 @@ export function createMemberDetails(): MemberDetails {
     const was = recordOf(url);
     records.set(url, { ...was, ...step(was) });
   };
-  const samplesOf = (url: string): Samples => {
-    const known = samples.get(url) ?? createSamples();
-    samples.set(url, known);
-    return known;
-  };
+  const samplesOf = (url: string): Samples => samples.getOrInsertComputed(url, createSamples);
   const withSlowFlag = ({ url, probe }: Member): Member['probe'] => {
     // Start from the baseline latency that was stored before the last restart, if any.
-    const tracker = latencyTrackers.get(url) ?? createLatencyTracker(probe.slow?.usualMs);
-    latencyTrackers.set(url, tracker);
+    const tracker = latencyTrackers.getOrInsertComputed(url, () => createLatencyTracker(probe.slow?.usualMs));
     tracker.add(probe);
     const slow = tracker.slow();
     if (slow === probe.slow) return probe;

@@ -66,8 +66,7 @@ export function createRepeatedOperations(): RepeatedOperations {
       const key = hasSucceeded(operation) ? seriesKey(operation, circumstances) : null;
       if (key === null) return false;
       if (!wasListed && isHousekeeping(operation, nowMs)) return true;
-      const series = allSeries.get(key) ?? { startedAtMs: nowMs, kept: 0 };
-      allSeries.set(key, series);
+      const series = allSeries.getOrInsert(key, { startedAtMs: nowMs, kept: 0 });
       if (series.kept < KEPT_PER_DAY) {
         series.kept += 1;
         return false;

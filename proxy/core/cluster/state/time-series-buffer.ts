@@ -41,8 +41,7 @@ export function createTimeSeriesBuffer(stepMs: number, length: number): TimeSeri
       const step = stepOf(atMs);
       advance(step);
       if (step <= newest - length) return;
-      const values = columns.get(column) ?? new Float32Array(length).fill(Number.NaN);
-      columns.set(column, values);
+      const values = columns.getOrInsertComputed(column, () => new Float32Array(length).fill(Number.NaN));
       values[slotOf(step)] = value;
     },
     at: (column, atMs) => valueAt(columns.get(column), stepOf(atMs)),

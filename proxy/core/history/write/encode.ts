@@ -281,9 +281,7 @@ export function hardwareFact(
 const staticHardwareCache = new WeakMap<Hardware, Hardware>();
 
 function cachedStaticHardware(hardware: Hardware): Hardware {
-  const known = staticHardwareCache.get(hardware) ?? staticHardware(hardware);
-  staticHardwareCache.set(hardware, known);
-  return known;
+  return staticHardwareCache.getOrInsertComputed(hardware, staticHardware);
 }
 
 const staticHardware = (hardware: Hardware): Hardware => ({

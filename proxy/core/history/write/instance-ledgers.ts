@@ -51,8 +51,7 @@ export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedge
       for (const instance of list) {
         const name = instanceName(instance);
         ledgerFor(instance.location).put(name, nowMs, instance);
-        const names = namesByMember.get(instance.location) ?? new Set();
-        namesByMember.set(instance.location, names.add(name));
+        namesByMember.getOrInsertComputed(instance.location, () => new Set()).add(name);
       }
       for (const [member, ledger] of ledgers) {
         for (const name of ledger.names())

@@ -90,8 +90,7 @@ export function createJournal(deps: JournalDeps): Journal {
   let seenMs: number | null = null;
   let writtenMs: number | null = null;
   let batch: Batch | null = null;
-  const seqs = lastSeqs.get(store) ?? new Map<string, number>();
-  lastSeqs.set(store, seqs);
+  const seqs = lastSeqs.getOrInsertComputed(store, () => new Map());
   const writer = `${cluster} ${run}`;
   let isFirst = true;
   let writing: Promise<void> | null = null;

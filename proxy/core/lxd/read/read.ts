@@ -66,10 +66,7 @@ export function createResponseCache<T>(scope: 'server' | 'cluster'): ResponseCac
   const caches = new WeakMap<object, Map<string, ResponseCacheEntry<T>>>();
   return (client, origin) => {
     const key = scope === 'server' ? origin : '';
-    const ofClient = caches.get(client) ?? new Map<string, ResponseCacheEntry<T>>();
-    const entry = ofClient.get(key) ?? { last: null };
-    caches.set(client, ofClient.set(key, entry));
-    return entry;
+    return caches.getOrInsertComputed(client, () => new Map()).getOrInsert(key, { last: null });
   };
 }
 

@@ -26,9 +26,7 @@ export function registerForward(app: FastifyInstance, { clusters, events, now }:
   const forwarderOf = (key: string | null, request: FastifyRequest): Forwarder | undefined => {
     const cluster = findVisibleCluster(clusters, key, viewerOf(request).clusters);
     if (cluster === undefined) return undefined;
-    const forwarder = forwarders.get(cluster) ?? createForwarder({ cluster, now });
-    forwarders.set(cluster, forwarder);
-    return forwarder;
+    return forwarders.getOrInsertComputed(cluster, () => createForwarder({ cluster, now }));
   };
 
   // Reject methods other than GET and HEAD before the body is parsed.

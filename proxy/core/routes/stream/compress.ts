@@ -13,11 +13,9 @@ const compressed = new WeakMap<Buffer, Buffer>();
  * client's gzip stream.
  */
 function compress(frame: Buffer): Buffer {
-  const cached = compressed.get(frame);
-  if (cached !== undefined) return cached;
-  const deflated = deflateRawSync(frame, { finishFlush: constants.Z_FULL_FLUSH });
-  compressed.set(frame, deflated);
-  return deflated;
+  return compressed.getOrInsertComputed(frame, () =>
+    deflateRawSync(frame, { finishFlush: constants.Z_FULL_FLUSH }),
+  );
 }
 
 export function compressInto(sink: Sink): Sink {

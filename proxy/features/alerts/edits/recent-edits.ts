@@ -102,8 +102,7 @@ export function createRecentEdits({ clusters, log, now }: RecentEditsDeps): Rece
     prepare(key, problems) {
       const failures = problems.flatMap(toAccountProblem).filter(isOwnFailure);
       if (failures.length === 0) return void readsByCluster.delete(key);
-      const reads = readsByCluster.get(key) ?? new Map<string, HistoryRead>();
-      readsByCluster.set(key, reads);
+      const reads = readsByCluster.getOrInsertComputed(key, () => new Map());
       const current = new Set(failures.map(failureId));
       for (const id of reads.keys()) if (!current.has(id)) reads.delete(id);
 

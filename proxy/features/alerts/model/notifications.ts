@@ -161,7 +161,7 @@ export function notifyChanges(
     if (update) lastSent.push(update.lastSent);
     // A change during a silence is reported when the silence ends.
     for (const problem of scope.filter((each) => isReportable(each) || each.follows !== null))
-      knownBy.set(problem, [...(knownBy.get(problem) ?? []), channel.name]);
+      knownBy.getOrInsert(problem, []).push(channel.name);
     const due = update?.messages ?? endFor(channel, ended, dispatch);
     const isAlerted = alerted.has(channel.name);
     const accepted = due.filter(({ message: { kind } }) => {

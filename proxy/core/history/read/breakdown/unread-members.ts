@@ -28,7 +28,7 @@ export function unreadSteps({ steps, stays, instances }: BreakdownSources, serie
     if (own.size === readAnywhere.size) continue;
     for (const [step, ranMs] of durationsOf(steps, running.get(member) ?? []))
       if (ranMs >= steps.stepMs && readAnywhere.has(step) && !own.has(step))
-        unread.set(step, [...(unread.get(step) ?? []), member]);
+        unread.getOrInsert(step, []).push(member);
   }
   return unread;
 }

@@ -104,9 +104,7 @@ async function dueOf(
     .execute();
   for (const row of rows) {
     if (!wanted.has(row.series)) continue;
-    const ids = due.get(row.from_ms) ?? new Set<number>();
-    ids.add(row.series);
-    due.set(row.from_ms, ids);
+    due.getOrInsertComputed(row.from_ms, () => new Set()).add(row.series);
   }
   return due;
 }

@@ -29,9 +29,7 @@ export async function writeSamples(db: Sql, cluster: string, samples: readonly S
       const series = idOf(member, metric);
       const fromMs = floorTo(atMs, tier.chunkMs);
       const key = `${series} ${fromMs}`;
-      const chunk = chunks.get(key) ?? { series, fromMs, points: [] };
-      chunk.points.push({ atMs, count, min, sum, max });
-      chunks.set(key, chunk);
+      chunks.getOrInsert(key, { series, fromMs, points: [] }).points.push({ atMs, count, min, sum, max });
     }
     for (const batch of slices([...chunks.values()], SERIES_PER_BATCH)) await addToChunks(db, tier, batch);
   }

@@ -36,9 +36,7 @@ const WHILE_RUNNING = Object.values(USAGE_SERIES).flatMap(({ source, stored }) =
 );
 
 function writableColumn({ columns }: UsageTrack, name: string): UsageColumn {
-  const column = columns.get(name) ?? [];
-  columns.set(name, column);
-  return column;
+  return columns.getOrInsert(name, []);
 }
 
 function raisePeak({ peaks: [highest, minutes] }: UsageTrack, step: number, { units, minute }: Peak): void {

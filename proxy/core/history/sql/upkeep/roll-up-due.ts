@@ -33,9 +33,7 @@ async function rollUpSome(db: Sql, finer: Tier, tier: Tier, nowMs: number): Prom
     if (series.length === 0) return false;
     const points = new Map<number, Point[]>();
     for (const chunk of await readChunks(trx, finer, series, fromMs, fromMs + tier.chunkMs)) {
-      const all = points.get(chunk.series) ?? [];
-      all.push(...chunk.points);
-      points.set(chunk.series, all);
+      points.getOrInsert(chunk.series, []).push(...chunk.points);
     }
     const chunks = [...points].map(([id, all]) => ({
       series: id,
