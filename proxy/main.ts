@@ -13,11 +13,21 @@ import { VERSION } from './core/util/version.ts';
  */
 function print(output: Output): void {
   const { exitCode, stdout, stderr } = adaptOutput(output, commandLine);
-  process.stdout.write(escapeLines(stdout));
+  if (stdout !== '') process.stdout.write(escapeLines(stdout), reportLostResult);
   process.stderr.write(escapeLines(stderr));
   process.exitCode = exitCode;
 }
 
+/** A reader such as `head` closes the pipe on purpose. */
+function reportLostResult(error?: NodeJS.ErrnoException | null): void {
+  if (!error || error.code === 'EPIPE') return;
+  process.stderr.write(`rollcall: the output could not be written: ${error.message}\n`);
+  process.exitCode ||= 1;
+}
+
+// Without a listener, a closed pipe, a full disk or a lost SSH session would end the server, or a command in the
+// middle of a change.
+for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
 allowDistantServers();
 const commandLine = parseCommandLine(process.argv.slice(2), VERSION);
 if (commandLine.kind === 'print') print(commandLine.output);

@@ -17,7 +17,7 @@ import { openInThread } from '../core/history/worker.ts';
 import { waitForAddress } from '../core/http/listen-address.ts';
 import { INVOCATION } from '../core/util/invocation.ts';
 import { createLog } from '../core/util/log.ts';
-import { keepOutputHarmless, lossy } from '../core/util/lossy-output.ts';
+import { lossy } from '../core/util/lossy-output.ts';
 import { readNetworkIdentity } from '../core/util/network-identity.ts';
 import { err } from '../core/util/result.ts';
 import { VERSION } from '../core/util/version.ts';
@@ -52,7 +52,6 @@ export async function start({ readSettings, configFile, root, print }: StartOpti
   }
   process.stderr.write(formatWarnings(settings.warnings));
   const { config } = settings;
-  keepOutputHarmless();
   const log = createLog(config.logLevel, lossy(process.stdout));
   process.on('uncaughtException', (error) => {
     log.fatal({ err: error }, 'Rollcall crashed with an uncaught exception');

@@ -5,11 +5,6 @@ import type { LogOutput } from './log.ts';
 /** Lines are dropped while this much waits for a reader that has stalled. */
 const MAX_BUFFERED_BYTES = 2 ** 20;
 
-/** Without a listener, the error of a full disk or a closed pipe is an uncaught exception. */
-export function keepOutputHarmless(): void {
-  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
-}
-
 type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'writableLength'> & LogOutput;
 
 export const lossy = (stream: Stream): LogOutput => ({

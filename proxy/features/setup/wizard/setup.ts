@@ -39,8 +39,6 @@ type SetupRequest = Pick<Setup, 'given' | 'env' | 'cwd' | 'configCwd'> & {
 export async function setupCommand({ installation, streams, ...request }: SetupRequest): Promise<Output> {
   const { given, cwd } = request;
   const { stdin, stdout, stderr } = streams;
-  // A closed pipe or a lost SSH session must not end the process in the middle of a change.
-  for (const stream of [stdout, stderr]) stream.on('error', () => {});
   const configPath = resolve(cwd, given.values.config ?? DEFAULT_FILE);
   const isService =
     configPath === CONFIG_FILE && providesService(installation) && existsSync('/run/systemd/system');
