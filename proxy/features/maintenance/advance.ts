@@ -46,7 +46,7 @@ type Observed = Promise<RunEvent | null>;
 /** After a restore, a member takes about 10 s to vote again, and its operations are listed a little longer. */
 export const SETTLE_MS = 45 * SECOND_MS;
 /** The servers run short background operations at any time. */
-const MIN_SETTLE_MS = 5 * SECOND_MS;
+export const MIN_SETTLE_MS = 5 * SECOND_MS;
 /** Longer than a leader election, which the reboot of a member can cause. */
 const READ_TIMEOUT_MS = MINUTE_MS;
 /** An operator may continue while the host is still booting. */
@@ -170,6 +170,9 @@ async function passGates(context: StepContext): Observed {
     );
   if (!listing.ok) return notRead(listing.error.message);
   if (!assessment.ok) return notRead(assessment.error.message);
+  // Another evacuation or restore ended after the preview, which refused the action and so lists no risks.
+  if (assessment.value.blocker === 'busy' && !gates.some(({ causes }) => causes?.includes('busy')))
+    return null;
   const baseline = await takeBaseline(cluster, name, now, turn?.baseline);
   if (!baseline.ok) return notRead(baseline.error);
   const id = actionId(run, action);
