@@ -21,7 +21,6 @@ export default {
         'bin/check/{main,licenses,advisories,lint-plugin}.ts',
         'bench/*.ts',
         'bench/actors/report-usage.mjs',
-        'bin/follow-parent.mjs',
         'proxy/vite.config.ts',
       ],
       project: ['{proxy,e2e,bench,bin,packaging}/**/*.{ts,tsx,mjs}', '*.{mjs,ts}'],

@@ -2,13 +2,11 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readCommit } from './commit.mjs';
-import { step } from './progress.mjs';
-import { withFileErrors, runQuietly } from './run-quietly.mjs';
+import { fail, step } from './step.mjs';
 
 const BUILDS = [
   {
     title: 'building the web pages',
-    task: 'build the web pages',
     outDir: 'dist',
     inputs: [
       'web',
@@ -26,7 +24,6 @@ const BUILDS = [
   {
     // Node can run the TypeScript source directly, but that needs much more memory.
     title: 'compiling the proxy',
-    task: 'compile the proxy',
     outDir: 'compiled',
     inputs: ['proxy', 'package-lock.json'],
     configs: ['proxy/vite.config.ts'],
@@ -38,28 +35,25 @@ const STAMP = '.inputs';
  * Builds the web app and the proxy, skipping a build whose inputs have not changed.
  *
  * @param {string} root the package directory
- * @param {{ node: string, env: NodeJS.ProcessEnv }} runtime
  */
-export async function ensureBuilds(root, { node, env }) {
-  for (const { title, task, outDir: name, inputs: paths, configs } of BUILDS) {
+export async function ensureBuilds(root) {
+  for (const { title, outDir: name, inputs: paths, configs } of BUILDS) {
     const inputs = hashInputs(root, paths);
     const target = join(root, name);
     if (readStamp(join(target, STAMP)) === inputs) continue;
-    await step(title, async () => {
+    await step(title, async (run) => {
       // Build in a temporary directory and rename it, so that a running server never serves a partial build.
       const temporary = join(root, `.cache/${name}-${process.pid}`);
       try {
         const vite = join(root, 'node_modules/vite/bin/vite.js');
         const args = [vite, 'build', '--outDir', temporary, '--logLevel', 'warn'];
         // Override NODE_ENV, because a development build is three times as large.
-        const production = { ...env, NODE_ENV: 'production' };
+        const env = { ...process.env, NODE_ENV: 'production' };
         for (const config of configs)
-          await runQuietly(task, node, [...args, '--config', config], { cwd: root, env: production });
-        withFileErrors(task, () => {
-          writeFileSync(join(temporary, STAMP), inputs);
-          rmSync(target, { recursive: true, force: true });
-          renameSync(temporary, target);
-        });
+          await run(process.execPath, [...args, '--config', config], { cwd: root, env });
+        writeFileSync(join(temporary, STAMP), inputs);
+        rmSync(target, { recursive: true, force: true });
+        renameSync(temporary, target);
       } finally {
         rmSync(temporary, { recursive: true, force: true });
       }
@@ -72,8 +66,11 @@ export async function ensureBuilds(root, { node, env }) {
 function recordCommit(root) {
   const file = join(root, 'compiled/commit.txt');
   const id = readCommit(root)?.id;
-  if (id !== undefined && id !== readStamp(file))
-    withFileErrors('record the commit', () => writeFileSync(file, id));
+  try {
+    if (id !== undefined && id !== readStamp(file)) writeFileSync(file, id);
+  } catch (error) {
+    fail('recording the commit', error);
+  }
 }
 
 /** Hashes the names and contents of the input files, excluding tests and screenshots. */

@@ -1,46 +1,35 @@
-import { dirname, join, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { ensureBuilds } from './build.mjs';
-import { startNode, superviseAll, superviseInSequence } from './child.mjs';
-import { ensureDependencies } from './dependencies.mjs';
-import { ensureNode } from './node-runtime.mjs';
-import { report } from './progress.mjs';
+// Runs a command of `rollcall`, in a package or in a checkout.
 
-export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { isatty } from 'node:tty';
+import './follow-npm.mjs';
+import { ALLOCATOR, FLAGS, OWN_NODE_FLAGS } from './memory.mjs';
 
-/**
- * Installs Node and the dependencies if necessary, builds, and runs the programs.
- *
- * @param {object} plan
- * @param {'production' | 'full'} plan.dependencies
- * @param {boolean} [plan.builds] whether to build the web app and the proxy first
- * @param {boolean} [plan.bundlesNode] whether the programs copy their Node into a release
- * @param {string[][]} plan.programs the Node arguments of each program
- * @param {boolean} [plan.inSequence] whether the programs run one after another instead of concurrently
- * @param {string[]} [plan.ownNodeFlags] further Node arguments if the programs run on the Node in `.node/`
- * @param {boolean} [plan.input] whether the programs read stdin
- * @param {string} [plan.cwd] defaults to the package directory
- * @returns {Promise<number>} the exit code
- */
-export async function launch({
-  dependencies,
-  builds = false,
-  bundlesNode = false,
-  programs,
-  inSequence = false,
-  ownNodeFlags = [],
-  input = false,
-  cwd = ROOT,
-}) {
-  try {
-    const { node, env } = await ensureNode(ROOT, bundlesNode);
-    await ensureDependencies(ROOT, dependencies, env);
-    if (builds) await ensureBuilds(ROOT, { node, env });
-    if (programs.length === 0) return 0;
-    const flags = node.startsWith(join(ROOT, '.node', sep)) ? ownNodeFlags : [];
-    const start = (args) => startNode(node, [...flags, ...args], { cwd, env, input });
-    return await (inSequence ? superviseInSequence(programs, start) : superviseAll(programs.map(start)));
-  } catch (error) {
-    return report(error);
-  }
+const ROOT = join(import.meta.dirname, '..');
+const { argv, env, execArgv, execPath, platform } = process;
+const command = argv[2];
+
+// Without a listener, SIGUSR1 opens the inspector, which would expose the private key.
+process.on('SIGUSR1', () => {});
+// A service reloads on SIGHUP (proxy/app/start.ts), so the signal must not end it while it loads.
+if (command === 'start' && ![0, 1, 2].some(isatty)) process.on('SIGHUP', () => {});
+
+const isCheckout = existsSync(join(ROOT, 'proxy/main.ts'));
+const serves = command === 'start' && !argv.includes('--help') && !argv.includes('-h');
+const flags = execPath === join(ROOT, 'runtime/node') ? [...FLAGS, ...OWN_NODE_FLAGS] : FLAGS;
+const hasRestarted = flags.every((flag) => execArgv.includes(flag));
+
+if (isCheckout && !hasRestarted) await (await import('./checkout.mjs')).prepareCheckout({ build: serves });
+
+// Messages show commands in a form that runs this installation (proxy/core/util/invocation.ts). A wrapper sets its own path.
+env.ROLLCALL_LAUNCHER ??= join(ROOT, 'rollcall.mjs');
+
+// The memory settings apply only at startup. Other commands end before they use much, and Windows has no execve.
+if (['start', 'history'].includes(command) && !hasRestarted && platform !== 'win32') {
+  const args = ['--disable-sigusr1', ...flags, ...execArgv, ...argv.slice(1)];
+  process.execve(execPath, [execPath, ...args], { ...ALLOCATOR, ...env });
 }
+
+// In a checkout, only a running server needs the build.
+await import(isCheckout && !serves ? '../proxy/main.ts' : '../compiled/main.js');

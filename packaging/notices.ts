@@ -13,6 +13,8 @@ type Bom = {
   dependencies: { ref: string; dependsOn: string[] }[];
 };
 
+const NO_LICENSE = 'The license file of this Node.js is missing. Do not distribute this package.';
+
 /** Takes the output of `npm run sbom`, removes the build tools and adds the runtime. */
 export function formatBom(bundled: readonly Dependency[], runtime: Runtime, workDir: string): string {
   run(ROOT, process.execPath, 'packaging/sbom.ts', workDir);
@@ -49,7 +51,7 @@ export function formatLicenses(bundled: readonly Dependency[], runtime: Runtime)
   const unique = new Map(bundled.map((dependency) => [dependency.id, dependency]));
   return [
     'Rollcall bundles the following software.\n',
-    section(`Node.js ${runtime.version}`, runtime.license.trim()),
+    section(`Node.js ${runtime.version}`, runtime.license?.trim() ?? NO_LICENSE),
     ...[...unique.values()].map((each) => section(`${each.id} (${each.license})`, readLicense(each))),
   ].join('\n');
 }

@@ -1,4 +1,4 @@
-/** `npm run release [DIRECTORY]`: builds the release artifacts. Started by bin/npm-scripts.mjs after the build. */
+/** `npm run release [DIRECTORY]`: builds the release artifacts. */
 
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,9 +21,9 @@ function buildRelease(workDir: string, outDir: string): string[] {
   if (process.platform !== 'linux') throw new ReleaseError('releases can be built only on Linux');
   run(workDir, 'dpkg-shlibdeps', '--version');
   const runtime = readRuntime();
-  if (runtime.isFromLauncher)
+  if (runtime.license === null)
     process.stderr.write(
-      'warning: this release bundles the Node.js that the launcher downloaded from npm; if the packages are for others, build them with an official Node.js (see CONTRIBUTING.md)\n',
+      `warning: ${runtime.path} came without its LICENSE file, so these packages are not for others; to distribute them, build them with a Node.js from https://nodejs.org\n`,
     );
   const commit = readCommit(ROOT);
   if (commit === null)

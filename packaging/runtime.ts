@@ -1,22 +1,30 @@
 /** The Node.js runtime that a release bundles: the one that builds it. */
 
-import { readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { NODE_LICENSE, isSelfContained } from '../bin/node-runtime.mjs';
-import { ROOT, ReleaseError } from './files.ts';
+import { ReleaseError } from './files.ts';
 
-export type Runtime = { path: string; version: string; license: string; isFromLauncher: boolean };
+/** `license` is null if the installation lacks that file. */
+export type Runtime = { path: string; version: string; license: string | null };
 
-export function readRuntime(): Runtime {
-  const path = realpathSync(process.execPath);
-  if (!isSelfContained())
+export function readRuntime(
+  executable = process.execPath,
+  build: object = process.config.variables,
+): Runtime {
+  const path = realpathSync(executable);
+  const needsLibraries = Object.entries(build).some(
+    ([name, value]) => name.startsWith('node_shared') && String(value) === 'true',
+  );
+  if (needsLibraries)
     throw new ReleaseError(
-      `${path} is not a self-contained Node.js with its LICENSE file; use npm run release, which downloads one`,
+      `${path} needs shared libraries that other machines lack; build the release with a Node.js from https://nodejs.org`,
     );
+  const file = join(path, '../../LICENSE');
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  // In a shared prefix such as /usr/local, the file can belong to another program.
   return {
     path,
     version: process.versions.node,
-    license: readFileSync(NODE_LICENSE, 'utf8'),
-    isFromLauncher: path.startsWith(join(ROOT, '.node/')),
+    license: text.startsWith('Node.js is licensed') ? text : null,
   };
 }

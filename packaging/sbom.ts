@@ -1,7 +1,4 @@
-/**
- * `npm run sbom [DIRECTORY]`: writes bills of materials for production dependencies and for all dependencies.
- * Started by bin/npm-scripts.mjs.
- */
+/** `npm run sbom [DIRECTORY]`: writes bills of materials for production dependencies and for all dependencies. */
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -11,7 +11,11 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [unit, system, specs-1, specs-2]
     # Installing Debian's LXD and starting real clusters require root.
     container:
       image: node:26-bookworm
@@ -23,12 +27,13 @@ jobs:
           persist-credentials: false
       # Git and npm expect the checkout to belong to the current user.
       - run: chown --recursive root .
+      - run: npm ci
       - run: npm run test:install -- --full
-      - run: npm run test:full
+      - run: npm run test:full:${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v5
         with:
-          name: browser-traces
+          name: browser-traces-${{ matrix.part }}
           path: test-results/
           if-no-files-found: ignore
 
@@ -51,6 +56,7 @@ jobs:
           persist-credentials: false
       # Git and npm expect the checkout to belong to the current user.
       - run: chown --recursive root .
+      - run: npm ci
       # Each run has its own 200 seeds, and a rerun repeats them.
       - run: npm run simulate -- --brief --profile ${{ matrix.profile }} --allow ${{ matrix.allow }} --gateway ${{ matrix.gateway }} --harmful ${{ matrix.harmful }} --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"
 

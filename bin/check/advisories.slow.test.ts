@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import { ROOT, SKIPPED } from '../program.ts';
+import { ROOT } from '../program.ts';
 
 const ADVISORY = {
   id: 1,
@@ -16,7 +16,7 @@ const ADVISORY = {
 
 test.each([
   { status: 200, exitCode: 1, output: 'FAILED: fastify: high: It hangs, https://x.test/1\n' },
-  { status: 405, exitCode: SKIPPED, output: 'Skipped: ' },
+  { status: 405, exitCode: 0, output: 'Skipped: ' },
 ])('a registry response of $status gives exit code $exitCode', async ({ status, exitCode, output }) => {
   const registry = createServer((request, response) => {
     response.writeHead(request.method === 'POST' ? status : 404);

@@ -4,7 +4,7 @@
  */
 
 import { spawnSync } from 'node:child_process';
-import { ROOT, SKIPPED } from '../program.ts';
+import { ROOT } from '../program.ts';
 
 type Advisory = { severity: string; title: string; url: string };
 /** A string in `via` names another package that has the advisory. */
@@ -19,7 +19,6 @@ if (vulnerabilities === undefined) {
   process.stdout.write(
     `Skipped: advisories could not be fetched from the registry (${message ?? 'npm audit failed'}).\n`,
   );
-  process.exitCode = SKIPPED;
 } else {
   for (const [name, { via }] of Object.entries(vulnerabilities)) {
     for (const advisory of via) {

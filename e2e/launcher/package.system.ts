@@ -13,9 +13,9 @@ import { realLxd } from '../contract/targets.ts';
 import { whyMissing } from '../packages/needs.ts';
 import { freePort } from '../proxy-process.ts';
 import { BOOTSTRAP_TIMEOUT_MS, CA_BUNDLE, DEBIAN_SKIP_REASON, cachedDebian, packDebian } from './debian.ts';
+import { cleanEnvironment } from './environment.ts';
 import { packFromGit, withGitUrl } from './fresh-clone.ts';
 import { importImage, launchInstance } from './instance.ts';
-import { nodeEighteen, cleanEnvironment } from './old-node.ts';
 import { podmanIn, unmountPodmanStorage } from './podman.ts';
 import {
   INSTALL_TIMEOUT_MS,
@@ -29,7 +29,6 @@ import {
 
 const run = promisify(execFile);
 const ROOT = join(import.meta.dirname, '../..');
-const isLinuxX64 = process.platform === 'linux' && process.arch === 'x64';
 
 const lxd = await realLxd();
 let home = '';
@@ -65,27 +64,24 @@ test('the package is small, includes the manual and excludes tests and images', 
   expect((await stat(file)).size).toBeLessThan(3_600_000);
 });
 
-test('a global installation from a Git URL serves the demo', { timeout: INSTALL_TIMEOUT_MS }, async () => {
+async function installFromGitUrl(): Promise<string[]> {
   const prefix = await mkdtemp(join(home, 'from-git-'));
   const flags = ['--global', '--install-links', '--no-audit', '--no-fund', '--prefix', prefix];
   await withGitUrl((url) => run('npm', ['install', ...flags, url], { cwd: home }));
-  const env = { ...cleanEnvironment(), HOME: prefix, ROLLCALL_LISTEN: '127.0.0.1:0' };
-  const rollcall = start(join(prefix, 'bin/rollcall'), ['start'], { cwd: prefix, env });
-  onTestFinished(() => rollcall.kill('SIGTERM'));
-  const address = await waitUntilServing(rollcall, INSTALL_TIMEOUT_MS);
-  expect(await (await fetch(address)).text()).toContain('DEMO');
-});
+  return [join(prefix, 'bin/rollcall')];
+}
 
-describe.skipIf('missing' in lxd)('installation with npm', { timeout: 180_000 }, () => {
-  test.each<[string, () => string[]]>([
+describe.skipIf('missing' in lxd)('installation with npm', { timeout: INSTALL_TIMEOUT_MS }, () => {
+  test.each<[string, () => string[] | Promise<string[]>]>([
     ['an installed package', () => [installed]],
+    ['a package from a Git URL', installFromGitUrl],
     // npx signals only its shell, so exec replaces that shell with Rollcall.
     [
       'a package run with npx',
       () => ['sh', '-c', `exec npx --yes --package ${file} --call "exec rollcall $*"`, ''],
     ],
   ])('%s serves from any directory without a build step', async (_method, command) => {
-    const [program = '', ...before] = command();
+    const [program = '', ...before] = await command();
     const cwd = await mkdtemp(join(home, 'elsewhere-'));
     const env = { ...cleanEnvironment(), HOME: cwd, ROLLCALL_LISTEN: '127.0.0.1:0' };
 
@@ -153,7 +149,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
         const podman = podmanIn(join(home, 'podman'));
         // Node and npm are all that the documented image has.
         const overlay = join(home, 'npm');
-        const { npmPackage } = await nodeEighteen();
+        const npmPackage = join(process.execPath, '../../lib/node_modules/npm');
         await cp(npmPackage, join(overlay, 'usr/local/lib/node_modules/npm'), {
           recursive: true,
           verbatimSymlinks: true,
@@ -203,13 +199,3 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
     );
   },
 );
-
-test.runIf(isLinuxX64)('exits with upgrade instructions on an unsupported Node version', async () => {
-  const { node, env } = await nodeEighteen();
-  const rollcall = start(node, [installed, '--version'], { cwd: home, env });
-  expect(await rollcall.ended).toBe(1);
-  expect(rollcall.output()).toEqual({
-    stdout: '',
-    stderr: expect.stringMatching(/^rollcall: Node 18\.20\.8 .*26.*https:\/\/nodejs\.org\n$/),
-  });
-});

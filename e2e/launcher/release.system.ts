@@ -13,6 +13,7 @@ import { ROOT } from '#bin/program.ts';
 import { RELEASE } from '#core/util/version.ts';
 import { ClusterResponse } from '#core/wire/api.ts';
 import { readReleased, readReleasedJson } from '#testing/released.ts';
+import { readRuntime } from '../../packaging/runtime.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { realLxd } from '../contract/targets.ts';
 import { freePort } from '../proxy-process.ts';
@@ -99,7 +100,12 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
       expect(names).toEqual(expect.arrayContaining(['fastify', 'better-sqlite3', 'react']));
       expect(names).not.toContain('vite');
       const licenses = await readFile(join(release, 'THIRD-PARTY-LICENSES.txt'), 'utf8');
-      for (const text of ['Node.js is licensed', '\nfastify@', '\nreact@', 'SIL OPEN FONT LICENSE'])
+      for (const text of [
+        readRuntime().license?.trim() ?? 'Do not distribute',
+        '\nfastify@',
+        '\nreact@',
+        'SIL OPEN FONT LICENSE',
+      ])
         expect(licenses).toContain(text);
     });
 

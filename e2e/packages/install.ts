@@ -1,4 +1,4 @@
-/** `npm run test:install`: installs the system packages of the tests. Started by bin/npm-scripts.mjs. */
+/** `npm run test:install`: installs the system packages of the tests. */
 
 import { untilInterrupted } from '#bin/program.ts';
 import { download, isRootOnDebian, run } from './apt.ts';

@@ -1,4 +1,4 @@
-/** Update the files with `npm run test:full -- transcripts.test --update`, and read the difference. */
+/** Update the files with `npx vitest run --mode=full transcripts.test --update`, and read the difference. */
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';

@@ -30,7 +30,7 @@ const IN_MEMORY = ':memory:';
 /** The process exits after this time even if a stream or a hung server blocks the shutdown. */
 const SHUTDOWN_TIMEOUT_MS = 5000;
 /**
- * Ctrl-C arrives twice, from the terminal and from the launcher. Only a Ctrl-C after this window forces an
+ * Ctrl-C arrives twice, from the terminal and from npm. Only a Ctrl-C after this window forces an
  * exit.
  */
 const DUPLICATE_SIGNAL_WINDOW_MS = 1000;

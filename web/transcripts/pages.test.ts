@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-/** Update the files with `npm test -- transcripts/pages --update`, and read the difference. */
+/** Update the files with `npx vitest run transcripts/pages --update`, and read the difference. */
 
 import { QueryClient } from '@tanstack/react-query';
 import { afterAll, expect, test } from 'vitest';
