@@ -219,7 +219,7 @@ export default defineConfig({
   jsPlugins: [`${import.meta.dirname}/bin/check/lint-plugin.ts`],
   categories: { correctness: 'error', suspicious: 'error' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
-  ignorePatterns: ['dist/', '.cache/', '.node/', 'data/', 'test-results/'],
+  ignorePatterns: ['dist/', '.cache/', 'data/', 'test-results/'],
   rules: {
     'typescript/no-explicit-any': 'error',
     'typescript/no-floating-promises': 'error',
@@ -274,8 +274,6 @@ export default defineConfig({
     { files: ['proxy/**'], rules: { 'unicorn/require-post-message-target-origin': 'off' } },
     // The fallback script must run in ES5 browsers.
     { files: ['web/fallback/*.js'], rules: { 'no-var': 'off', 'unicorn/prefer-add-event-listener': 'off' } },
-    // The launcher runs on Node 18, which has no toSorted.
-    { files: ['*.mjs', 'bin/*.mjs'], rules: { 'unicorn/no-array-sort': 'off' } },
     ...boundaries,
     ...restrictions,
     defaultExports,

@@ -91,7 +91,7 @@ function listFiles(root, path) {
   if (stats === undefined || /\.test\.tsx?$|^docs\/screenshots$/.test(path)) return [];
   if (!stats.isDirectory()) return [path];
   return readdirSync(join(root, path))
-    .sort()
+    .toSorted()
     .flatMap((name) => listFiles(root, `${path}/${name}`));
 }
 
