@@ -7,7 +7,6 @@ export default {
   workspaces: {
     '.': {
       entry: [
-        'proxy/main.ts',
         'proxy/sim/main.ts',
         'e2e/screenshots.ts',
         'e2e/packages/{install,install-chromium}.ts',
@@ -18,13 +17,14 @@ export default {
         'e2e/system/wrong-clock.ts',
         'e2e/**/*.{contract,system,e2e}.ts',
         'packaging/{release,sbom}.ts',
-        'bin/check/{main,licenses,advisories,lint-plugin}.ts',
         'bench/*.ts',
         'bench/actors/report-usage.mjs',
         'proxy/vite.config.ts',
       ],
       project: ['{proxy,e2e,bench,bin,packaging}/**/*.{ts,tsx,mjs}', '*.{mjs,ts}'],
       ignoreDependencies: VITE_PLUGINS,
+      // Also declared in web/package.json.
+      ignoreBinaries: ['vite'],
     },
     web: {
       entry: ['main.tsx', 'render.tsx', 'vite.render.config.ts'],
