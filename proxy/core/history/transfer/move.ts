@@ -84,5 +84,9 @@ async function copyTable(original: Snapshot, copy: Sql, table: ExportedTable): P
   }
 }
 
+/** PostgreSQL returns a blob as a Buffer, which never equals a plain Uint8Array. */
+const toPostgresValue = (value: unknown): unknown =>
+  value instanceof Uint8Array ? Buffer.from(value) : withoutNul(value);
+
 const toPostgresRow = (row: TableRow): TableRow =>
-  Object.fromEntries(Object.entries(row).map(([name, value]) => [name, withoutNul(value)]));
+  Object.fromEntries(Object.entries(row).map(([name, value]) => [name, toPostgresValue(value)]));
