@@ -1,10 +1,10 @@
 /** Measures the rows that the usage of a large cluster takes in history, in every tier. */
 
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import { historyFile } from '#core/history/location/location.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
+import type { connectToRead } from '#core/history/sql/connect.ts';
 import { USAGE_TIERS } from '#core/history/sql/samples/usage-format.ts';
 import type { openSqlite } from '#core/history/sqlite.ts';
 import type { UsageSample } from '#core/history/store.ts';
@@ -36,8 +36,12 @@ async function measureTiers(
   const endMs = DAY_0 + days * DAY_MS;
   for (let hour = 0; hour < days * 24; hour += 1)
     await unwrap(store.write(batch(hour + 1, endMs, { usage: hourOf(DAY_0 + hour * HOUR_MS) })));
-  const database = new Database(historyFile(directory), { readonly: true });
-  const rowBytes = database.prepare('select sum(length(data)) from samples where step_ms = ?').pluck();
+  // Two copies of SQLite in one process would not see each other's locks.
+  const reader: { connectToRead: typeof connectToRead } = await import(
+    join(checkout, 'proxy/core/history/sql/connect.ts')
+  );
+  const { database } = reader.connectToRead(historyFile(directory));
+  const rowBytes = database.prepare('select sum(length(data)) as bytes from samples where step_ms = ?');
   const bytes: number[] = [];
   for (const [index, { chunkMs }] of USAGE_TIERS.entries()) {
     const finer = USAGE_TIERS[index - 1];
@@ -45,7 +49,7 @@ async function measureTiers(
       const expiredAtMs = endMs + finer.retentionMs(DEFAULT_RETENTION);
       while (await unwrap(store.upkeep(DEFAULT_RETENTION, expiredAtMs)));
     }
-    bytes.push(Number(rowBytes.get(chunkMs)));
+    bytes.push(Number(rowBytes.get(chunkMs)?.['bytes']));
   }
   database.close();
   await store.close();

@@ -2,7 +2,7 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { toStoredValue } from '#core/domain/resources/metrics.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import { VIEW_KINDS, instanceKind } from '#core/history/facts.ts';
@@ -113,8 +113,8 @@ export async function writeIncidents(directory: string, cluster: string, count: 
   }
   await store.close();
   // These formats have the same tables, so the baseline can open the file too.
-  const database = new Database(historyFile(directory));
-  database.pragma(`user_version = ${RECORDED.format}`);
+  const database = new DatabaseSync(historyFile(directory));
+  database.exec(`PRAGMA user_version = ${RECORDED.format}`);
   database.close();
   return `${recording.incidents.at(-1)?.id}-${copies}`;
 }

@@ -1,6 +1,6 @@
 /** Builds a month of usage and CI jobs for a site's main cluster. The usage repeats the rows of one hour. */
 
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { type Metric, toStoredValue } from '#core/domain/resources/metrics.ts';
 import { instance as instanceOf } from '#core/domain/testing/snapshots.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
@@ -122,7 +122,7 @@ export async function writeUsageMonth(
   const [minutes, fiveMinutes] = USAGE_TIERS;
   const [startMs, recentMs] = [endMs - MONTH_MS, endMs - 2 * HOUR_MS];
   const store = await unwrap(openSqlite(historyFile(directory)));
-  const database = new Database(historyFile(directory));
+  const database = new DatabaseSync(historyFile(directory));
   let seq = 0;
   const write = (contents: Partial<Batch>): Promise<void> =>
     unwrap(store.write(batch((seq += 1), endMs, { cluster, ...contents })));
@@ -143,9 +143,9 @@ export async function writeUsageMonth(
     const copy = database.prepare(
       'insert into samples (series, step_ms, from_ms, data) select series, step_ms, ?, data from samples where step_ms = ? and from_ms = ?',
     );
-    database.transaction(() => {
-      for (const atMs of timesOf(fromMs + chunkMs, toMs, chunkMs)) copy.run(atMs, chunkMs, fromMs);
-    })();
+    database.exec('BEGIN');
+    for (const atMs of timesOf(fromMs + chunkMs, toMs, chunkMs)) copy.run(atMs, chunkMs, fromMs);
+    database.exec('COMMIT');
   };
 
   await write({

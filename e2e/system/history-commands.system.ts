@@ -3,7 +3,7 @@
 import { chown, mkdir, mkdtemp, open, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { startSim, type Sim } from '#sim/sim.ts';
@@ -175,7 +175,7 @@ describe('history commands', () => {
 
     it('keeps recording with damaged rows, which check finds', async () => {
       await expectSuccess(['import', 'all.ndjson'], 'rows');
-      const database = new Database(inside('rows/rollcall.db'));
+      const database = new DatabaseSync(inside('rows/rollcall.db'));
       database.exec(
         `update facts set value = '{"cut' where value is not null; update samples set data = x'ff'`,
       );

@@ -2,7 +2,7 @@
 
 import { readdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { isCommandOf } from '#testing/commands.ts';
 import { readReleased } from '#testing/released.ts';
@@ -30,7 +30,7 @@ function runToken(...args: string[]): Promise<Output> {
 }
 
 async function storeState(): Promise<{ format: number; files: string[] }> {
-  const database = new Database(path);
+  const database = new DatabaseSync(path);
   const format = versionOf(database);
   database.close();
   return { format, files: await readdir(dirname(path)) };

@@ -53,23 +53,16 @@ export async function readHistory<T>(
           return work(trx, await formatOfRows(trx, rows[0]?.version ?? 0));
         }),
     );
-  const { database, sql } = connectToRead(location);
-  try {
-    database.exec('BEGIN');
-    return await work(sql, await formatOfRows(sql, versionOf(database)));
-  } finally {
-    database.close();
-  }
+  using connection = connectToRead(location);
+  const { database, sql } = connection;
+  database.exec('BEGIN');
+  return await work(sql, await formatOfRows(sql, versionOf(database)));
 }
 
 export async function writeHistory<T>(location: StoreLocation, work: (db: Sql) => Promise<T>): Promise<T> {
   if (typeof location !== 'string') return usePostgres(location, 'replace', work);
-  const { database, sql } = connect(location);
-  try {
-    return await work(sql);
-  } finally {
-    database.close();
-  }
+  using connection = connect(location);
+  return await work(connection.sql);
 }
 
 /** Uses no query timeout, because the user who runs the command can interrupt it. */

@@ -1,11 +1,12 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { MAX_FAILED_LOGINS } from './sql/audit-and-sessions.ts';
-import { verifyCopy } from './sql/check/check-file.ts';
+import { openCopy, verifyCopy } from './sql/check/check-file.ts';
+import { SCHEMA_VERSION, versionOf } from './sql/migrations.ts';
 import { openSqlite } from './sqlite.ts';
 import { DAY_0, DISPLAY, batch, change, fact } from './testing/batches.ts';
-import { damageBlock } from './testing/damage.ts';
+import { damageBlock, execute } from './testing/damage.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
 import { sizeLimitTests } from './testing/size-limit-suite.ts';
 import { historyStoreTests, runUpkeep, valueOf } from './testing/store-suite.ts';
@@ -49,15 +50,15 @@ test('keeps written data after the file is reopened', async () => {
 
 test('creates a file that can shrink', async () => {
   await valueOf(await openSqlite(file)).close();
-  const database = new Database(file);
+  const database = new DatabaseSync(file);
   const INCREMENTAL = 2;
-  expect(database.pragma('auto_vacuum', { simple: true })).toBe(INCREMENTAL);
+  expect(database.prepare('PRAGMA auto_vacuum').get()?.['auto_vacuum']).toBe(INCREMENTAL);
   database.close();
 });
 
 test('rejects a newer file format without modifying the file', async () => {
-  const database = new Database(file);
-  database.pragma('user_version = 1000');
+  const database = new DatabaseSync(file);
+  database.exec('PRAGMA user_version = 1000');
   database.close();
   const before = await readFile(file);
   expect(await openSqlite(file)).toMatchObject({ ok: false, error: { kind: 'newer' } });
@@ -68,7 +69,8 @@ test('opens and reads a file on which another program holds the write lock', asy
   const first = valueOf(await openSqlite(file));
   valueOf(await first.write(batch(1, DAY_0, { changes: [change(7, DAY_0)] })));
   await first.close();
-  const other = new Database(file).exec('BEGIN IMMEDIATE');
+  const other = new DatabaseSync(file);
+  other.exec('BEGIN IMMEDIATE');
   const store = valueOf(await openSqlite(file));
   expect(valueOf(await store.lastChangeId())).toBe(7);
   other.close();
@@ -80,15 +82,15 @@ test('copies a file in an older format before migrating it', async () => {
   const first = valueOf(await openSqlite(file));
   valueOf(await first.write(batch(1, DAY_0, { changes: [change(7, DAY_0)] })));
   await first.close();
-  const older = new Database(file);
+  const older = new DatabaseSync(file);
   older.exec('DROP TABLE records; DROP TABLE displays; PRAGMA user_version = 2');
   older.close();
 
   const second = valueOf(await openSqlite(file));
   expect(valueOf(await second.lastChangeId())).toBe(7);
   await second.close();
-  const copy = new Database(`${file}.format-2`, { readonly: true });
-  expect(copy.pragma('user_version', { simple: true })).toBe(2);
+  const copy = new DatabaseSync(`${file}.format-2`, { readOnly: true });
+  expect(versionOf(copy)).toBe(2);
   expect(copy.prepare('SELECT id FROM changes').all()).toEqual([{ id: 7 }]);
   copy.close();
   expect((await stat(`${file}.format-2`)).mode & 0o777).toBe(0o600);
@@ -101,7 +103,7 @@ test.each([
   const store = valueOf(await openSqlite(file));
   valueOf(await store.write(batch(1, DAY_0, { changes: [change(7, DAY_0)] })));
   await store.close();
-  new Database(file).exec('PRAGMA user_version = 8').close();
+  execute(file, 'PRAGMA user_version = 8');
   await writeFile(`${file}.format-8`, 'the earlier copy');
   damageBlock(file, name, edit);
   const before = await readFile(file);
@@ -116,14 +118,30 @@ test('does not blame an intact history for a damaged copy', async () => {
   const copy = scratch.path('copy.db');
   await writeFile(copy, await readFile(file));
   damageBlock(copy, 'facts');
-  const original = new Database(file);
+  const original = new DatabaseSync(file);
   expect(() => verifyCopy(original, copy)).toThrow(expect.objectContaining({ kind: 'failed' }));
   original.close();
 });
 
+test('opens a copy whose name has the special characters of a URL, but does not create one', async () => {
+  const copy = scratch.path('100%41 #1?.db');
+  expect(() => openCopy(copy)).toThrow('unable to open');
+  await valueOf(await openSqlite(copy)).close();
+  const database = openCopy(copy);
+  expect(versionOf(database)).toBe(SCHEMA_VERSION);
+  database.close();
+});
+
+test('can be closed twice', async () => {
+  const store = valueOf(await openSqlite(file));
+  await store.close();
+  await expect(store.close()).resolves.toBeUndefined();
+});
+
 test('neither copies nor migrates a locked file in an older format', async () => {
   await valueOf(await openSqlite(file)).close();
-  const other = new Database(file).exec('PRAGMA user_version = 8; BEGIN IMMEDIATE');
+  const other = new DatabaseSync(file);
+  other.exec('PRAGMA user_version = 8; BEGIN IMMEDIATE');
   expect(await openSqlite(file, { waitsForLock: false })).toMatchObject({ error: { kind: 'busy' } });
   other.close();
   await expect(stat(`${file}.format-8`)).rejects.toMatchObject({ code: 'ENOENT' });
@@ -133,7 +151,7 @@ test('keeps display links when migrating from format 3', async () => {
   const before = valueOf(await openSqlite(file));
   valueOf(await before.putToken(DISPLAY, 0));
   await before.close();
-  const database = new Database(file);
+  const database = new DatabaseSync(file);
   database.exec(`
     ALTER TABLE displays DROP COLUMN role;
     ALTER TABLE displays DROP COLUMN expires_ms;
@@ -147,7 +165,7 @@ test('keeps display links when migrating from format 3', async () => {
 });
 
 test("rejects another program's file without modifying it", async () => {
-  const database = new Database(file);
+  const database = new DatabaseSync(file);
   database.exec('CREATE TABLE theirs (x)');
   database.close();
   const before = await readFile(file);
@@ -159,7 +177,7 @@ test("rejects another program's file without modifying it", async () => {
 
 test('upkeep keeps the latest failed logins and all successful ones', async () => {
   await valueOf(await openSqlite(file)).close();
-  const database = new Database(file);
+  const database = new DatabaseSync(file);
   const add = database.prepare(
     `INSERT INTO audit (at_ms, kind, name, "by", address, detail)
      WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < $count)
@@ -182,7 +200,7 @@ test('adds the audit log to a format 1 file and keeps its data', async () => {
   const before = valueOf(await openSqlite(file));
   valueOf(await before.write(batch(1, DAY_0, { changes: [change(7, DAY_0)] })));
   await before.close();
-  const database = new Database(file);
+  const database = new DatabaseSync(file);
   database.exec(
     'DROP TABLE audit; DROP TABLE access_endings; DROP TABLE displays; DROP TABLE records; PRAGMA user_version = 1',
   );

@@ -71,19 +71,19 @@ function connectAndMigrate(path: string, options: ConnectOptions, conversion: Co
 
 function compact({ database }: Connection, path: string): void {
   // VACUUM makes a temporary copy, which may not fit into memory or /tmp.
-  database.pragma('temp_store = FILE');
-  database.pragma(`temp_store_directory = '${dirname(path).replaceAll("'", "''")}'`);
+  database.exec('PRAGMA temp_store = FILE');
+  database.exec(`PRAGMA temp_store_directory = '${dirname(path).replaceAll("'", "''")}'`);
   try {
     database.exec('VACUUM');
   } catch (error) {
     // The abandoned copy in the write-ahead log would keep the disk full.
-    database.pragma('wal_checkpoint(TRUNCATE)');
+    database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
     throw error;
   } finally {
-    database.pragma("temp_store_directory = ''");
-    database.pragma('temp_store = MEMORY');
+    database.exec("PRAGMA temp_store_directory = ''");
+    database.exec('PRAGMA temp_store = MEMORY');
   }
-  if (database.pragma('wal_checkpoint(TRUNCATE)', { simple: true }) !== 0)
+  if (database.prepare('PRAGMA wal_checkpoint(TRUNCATE)').get()?.['busy'] !== 0)
     throw new StoreError('busy', 'another program is reading the history');
 }
 
@@ -92,7 +92,7 @@ const SHRINK_PAGES = 500;
 const MAX_FREE_FRACTION = 0.25;
 
 function createBackend({ database, sql }: Connection, path: string): StoreBackend {
-  const readPragma = (pragma: string): number => Number(database.pragma(pragma, { simple: true }));
+  const readPragma = (pragma: string): number => Number(database.prepare(`PRAGMA ${pragma}`).get()?.[pragma]);
   const free = (): number => readPragma('freelist_count');
   const pages = (): number => readPragma('page_count');
   const worthShrinking = (): boolean => free() > Math.max(SHRINK_PAGES, MAX_FREE_FRACTION * pages());
@@ -103,13 +103,12 @@ function createBackend({ database, sql }: Connection, path: string): StoreBacken
     shrink(maxBytes) {
       const before = pages();
       if (!worthShrinking() && before * readPragma('page_size') <= maxBytes) return false;
-      database.pragma(`incremental_vacuum(${SHRINK_PAGES})`);
+      database.exec(`PRAGMA incremental_vacuum(${SHRINK_PAGES})`);
       return pages() < before;
     },
     reading: (work) => sql.connection().execute(work),
     recording: (_batch, write) => write(sql),
-    close: () => {
-      database.close();
-    },
+    // `database.close()` would throw the second time.
+    close: () => database[Symbol.dispose](),
   };
 }

@@ -1,12 +1,12 @@
 /** Alerting on real SQLite files: data of a released version, damaged rows and retention. */
 
 import { writeFile } from 'node:fs/promises';
-import Database from 'better-sqlite3';
 import { expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod/mini';
 import { DAY_MS } from '#core/domain/time.ts';
 import { openSqlite } from '#core/history/sqlite.ts';
 import type { HistoryStore } from '#core/history/store.ts';
+import { execute } from '#core/history/testing/damage.ts';
 import { makeScratch } from '#core/history/testing/scratch.ts';
 import { valueOf } from '#core/history/testing/store-suite.ts';
 import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
@@ -27,7 +27,7 @@ async function openReleased(release: Release, sql = ''): Promise<HistoryStore> {
   const scratch = await makeScratch();
   const file = scratch.path('rollcall.db');
   await writeFile(file, readReleased('rollcall.db', release));
-  new Database(file).exec(sql).close();
+  execute(file, sql);
   const store = valueOf(await openSqlite(file));
   onTestFinished(async () => {
     await store.close();

@@ -11,22 +11,18 @@ const report = (check: BlockCheck): Promise<unknown> =>
   });
 
 const checked = await attempt(async () => {
-  const { database } = connectToRead(process.argv[2] ?? '');
-  try {
-    // The largest tables come last, so that they cannot use up the time of the others.
-    const stored = database
-      .prepare<[], string>(
-        "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name IN ('facts', 'occurrences', 'samples'), name",
-      )
-      .pluck()
-      .all();
-    const tables = ['sqlite_schema', ...stored];
-    for (const [index, table] of tables.entries()) {
-      await report({ state: 'partial', unchecked: tables.slice(index) });
-      requireIntactBlocks(database, table);
-    }
-  } finally {
-    database.close();
+  using connection = connectToRead(process.argv[2] ?? '');
+  // The largest tables come last, so that they cannot use up the time of the others.
+  const stored = connection.database
+    .prepare(
+      "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name IN ('facts', 'occurrences', 'samples'), name",
+    )
+    .all()
+    .map(({ name }) => String(name));
+  const tables = ['sqlite_schema', ...stored];
+  for (const [index, table] of tables.entries()) {
+    await report({ state: 'partial', unchecked: tables.slice(index) });
+    requireIntactBlocks(connection.database, table);
   }
 });
 await report(checked.ok ? { state: 'intact' } : { state: 'failed', failure: checked.error });

@@ -1,5 +1,5 @@
 import { chmod, mkdir, stat, writeFile } from 'node:fs/promises';
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { historyFile } from '#core/history/location/location.ts';
 import { openSqlite } from '#core/history/sqlite.ts';
@@ -82,7 +82,7 @@ test.each([
   ],
 ])('reports a database %s', async (_title, sql, what, remedy) => {
   await record();
-  const database = new Database(file);
+  const database = new DatabaseSync(file);
   database.exec(sql);
   database.close();
   expect(await examine()).toMatchObject([

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Config } from '#core/config/config.ts';
 import { DEFAULT_ALERTS } from '#core/config/options/alerts.ts';
@@ -13,7 +12,7 @@ import { acquireLock } from '#core/history/location/lock.ts';
 import { openSqlite } from '#core/history/sqlite.ts';
 import type { Batch } from '#core/history/store.ts';
 import type { MemberFact } from '#core/history/stored/member.ts';
-import { damageBlock, damageHeader } from '#core/history/testing/damage.ts';
+import { damageBlock, damageHeader, execute } from '#core/history/testing/damage.ts';
 import { runUpkeep, valueOf } from '#core/history/testing/store-suite.ts';
 import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
 import { isCommandOf } from '#testing/commands.ts';
@@ -337,7 +336,7 @@ describe('with damage after a good backup', () => {
   test('an unreadable row is backed up with a warning, and the last intact backup stays', async () => {
     expect(await nightly()).toMatchObject({ exitCode: EXIT.ok, stderr: '' });
     good = await readFile(inside('b.db'));
-    new Database(file).exec(`UPDATE facts SET value = '{' WHERE from_ms = ${NOW_MS + 1000}`).close();
+    execute(file, `UPDATE facts SET value = '{' WHERE from_ms = ${NOW_MS + 1000}`);
     expect(await nightly()).toMatchObject({
       exitCode: EXIT.ok,
       stderr: expect.stringMatching(/damaged row .+ in facts/),

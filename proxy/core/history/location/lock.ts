@@ -6,9 +6,10 @@
  */
 
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { makeDirectory } from '#core/util/ownership.ts';
 import { err, ok, type Result } from '#core/util/result.ts';
+import { isSqliteError } from '../sql/store-error.ts';
 import { createPrivateFile } from './create-file.ts';
 
 export type Lock = { release(): void };
@@ -19,14 +20,14 @@ export type LockError = { kind: 'held'; pid: number } | { kind: 'unavailable'; m
 export const lockFile = (dataDir: string): string => join(dataDir, 'rollcall.lock');
 
 /** Keeps a reference to each database. Garbage collection would otherwise close it and release the lock. */
-const OPEN_LOCKS = new Set<Database.Database>();
+const OPEN_LOCKS = new Set<DatabaseSync>();
 
 export function acquireLock(dataDir: string, pid: number): Result<Lock, LockError> {
-  let file: Database.Database | undefined;
+  let file: DatabaseSync | undefined;
   try {
     makeDirectory(dataDir);
     createPrivateFile(lockFile(dataDir));
-    file = new Database(lockFile(dataDir), { timeout: 0 });
+    file = new DatabaseSync(lockFile(dataDir), { timeout: 0 });
     hold(file, pid);
     OPEN_LOCKS.add(file);
     return ok({ release: createRelease(file) });
@@ -41,7 +42,7 @@ export function acquireLock(dataDir: string, pid: number): Result<Lock, LockErro
  * Takes the lock by leaving a write transaction open, which blocks all other writers. The PID must be
  * committed first, so the loop retries if another process writes its own PID in between.
  */
-function hold(file: Database.Database, pid: number): void {
+function hold(file: DatabaseSync, pid: number): void {
   for (;;) {
     file.exec('BEGIN IMMEDIATE');
     if (holderPid(file) === pid) return;
@@ -49,7 +50,7 @@ function hold(file: Database.Database, pid: number): void {
   }
 }
 
-function createRelease(file: Database.Database): () => void {
+function createRelease(file: DatabaseSync): () => void {
   return () => {
     if (!OPEN_LOCKS.delete(file)) return;
     file.exec('ROLLBACK');
@@ -57,18 +58,18 @@ function createRelease(file: Database.Database): () => void {
   };
 }
 
-function holderPid(file: Database.Database): number {
-  return Number(file.pragma('user_version', { simple: true }));
+function holderPid(file: DatabaseSync): number {
+  return Number(file.prepare('PRAGMA user_version').get()?.['user_version']);
 }
 
 /** The holder may be writing its PID, which briefly blocks readers too. */
-function waitForHolderPid(file: Database.Database): number {
-  file.pragma('busy_timeout = 2000');
+function waitForHolderPid(file: DatabaseSync): number {
+  file.exec('PRAGMA busy_timeout = 2000');
   return holderPid(file);
 }
 
-function toLockError(error: unknown, file: Database.Database | undefined): LockError {
-  const busy = error instanceof Database.SqliteError && error.code === 'SQLITE_BUSY';
-  if (busy && file !== undefined) return { kind: 'held', pid: waitForHolderPid(file) };
+function toLockError(error: unknown, file: DatabaseSync | undefined): LockError {
+  if (isSqliteError(error, 'BUSY') && file !== undefined)
+    return { kind: 'held', pid: waitForHolderPid(file) };
   return { kind: 'unavailable', message: error instanceof Error ? error.message : String(error) };
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rmdir, writeFile } from 'node:fs/promises';
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createUserKeys } from '#core/lxd/user-keys.ts';
 import { readReleased } from '#testing/released.ts';
@@ -47,10 +47,10 @@ async function logOfOpening(file: string): Promise<string[]> {
 }
 
 function run(statement: string): unknown[] {
-  const database = new Database(path);
-  onTestFinished(() => void database.close());
+  const database = new DatabaseSync(path);
+  onTestFinished(() => database.close());
   const prepared = database.prepare(statement);
-  return prepared.reader ? prepared.all() : [prepared.run()];
+  return prepared.columns().length > 0 ? prepared.all() : [prepared.run()];
 }
 
 it('leaves no secret in the open database, its log, a backup or an export', async () => {
@@ -185,7 +185,7 @@ it('repeats a failed copy only after a minute', async () => {
 
 it('migrates as soon as another program has released its lock', async () => {
   const conversion = { clusters: [LXD], log: () => {}, attempts: {} };
-  const other = new Database(path);
+  const other = new DatabaseSync(path);
   other.exec('BEGIN IMMEDIATE');
   const locked = await openSqlite(path, { conversion, waitsForLock: false });
   other.close();

@@ -21,7 +21,7 @@ const CHECK = { ...ECHO, action: 'instance-checked', sinceMs: 1, evidence: { atM
 
 function open() {
   const { database, sql: db } = connect(MEMORY);
-  onTestFinished(() => void database.close());
+  onTestFinished(() => database.close());
   return { db, rows: () => db.selectFrom('occurrences').selectAll().orderBy('id').execute() };
 }
 

@@ -1,4 +1,4 @@
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { openSqlite } from '../sqlite.ts';
 import { makeScratch } from '../testing/scratch.ts';
@@ -10,15 +10,15 @@ async function convertRecord(body: string, other: object = {}): Promise<unknown>
   onTestFinished(() => scratch.dispose());
   const path = scratch.path('rollcall.db');
   await valueOf(await openSqlite(path)).close();
-  const database = new Database(path);
-  onTestFinished(() => void database.close());
+  const database = new DatabaseSync(path);
+  onTestFinished(() => database.close());
   database.prepare("insert into records values ('test', 'a', 0, null, ?)").run(body);
   database.prepare("insert into records values ('other', 'a', 0, null, ?)").run(JSON.stringify(other));
   for (const _run of [1, 2]) {
     database.exec('insert into unconverted values (10)');
     await valueOf(await openSqlite(path)).close();
   }
-  return database.prepare("select body from records where kind = 'test'").pluck().get();
+  return database.prepare("select body from records where kind = 'test'").get()?.['body'];
 }
 
 it.each([

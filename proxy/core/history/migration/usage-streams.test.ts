@@ -32,12 +32,13 @@ const PEAKS = [
 /** Returns a function that runs the step, and returns the data of all rows. */
 function storeWith(rows: Buffer[], stepMs = HOUR_MS) {
   const { database, sql: db } = connect(MEMORY);
-  onTestFinished(() => void database.close());
+  onTestFinished(() => database.close());
   const insert = database.prepare('insert into samples (series, step_ms, from_ms, data) values (1, ?, ?, ?)');
   rows.forEach((data, index) => insert.run(stepMs, index * stepMs, data));
   return async () => {
     await usageStreams.run({ db, store: openMemory(), fromFormat: 10, clusters: [], onProgress: () => {} });
-    return (await db.selectFrom('samples').select('data').orderBy('id').execute()).map(({ data }) => data);
+    const stored = await db.selectFrom('samples').select('data').orderBy('id').execute();
+    return stored.map(({ data }) => Buffer.from(data));
   };
 }
 

@@ -1,11 +1,10 @@
 import { renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import Database from 'better-sqlite3';
-import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
-import { boundedMap } from '#core/domain/bounded-map.ts';
+import { DatabaseSync } from 'node:sqlite';
+import { Kysely } from 'kysely';
 import { makeDirectory } from '#core/util/ownership.ts';
 import { createPrivateFile } from '../location/create-file.ts';
-import { openCopy, verifyCopy } from './check/check-file.ts';
+import { BUSY_TIMEOUT_MS, openCopy, verifyCopy } from './check/check-file.ts';
 import {
   migrate,
   olderVersionOf,
@@ -15,18 +14,16 @@ import {
   versionOf,
 } from './migrations.ts';
 import { rowSearchText } from './search-text.ts';
+import { createSqliteDialect } from './sqlite-dialect.ts';
 import { toStoreFailure } from './store-error.ts';
 import type { Sql, Tables } from './tables.ts';
 
 export const MEMORY = ':memory:';
 
-/** How long a write waits for another process, such as an import. */
-const BUSY_TIMEOUT_MS = 5000;
-const STATEMENT_CACHE_SIZE = 200;
 /** The write-ahead log is truncated to this size after a large transaction. */
 const MAX_WAL_BYTES = 64 * 1024 * 1024;
 
-export type Connection = { sql: Sql; database: Database.Database };
+export type Connection = Disposable & { sql: Sql; database: DatabaseSync };
 
 export type ConnectOptions = {
   /** Applies only to opening the file. Later statements always wait. */
@@ -45,7 +42,7 @@ export function connect(
     makeDirectory(dirname(path));
     createPrivateFile(path);
   }
-  const database = new Database(path, { timeout: waitsForLock ? BUSY_TIMEOUT_MS : 0 });
+  const database = new DatabaseSync(path, { timeout: waitsForLock ? BUSY_TIMEOUT_MS : 0 });
   try {
     requireSupported(database);
     if (keepsFormat && olderVersionOf(database) !== null) {
@@ -56,9 +53,9 @@ export function connect(
       prepare(database);
       migrate(database);
     }
-    database.pragma('busy_timeout = 0');
+    database.exec('PRAGMA busy_timeout = 0');
     requireWritable(database);
-    database.pragma(`busy_timeout = ${BUSY_TIMEOUT_MS}`);
+    database.exec(`PRAGMA busy_timeout = ${BUSY_TIMEOUT_MS}`);
   } catch (error) {
     database.close();
     throw error;
@@ -67,7 +64,7 @@ export function connect(
 }
 
 /** Writes a page and discards it, because SQLite grants the transaction alone even on a read-only file. */
-function tryWrite(database: Database.Database): void {
+function tryWrite(database: DatabaseSync): void {
   database.exec(`BEGIN IMMEDIATE; PRAGMA user_version = ${versionOf(database)}; ROLLBACK`);
 }
 
@@ -75,7 +72,7 @@ function tryWrite(database: Database.Database): void {
  * Rejects a read-only file. Later connections would share this one's read-only `-shm` file, even once the disk is
  * writable again. Another writer is no obstacle to reading.
  */
-function requireWritable(database: Database.Database): void {
+function requireWritable(database: DatabaseSync): void {
   try {
     tryWrite(database);
   } catch (error) {
@@ -85,7 +82,7 @@ function requireWritable(database: Database.Database): void {
 
 /** Copies a file in an older format before migrating it, so that the user can downgrade. */
 function backUpBeforeMigration(
-  database: Database.Database,
+  database: DatabaseSync,
   path: string,
   log: ConnectOptions['onMigrating'],
 ): void {
@@ -113,7 +110,7 @@ function backUpBeforeMigration(
  * files that it creates to the owner of the database.
  */
 export function connectToRead(path: string): Connection {
-  const database = new Database(path, { readonly: true, fileMustExist: true, timeout: BUSY_TIMEOUT_MS });
+  const database = new DatabaseSync(path, { readOnly: true, timeout: BUSY_TIMEOUT_MS });
   try {
     requireReadable(database);
   } catch (error) {
@@ -125,44 +122,25 @@ export function connectToRead(path: string): Connection {
 
 export const connectToCopy = (path: string): Connection => connectionOf(openCopy(path));
 
-function connectionOf(database: Database.Database): Connection {
-  database.function('words_of_change', { deterministic: true }, rowSearchText);
+function connectionOf(database: DatabaseSync): Connection {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the columns of a strict table have these types
+  database.function('words_of_change', { deterministic: true }, rowSearchText as () => string);
   return {
     database,
-    sql: new Kysely<Tables>({ dialect: new SqliteDialect({ database: forKysely(database) }) }),
+    sql: new Kysely<Tables>({ dialect: createSqliteDialect(database) }),
+    [Symbol.dispose]: () => database[Symbol.dispose](),
   };
 }
 
-function prepare(database: Database.Database): void {
+function prepare(database: DatabaseSync): void {
   // This setting takes effect only before the first table is created, and it needs the write lock.
-  if (versionOf(database) === 0) database.pragma('auto_vacuum = INCREMENTAL');
-  database.pragma('journal_mode = WAL');
+  if (versionOf(database) === 0) database.exec('PRAGMA auto_vacuum = INCREMENTAL');
+  database.exec('PRAGMA journal_mode = WAL');
   // Committed transactions must survive a power failure.
-  database.pragma('synchronous = FULL');
-  database.pragma(`journal_size_limit = ${MAX_WAL_BYTES}`);
+  database.exec('PRAGMA synchronous = FULL');
+  database.exec(`PRAGMA journal_size_limit = ${MAX_WAL_BYTES}`);
   // A negative size is in kB. The cache is small because SQLite never frees it, whereas the OS caches the
   // same pages and can reclaim them.
-  database.pragma('cache_size = -2000');
-  database.pragma('temp_store = MEMORY');
-}
-
-/**
- * Adapts the database for Kysely and caches prepared statements. Only writers start transactions, so every
- * transaction takes the write lock immediately.
- */
-function forKysely(database: Database.Database): SqliteDatabase {
-  const prepared = boundedMap<SqliteStatement>(STATEMENT_CACHE_SIZE);
-  return {
-    close: () => {
-      database.close();
-    },
-    prepare(sql) {
-      if (sql === 'begin') return database.prepare('BEGIN IMMEDIATE');
-      // SQLite itself has already rolled back after some errors, such as a full disk.
-      if (sql === 'rollback' && !database.inTransaction) return database.prepare('SELECT 1 WHERE 0');
-      const statement = prepared.get(sql) ?? database.prepare(sql);
-      prepared.set(sql, statement);
-      return statement;
-    },
-  };
+  database.exec('PRAGMA cache_size = -2000');
+  database.exec('PRAGMA temp_store = MEMORY');
 }

@@ -3,7 +3,7 @@
  * `postgres/format.ts` translates them for PostgreSQL.
  */
 
-import type { Database } from 'better-sqlite3';
+import type { DatabaseSync } from 'node:sqlite';
 import { StoreError } from './store-error.ts';
 
 export const MIGRATIONS: readonly string[] = [
@@ -125,17 +125,17 @@ export const SCHEMA_VERSION = MIGRATIONS.length;
 export const CURRENT_ROWS_FORMAT = 11;
 
 /** Returns 0 for an empty file. */
-export const versionOf = (database: Database): number =>
-  Number(database.pragma('user_version', { simple: true }));
+export const versionOf = (database: DatabaseSync): number =>
+  Number(database.prepare('PRAGMA user_version').get()?.['user_version']);
 
 /** Returns the version of a file that needs migrating, or null if the file is new or current. */
-export function olderVersionOf(database: Database): number | null {
+export function olderVersionOf(database: DatabaseSync): number | null {
   const version = versionOf(database);
   return version === 0 || version === SCHEMA_VERSION ? null : version;
 }
 
 /** Throws if the file belongs to a newer Rollcall or to another program. */
-export function requireSupported(database: Database): void {
+export function requireSupported(database: DatabaseSync): void {
   const version = versionOf(database);
   if (version > SCHEMA_VERSION)
     throw new StoreError(
@@ -149,7 +149,7 @@ export function requireSupported(database: Database): void {
 const OLDEST_READABLE_VERSION = 3;
 
 /** Throws unless the file can be read without migrating it. */
-export function requireReadable(database: Database): void {
+export function requireReadable(database: DatabaseSync): void {
   requireSupported(database);
   const version = versionOf(database);
   if (version === 0)
@@ -176,26 +176,24 @@ export function requireCurrentTokens(version: number): void {
     );
 }
 
-/** Applies each pending migration in its own transaction. */
-export function migrate(database: Database): void {
+/** Applies each pending migration in its own transaction. After a failure, close the database to roll back. */
+export function migrate(database: DatabaseSync): void {
   const found = olderVersionOf(database);
   for (let version = versionOf(database); version < SCHEMA_VERSION; version += 1) {
-    const step = MIGRATIONS[version] ?? '';
-    database
-      .transaction(() => {
-        // Another process may have applied it already.
-        if (versionOf(database) !== version) return;
-        database.exec(step);
-        if (found !== null && version + 1 === CURRENT_ROWS_FORMAT)
-          database.prepare('INSERT INTO unconverted VALUES (?)').run(found);
-        database.pragma(`user_version = ${version + 1}`);
-      })
-      .immediate();
+    database.exec('BEGIN IMMEDIATE');
+    // Another process may have applied it already.
+    if (versionOf(database) === version) {
+      database.exec(MIGRATIONS[version] ?? '');
+      if (found !== null && version + 1 === CURRENT_ROWS_FORMAT)
+        database.prepare('INSERT INTO unconverted VALUES (?)').run(found);
+      database.exec(`PRAGMA user_version = ${version + 1}`);
+    }
+    database.exec('COMMIT');
   }
 }
 
 const notRollcallError = (): StoreError =>
   new StoreError('cannot-open', 'this file is not a Rollcall database');
 
-const hasTables = (database: Database): boolean =>
+const hasTables = (database: DatabaseSync): boolean =>
   database.prepare('SELECT 1 FROM sqlite_schema LIMIT 1').get() !== undefined;

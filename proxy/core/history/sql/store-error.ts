@@ -1,6 +1,5 @@
 /** Converts exceptions in the store to failures, each with a kind to branch on and a message to display. */
 
-import Database from 'better-sqlite3';
 import { type Result, err, ok } from '#core/util/result.ts';
 import type { StoreFailure, StoreFailureKind } from '../store.ts';
 
@@ -20,17 +19,37 @@ const DAMAGED = "Rollcall's database is damaged";
 export const damageError = (detail: string): StoreError =>
   new StoreError('corrupt', `${DAMAGED} (${detail})`);
 
-/** SQLite error code prefixes. The first match wins. */
-const SQLITE_CODES: readonly (readonly [string, StoreFailureKind])[] = [
-  ['SQLITE_FULL', 'disk-full'],
-  ['SQLITE_READONLY', 'read-only'],
-  ['SQLITE_CANTOPEN', 'cannot-open'],
+/** Source: https://sqlite.org/rescode.html */
+const SQLITE_CODES = {
+  BUSY: 5,
+  LOCKED: 6,
+  READONLY: 8,
+  CORRUPT: 11,
+  FULL: 13,
+  CANTOPEN: 14,
+  CONSTRAINT: 19,
+  NOTADB: 26,
+  IOERR_CORRUPTFS: 8458,
+};
+type SqliteCode = keyof typeof SQLITE_CODES;
+
+/** A primary code also matches its extended codes, which have it in their lowest byte. */
+export const isSqliteError = (error: unknown, name: SqliteCode): boolean =>
+  error instanceof Error &&
+  'errcode' in error &&
+  typeof error.errcode === 'number' &&
+  [error.errcode, error.errcode & 0xff].includes(SQLITE_CODES[name]);
+
+const SQLITE_KINDS: readonly (readonly [SqliteCode, StoreFailureKind])[] = [
+  ['FULL', 'disk-full'],
+  ['READONLY', 'read-only'],
+  ['CANTOPEN', 'cannot-open'],
   // SQLite does not recognize a file whose first block is damaged.
-  ['SQLITE_NOTADB', 'corrupt'],
-  ['SQLITE_IOERR_CORRUPTFS', 'corrupt'],
-  ['SQLITE_CORRUPT', 'corrupt'],
-  ['SQLITE_BUSY', 'busy'],
-  ['SQLITE_LOCKED', 'busy'],
+  ['NOTADB', 'corrupt'],
+  ['IOERR_CORRUPTFS', 'corrupt'],
+  ['CORRUPT', 'corrupt'],
+  ['BUSY', 'busy'],
+  ['LOCKED', 'busy'],
 ];
 
 /** SQLSTATE prefixes. Source: PostgreSQL documentation, appendix A. */
@@ -48,10 +67,14 @@ const SQLSTATES: readonly (readonly [string, StoreFailureKind])[] = [
   ['57P', 'cannot-open'],
 ];
 
-const FILE_ERROR_CODES: ReadonlyMap<string, StoreFailureKind> = new Map([
+const NODE_ERROR_CODES: ReadonlyMap<string, StoreFailureKind> = new Map([
   ['ENOSPC', 'disk-full'],
   ['EDQUOT', 'disk-full'],
   ['EROFS', 'read-only'],
+  // `node:sqlite` reports a closed database, an unsupported value and an unsafe integer with these.
+  ['ERR_INVALID_STATE', 'failed'],
+  ['ERR_INVALID_ARG_TYPE', 'failed'],
+  ['ERR_OUT_OF_RANGE', 'failed'],
 ]);
 
 /** Plain descriptions for errors whose SQLite message is hard to understand. */
@@ -75,11 +98,10 @@ export function toStoreFailure(error: unknown): StoreFailure {
 export const isSqlState = (code: string): boolean => /^[0-9A-Z]{5}$/.test(code) && /\d/.test(code);
 
 function kindOf(error: Error): StoreFailureKind {
-  if (error instanceof Database.SqliteError)
-    return SQLITE_CODES.find(([prefix]) => error.code.startsWith(prefix))?.[1] ?? 'failed';
+  if ('errcode' in error) return SQLITE_KINDS.find(([name]) => isSqliteError(error, name))?.[1] ?? 'failed';
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
   if (isSqlState(code)) return SQLSTATES.find(([prefix]) => code.startsWith(prefix))?.[1] ?? 'failed';
-  return FILE_ERROR_CODES.get(code) ?? (code === '' ? 'failed' : 'cannot-open');
+  return NODE_ERROR_CODES.get(code) ?? (code === '' ? 'failed' : 'cannot-open');
 }
 
 export async function attempt<T>(work: () => Promise<T> | T): Promise<Result<T, StoreFailure>> {

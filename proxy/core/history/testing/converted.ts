@@ -20,7 +20,7 @@ export async function converted(
     shrink: () => false,
     reading: (work) => db.connection().execute(work),
     recording: (_batch, write) => write(db),
-    close: () => void database.close(),
+    close: () => database[Symbol.dispose](),
   });
   onTestFinished(() => store.close());
   await unwrap(store.write(batch(1, atMs, rows)));

@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { backup } from 'node:sqlite';
 import { shellArg } from '#core/domain/text/shell.ts';
 import { formatLocation, type StoreLocation } from '../location/location.ts';
 import { verifyCopy } from '../sql/check/check-file.ts';
@@ -23,31 +24,29 @@ export const backUp = (
         'failed',
         `to back up PostgreSQL, run: pg_dump --schema=rollcall --format=custom --file=FILE ${shellArg(formatLocation(location), 'URL')}`,
       );
-    const { database } = connectToRead(location);
-    try {
-      database.exec('BEGIN; SELECT 1 FROM recorded');
-      writeFileSync(to, '', { flag: 'wx', mode: 0o600 });
-      onProgress?.('copying the history');
-      await database.backup(to);
-      // An open snapshot would make the proxy's write-ahead log grow during the check.
-      database.exec('ROLLBACK');
-      onProgress?.('checking the copy');
-      verifyCopy(database, to);
-    } finally {
-      database.close();
-    }
+    await copyAndVerify(location, to, onProgress);
     return { damagedRow: await firstDamagedRow(to, onProgress) };
   });
 
+async function copyAndVerify(file: string, to: string, onProgress?: OnProgress): Promise<void> {
+  using connection = connectToRead(file);
+  const { database } = connection;
+  database.exec('BEGIN; SELECT 1 FROM recorded');
+  writeFileSync(to, '', { flag: 'wx', mode: 0o600 });
+  onProgress?.('copying the history');
+  await backup(database, to);
+  // An open snapshot would make the proxy's write-ahead log grow during the check.
+  database.exec('ROLLBACK');
+  onProgress?.('checking the copy');
+  verifyCopy(database, to);
+}
+
 /** Rollcall works with damaged rows, so they are reported but do not fail a backup. */
 async function firstDamagedRow(copy: string, onProgress?: OnProgress): Promise<string | null> {
-  const { database, sql } = connectToCopy(copy);
-  try {
-    const [problem = null] = await checkRows({ db: sql, format: versionOf(database) }, 1, onProgress);
-    return problem;
-  } finally {
-    database.close();
-  }
+  using connection = connectToCopy(copy);
+  const { database, sql } = connection;
+  const [problem = null] = await checkRows({ db: sql, format: versionOf(database) }, 1, onProgress);
+  return problem;
 }
 
 /** Whether an earlier backup can be opened, and has no damaged row. */
@@ -61,18 +60,14 @@ export async function isIntactBackup(file: string): Promise<boolean> {
  * as they are, so two copies of one history share some even if their periods no longer overlap.
  */
 async function originsOf(copy: string): Promise<Set<string>> {
-  const { database, sql } = connectToCopy(copy);
-  try {
-    // Deleted objects expire, and there can be very many of them.
-    const rows = await sql
-      .selectFrom('entities')
-      .select(['cluster', 'kind', 'name', 'first_ms'])
-      .where('gone_ms', 'is', null)
-      .execute();
-    return new Set(rows.map((row) => JSON.stringify(row)));
-  } finally {
-    database.close();
-  }
+  using connection = connectToCopy(copy);
+  // Deleted objects expire, and there can be very many of them.
+  const rows = await connection.sql
+    .selectFrom('entities')
+    .select(['cluster', 'kind', 'name', 'first_ms'])
+    .where('gone_ms', 'is', null)
+    .execute();
+  return new Set(rows.map((row) => JSON.stringify(row)));
 }
 
 /** Returns why `later` must not take the place of the `earlier` backup, or null if it may. */

@@ -17,7 +17,7 @@ import {
 import { SCHEMA_VERSION } from '../sql/migrations.ts';
 import { resetSequences } from '../sql/postgres/format.ts';
 import { slices } from '../sql/slices.ts';
-import { StoreError, attempt } from '../sql/store-error.ts';
+import { StoreError, attempt, isSqliteError } from '../sql/store-error.ts';
 import type { TableRow } from '../sql/table-pages.ts';
 import type { Sql } from '../sql/tables.ts';
 import { markUnconverted } from '../sql/unconverted.ts';
@@ -168,7 +168,8 @@ export async function insertRows(db: Sql, table: string, rows: readonly TableRow
 
 /** Detects a constraint violation, such as a duplicate key, in SQLite or PostgreSQL. */
 const isConstraintError = (error: unknown): boolean =>
-  error instanceof Error && 'code' in error && /^(?:SQLITE_CONSTRAINT|23)/.test(String(error.code));
+  isSqliteError(error, 'CONSTRAINT') ||
+  (error instanceof Error && 'code' in error && String(error.code).startsWith('23'));
 
 const lineError = (lineNumber: number, problem: string): StoreError =>
   new StoreError('failed', `line ${lineNumber}: ${problem}`);

@@ -1,5 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises';
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { openSqlite } from '../sqlite.ts';
 import { DAY, DAY_0, HOUR, batch, change, fact, sample } from '../testing/batches.ts';
@@ -75,7 +75,7 @@ test.each([
   ['DELETE FROM samples WHERE step_ms = 60000', 'the 60 s rollup does not match the finer samples'],
   ['DELETE FROM samples WHERE step_ms = 900000', 'the 900 s rollup does not match the finer samples'],
 ])('detects the damage from %s', async (damage, problem) => {
-  const database = new Database(file);
+  const database = new DatabaseSync(file);
   database.exec(damage.replace('$a', "'a'"));
   database.close();
   const problems = valueOf(await checkHistory(file));

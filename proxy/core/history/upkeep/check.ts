@@ -27,10 +27,6 @@ export const checkHistory = (location: StoreLocation, onProgress?: OnProgress): 
   });
 
 function requireIntactFile(file: string): void {
-  const { database } = connectToRead(file);
-  try {
-    requireIntact(database);
-  } finally {
-    database.close();
-  }
+  using connection = connectToRead(file);
+  requireIntact(connection.database);
 }

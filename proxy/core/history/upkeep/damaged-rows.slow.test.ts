@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import Database from 'better-sqlite3';
+import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readReleased } from '#testing/released.ts';
 import { warnIfEmptyFile } from '../location/empty-file.ts';
@@ -29,7 +29,7 @@ afterEach(async () => {
 });
 
 function execute(statement: string): void {
-  const database = new Database(file);
+  const database = new DatabaseSync(file);
   expect(database.prepare(statement).run().changes).toBeGreaterThan(0);
   database.close();
 }

@@ -1,7 +1,7 @@
-import Database from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
 import { openSqlite } from '#core/history/sqlite.ts';
 import { DAY_0, MINUTE, batch, usageSample } from '#core/history/testing/batches.ts';
+import { execute } from '#core/history/testing/damage.ts';
 import { makeScratch } from '#core/history/testing/scratch.ts';
 import { valueOf } from '#core/history/testing/store-suite.ts';
 import { checkHistory } from '#core/history/upkeep/check.ts';
@@ -19,7 +19,7 @@ test('a damaged usage row is reported, and does not stop recording', async () =>
   valueOf(await store.write(batch(1, DAY_0, { usage: [usageSample(DAY_0)] })));
   expect(valueOf(await checkHistory(file))).toEqual([]);
 
-  new Database(file).exec("update samples set data = x'ffff'").close();
+  execute(file, "update samples set data = x'ffff'");
   expect(valueOf(await checkHistory(file))).toEqual([expect.stringContaining('instance usage')]);
   expect(await read()).toMatchObject({ items: [], unreadable: [{ kind: 'instance-usage' }] });
 
