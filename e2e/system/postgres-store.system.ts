@@ -34,6 +34,7 @@ import { withoutAddedFacts } from '#core/history/testing/added-facts.ts';
 import { DAY_0, DISPLAY, batch, change, fact, lifecycle, sample } from '#core/history/testing/batches.ts';
 import { expectNothingLost } from '#core/history/testing/killed-writers.ts';
 import { pastQueries, periodicQueries } from '#core/history/testing/periodic-queries.ts';
+import { inLayoutsOf } from '#core/history/testing/released-layouts.ts';
 import { type Scratch, makeScratch } from '#core/history/testing/scratch.ts';
 import { sizeLimitTests } from '#core/history/testing/size-limit-suite.ts';
 import { historyStoreTests, valueOf } from '#core/history/testing/store-suite.ts';
@@ -59,7 +60,13 @@ const HBA = `
 `;
 
 /** A migration changes only the header of an export. */
-const migrated = (exported: string): string => exported.replace('"format":1', '"format":1,"storeFormat":12');
+const migrated = (exported: string): string =>
+  exported.replace(/"format":1[^}]*/, '"format":1,"storeFormat":12');
+const withoutConversion = (exported: string, released: string): string =>
+  withoutAddedFacts(exported, released)
+    .split('\n')
+    .map(inLayoutsOf(Buffer.from(released)))
+    .join('\n');
 const withoutFooter = (exported: string): string[] => exported.split('\n').slice(0, -2);
 
 const whyNot = whyNoPostgres();
@@ -428,23 +435,30 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
     );
 
     test.each([
-      { origin: 'a move', statement: null, firstLogged: undefined },
-      { origin: 'an upgrade', statement: 'update rollcall.format set version = 11', firstLogged: undefined },
+      { origin: 'a move', statement: null, isCompacted: false },
+      {
+        origin: 'an upgrade',
+        statement: 'delete from rollcall.unconverted; update rollcall.format set version = 11',
+        isCompacted: false,
+      },
       {
         origin: 'an upgrade of an uncompacted history',
-        statement: 'update rollcall.format set version = 11; insert into rollcall.unconverted values (11)',
-        firstLogged: 'compacting the history',
+        statement: 'update rollcall.unconverted set format = 11; update rollcall.format set version = 11',
+        isCompacted: true,
       },
-    ])('converts no row of format 11 after $origin', async ({ statement, firstLogged }) => {
+    ])('runs only the later steps for format 11 after $origin', async ({ statement, isCompacted }) => {
       const file = scratch.path('format-11.db');
       await writeFile(file, readReleased('rollcall.db', '1f0b1b14'));
       valueOf(await moveHistory(file, place, Date.now));
       if (statement !== null) await server.query(place, statement);
       const logged: string[] = [];
       valueOf(await open().convert({ clusters: [], log: (_level, message) => void logged.push(message) }));
-      expect(logged[0]).toBe(firstLogged);
+      expect(logged[0]).toBe('converting the history from format 11');
+      expect(logged).toContainEqual(expect.stringContaining('step 3 of 3'));
+      expect(logged.includes('compacting the history')).toBe(isCompacted);
       expect(await server.query(place, 'select * from rollcall.unconverted')).toEqual([]);
-      expect(await textOf(place)).toBe((await textOf(file)).replace('"storeFormat":11', '"storeFormat":12'));
+      const before = await textOf(file);
+      expect(withoutConversion(await textOf(place), before)).toBe(migrated(before));
     });
 
     test.each([
@@ -554,7 +568,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         const { rows } = await move();
         expect(rows).toBeGreaterThan(100);
         const text = readReleased('history.jsonl').toString();
-        expect(withoutFooter(withoutAddedFacts(await textOf(place), text))).toEqual(
+        expect(withoutFooter(withoutConversion(await textOf(place), text))).toEqual(
           withoutFooter(migrated(text)),
         );
         expect(valueOf(await checkHistory(place))).toEqual([]);
@@ -598,10 +612,10 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
           yield* text.trimEnd().split('\n');
         }
         valueOf(await importHistory(place, lines()));
-        expect(await textOf(place)).toBe(text);
+        expect(await textOf(place)).toBe(text.replace('"format":1', '"format":1,"storeFormat":4'));
         expect(await importHistory(place, lines())).toMatchObject({ error: { kind: 'conflict' } });
         valueOf(await open().convert(WITHOUT_CONFIGURATION));
-        expect(withoutFooter(withoutAddedFacts(await textOf(place), text))).toEqual(
+        expect(withoutFooter(withoutConversion(await textOf(place), text))).toEqual(
           withoutFooter(migrated(text)),
         );
         // The conversion adds the same rows as in SQLite.

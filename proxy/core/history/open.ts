@@ -6,11 +6,11 @@ import type { StoreLocation, PostgresLocation } from './location/location.ts';
 import { WITHOUT_CONFIGURATION } from './migration/convert.ts';
 import { openPostgres } from './postgres.ts';
 import { connect, connectToRead } from './sql/connect.ts';
-import { CURRENT_ROWS_FORMAT, versionOf } from './sql/migrations.ts';
+import { versionOf } from './sql/migrations.ts';
 import { type ConnectionPurpose, prepare } from './sql/postgres/format.ts';
 import { connectPostgres } from './sql/postgres/postgres.ts';
 import type { Sql } from './sql/tables.ts';
-import { unconvertedFormat } from './sql/unconverted.ts';
+import { formatOfRows } from './sql/unconverted.ts';
 import { type OpenOptions, openSqlite } from './sqlite.ts';
 import type { HistoryStore, StoreResult } from './store.ts';
 
@@ -26,13 +26,6 @@ export async function openStore(
   if (converted.ok) return ok(store);
   await store.close();
   return converted;
-}
-
-/** Partly converted rows still count as their old format. Format 4 is the first with all current columns. */
-async function formatOfRows(db: Sql, version: number): Promise<number> {
-  const unconverted = version >= CURRENT_ROWS_FORMAT ? await unconvertedFormat(db) : null;
-  // A store that only awaits compacting is in use, so it can have rows of its own format.
-  return unconverted === null || unconverted === CURRENT_ROWS_FORMAT ? version : Math.max(unconverted, 4);
 }
 
 /**

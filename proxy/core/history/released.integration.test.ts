@@ -119,6 +119,9 @@ beforeAll(async () => {
 });
 afterAll(() => scratch.dispose());
 
+/** Exports of formats 3 and 4 did not name their format. */
+const withoutOldFormat = (exported: string): string => exported.replace(/,"storeFormat":[34]\}/, '}');
+
 let copies = 0;
 async function copyStore(release: Release): Promise<string> {
   const path = scratch.path(`${release}-${copies++}.db`);
@@ -226,7 +229,7 @@ describe.each(RELEASES)('%s', (release) => {
     const released = readReleased('history.jsonl', release).toString();
     const exported = isMigrated
       ? withoutAddedFacts(withoutAddedEdit(chunks.join(''), release), released)
-      : chunks.join('');
+      : withoutOldFormat(chunks.join(''));
     expect(comparable(exported)).toEqual(comparable(released));
   });
 
@@ -352,7 +355,7 @@ describe('d0e21adf', () => {
     // The footer counts the added rows too.
     const kept = withoutAddedFacts(lines.slice(0, -2).join('\n'), released.join('\n'));
     expect(kept.split('\n')).toEqual(released.slice(1, -2));
-    expect(await exportLines(`${path}.format-4`)).toEqual(released);
+    expect(await exportLines(`${path}.format-4`)).toEqual(released.with(0, headerLine(4)));
   });
 });
 

@@ -142,7 +142,5 @@ it('does not mistake a member that responds as standalone for the whole cluster'
   hasLeft = true;
   await until(() => expect(verdictOf(watching.latest()).reasons[0]?.code).toBe('not-clustered'));
   expect(watching.latest().members).toHaveLength(3);
-  // Earlier versions stored this state with `clustered` set to false.
-  const { cluster, members } = watching.latest();
-  expect(isStandalone({ cluster: { ...cluster, clustered: false }, members })).toBe(false);
+  expect(isStandalone(watching.latest())).toBe(false);
 });

@@ -12,7 +12,7 @@ import type {
 } from '#core/wire/snapshot.ts';
 import { isFresh, isProbeFresh } from '../freshness.ts';
 import { NEXT_HEARTBEAT_MS, heartbeatLagMs, offlineWithinMs } from '../server-timings.ts';
-import { isStandalone, isStandaloneMember } from './standalone.ts';
+import { isStandalone } from './standalone.ts';
 
 /** Defaults to LXD while the product is unknown. */
 export const productName = ({ product }: Pick<ClusterIdentity, 'product'>): string =>
@@ -46,7 +46,7 @@ export const isInService = (status: string | undefined): boolean =>
 export function reportedStatusOf(member: Member, frame: SnapshotFrame, nowMs: number): ReportedStatus {
   // A standalone server reports no status. It counts as Online only while it responds.
   const hasStopped =
-    isStandaloneMember(member, frame) &&
+    frame.cluster.clustered === false &&
     frame.parts.members.status === 'failed' &&
     member.probe.state !== 'answering';
   if (hasStopped || !isFresh(frame.parts.members, frame, nowMs))

@@ -1,24 +1,14 @@
 /** A server that is not clustered is modeled as a cluster with one member and no quorum. */
 
-import type { ClusterSnapshot, LxdMember, SnapshotFrame } from '#core/wire/snapshot.ts';
+import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 /** The name that a standalone server uses for itself in locations and in the member state URL. */
 export const NO_LOCATION = 'none';
 
-/**
- * Whether Rollcall created this member for a standalone server. A cluster member always has a failure domain.
- * `clustered` is not enough: older history also has it set to false while a removed member responded in
- * place of its cluster.
- */
-export const isStandaloneMember = (
-  member: Pick<LxdMember, 'failure_domain'>,
-  { cluster }: Pick<SnapshotFrame, 'cluster'>,
-): boolean => cluster.clustered === false && member.failure_domain === '';
-
 type Membership = Pick<ClusterSnapshot, 'cluster' | 'members'>;
 
-export const isStandalone = (snapshot: Membership): boolean =>
-  snapshot.members[0] !== undefined && isStandaloneMember(snapshot.members[0], snapshot);
+export const isStandalone = ({ cluster, members }: Membership): boolean =>
+  cluster.clustered === false && members.length > 0;
 
 /**
  * Replaces the placeholder location of an instance, event, operation or warning with the name of the only

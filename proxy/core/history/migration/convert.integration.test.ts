@@ -6,11 +6,13 @@ import { createUserKeys } from '#core/lxd/user-keys.ts';
 import { readReleased } from '#testing/released.ts';
 import { connect } from '../sql/connect.ts';
 import { openSqlite } from '../sqlite.ts';
+import { inLayoutsOf } from '../testing/released-layouts.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';
 import { valueOf } from '../testing/store-suite.ts';
 import { backUp } from '../transfer/backup.ts';
 import { exportHistory } from '../transfer/export.ts';
 import { importHistory } from '../transfer/import.ts';
+import { checkHistory } from '../upkeep/check.ts';
 import { openInThread } from '../worker.ts';
 import { type ConversionOptions, WITHOUT_CONFIGURATION, convertOldRows } from './convert.ts';
 
@@ -220,20 +222,68 @@ describe('format 11', () => {
   const header = async (file: string): Promise<unknown> =>
     JSON.parse((await exported(file)).split('\n')[0] ?? '');
 
-  it('copies a store, but neither converts nor compacts it', async () => {
+  const LATER_STEPS = [
+    'info converting the history from format 11',
+    'info converting the history, step 1 of 3: states of instances and incidents, 0%',
+    'info converting the history, step 2 of 3: clusters that seemed standalone, 0%',
+    'info converting the history, step 3 of 3: search texts of changes, 0%',
+  ];
+  const CONVERTED = 'info the history is converted';
+  const withoutProgress = (logged: string[]): string[] => logged.filter((line) => !/[1-9]\d+%$/.test(line));
+
+  it('copies a store and runs only the later steps, without compacting it', async () => {
     await writeFile(path, readReleased('rollcall.db', '1f0b1b14'));
     const before = await exported(path);
-    expect(await logOfOpening(path)).toEqual([`info copying the history to ${path}.format-11`]);
-    expect(await exported(path)).toBe(before.replace('"storeFormat":11', '"storeFormat":12'));
+    expect(withoutProgress(await logOfOpening(path))).toEqual([
+      `info copying the history to ${path}.format-11`,
+      ...LATER_STEPS,
+      CONVERTED,
+    ]);
+    expect(
+      (await exported(path))
+        .split('\n')
+        .map(inLayoutsOf(Buffer.from(before)))
+        .join('\n'),
+    ).toBe(before.replace('"storeFormat":11', '"storeFormat":12'));
     expect(await exported(`${path}.format-11`)).toBe(before);
+    expect(await logOfOpening(path)).toEqual([]);
   });
 
-  it('does not convert an imported export', async () => {
+  it('runs only the later steps for an imported export', async () => {
     const imported = scratch.path('imported.db');
     const lines = readReleased('history.jsonl', '1f0b1b14').toString().split('\n');
     valueOf(await importHistory(imported, ReadableStream.from(lines)));
-    expect(await logOfOpening(imported)).toEqual([]);
+    expect(await header(imported)).toMatchObject({ storeFormat: 11 });
+    expect(withoutProgress(await logOfOpening(imported))).toEqual([...LATER_STEPS, CONVERTED]);
     expect(await header(imported)).toMatchObject({ storeFormat: 12 });
+  });
+
+  it('checks, backs up and imports the old rows that 2.0.0 kept, and then converts them', async () => {
+    await writeFile(path, readReleased('rollcall.db', '1f0b1b14'));
+    run(`update facts set value = json_set(value, '$.state', json('{"is":"idle","atMs":1,"outcome":"stopped"}'))
+      where value is not null and entity in (select id from entities where kind = 'instance-state')`);
+    run(`update records set body = replace(body, '"change":"began"', '"change":"progressed"')`);
+    const before = await exported(path);
+    expect(before).toMatch(/"idle[^\n]*outcome[^]*progressed/);
+    expect(valueOf(await checkHistory(path))).toEqual([]);
+    expect(valueOf(await backUp(path, `${path}.backup`))).toEqual({ damagedRow: null });
+    const imported = scratch.path('imported.db');
+    valueOf(await importHistory(imported, ReadableStream.from(before.split('\n'))));
+    for (const file of [path, imported]) {
+      await convert(file);
+      expect(await exported(file)).not.toMatch(/"idle[^\n]*outcome|progressed/);
+      expect(valueOf(await checkHistory(file))).toEqual([]);
+    }
+  });
+
+  it('finishes the later steps after a failure, without compacting', async () => {
+    await writeFile(path, readReleased('rollcall.db', '1f0b1b14'));
+    const log = (_level: string, message: string) => {
+      if (message.includes('step 3')) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+    };
+    expect((await openSqlite(path, { conversion: { clusters: [LXD], log } })).ok).toBe(false);
+    expect(await header(path)).toMatchObject({ storeFormat: 11 });
+    expect(withoutProgress(await logOfOpening(path))).toEqual([...LATER_STEPS, CONVERTED]);
   });
 
   it('finishes a conversion that was interrupted', async () => {
@@ -247,12 +297,13 @@ describe('format 11', () => {
     expect(await header(path)).toMatchObject({ storeFormat: 12 });
   });
 
-  it('compacts a store that is still uncompacted, without converting it', async () => {
+  it('compacts a store that is still uncompacted, without repeating the earlier steps', async () => {
     await writeFile(path, readReleased('rollcall.db', '1f0b1b14'));
     run('insert into unconverted values (11)');
-    expect((await logOfOpening(path)).slice(1, 3)).toEqual([
+    expect(withoutProgress(await logOfOpening(path)).slice(1, -1)).toEqual([
+      ...LATER_STEPS,
       'info compacting the history',
-      'info the history is converted',
+      CONVERTED,
     ]);
     expect(run('select * from unconverted')).toEqual([]);
   });

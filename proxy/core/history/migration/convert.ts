@@ -3,7 +3,7 @@
 import { CURRENT_ROWS_FORMAT } from '../sql/migrations.ts';
 import { attempt } from '../sql/store-error.ts';
 import type { Sql } from '../sql/tables.ts';
-import { markUncompacted, markUnconverted, unconvertedFormat } from '../sql/unconverted.ts';
+import { markCompacted, markConverted, unconvertedFormat } from '../sql/unconverted.ts';
 import type { HistoryStore } from '../store.ts';
 import type { ConversionContext } from './step.ts';
 
@@ -60,17 +60,18 @@ export async function convertOldRows(target: ConversionTarget, options: Conversi
     requireRetryDue(options);
     try {
       await runSteps(target, options, fromFormat);
-      await markUncompacted(target.db);
+      await markConverted(target.db);
     } catch (error) {
       rememberFailure(options, error);
       throw error;
     }
+    if ((await unconvertedFormat(target.db)) === null) return log('info', 'the history is converted');
   } else if (attempts.hasTriedCompacting) return;
   attempts.hasTriedCompacting = true;
   log('info', 'compacting the history');
   const compacted = await attempt(async () => {
     await target.compact();
-    await markUnconverted(target.db, null);
+    await markCompacted(target.db);
   });
   log('info', 'the history is converted');
   if (!compacted.ok)
@@ -90,8 +91,8 @@ async function runSteps(
   fromFormat: number,
 ): Promise<void> {
   log('info', `converting the history from format ${fromFormat}`);
-  const { STEPS } = await import('./steps.ts');
-  for (const [index, step] of STEPS.entries()) {
+  const steps = (await import('./steps.ts')).stepsFrom(fromFormat);
+  for (const [index, step] of steps.entries()) {
     let loggedPercent = -1;
     const onProgress = (share: number): void => {
       const percent = Math.floor(share * 4) * 25;
@@ -99,7 +100,7 @@ async function runSteps(
       loggedPercent = percent;
       log(
         'info',
-        `converting the history, step ${index + 1} of ${STEPS.length}: ${step.subject}, ${percent}%`,
+        `converting the history, step ${index + 1} of ${steps.length}: ${step.subject}, ${percent}%`,
       );
     };
     onProgress(0);

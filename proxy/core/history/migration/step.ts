@@ -20,5 +20,7 @@ export type ConversionContext = {
 export type ConversionStep = {
   /** What it converts, for the log. */
   subject: string;
+  /** The last format that can have the rows which it converts. The default is 10. */
+  lastFormat?: number;
   run(context: ConversionContext): Promise<void>;
 };

@@ -13,7 +13,6 @@ import {
   requireReadable,
   versionOf,
 } from './migrations.ts';
-import { rowSearchText } from './search-text.ts';
 import { createSqliteDialect } from './sqlite-dialect.ts';
 import { toStoreFailure } from './store-error.ts';
 import type { Sql, Tables } from './tables.ts';
@@ -123,8 +122,6 @@ export function connectToRead(path: string): Connection {
 export const connectToCopy = (path: string): Connection => connectionOf(openCopy(path));
 
 function connectionOf(database: DatabaseSync): Connection {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the columns of a strict table have these types
-  database.function('words_of_change', { deterministic: true }, rowSearchText as () => string);
   return {
     database,
     sql: new Kysely<Tables>({ dialect: createSqliteDialect(database) }),

@@ -112,12 +112,8 @@ export const encodeRow = (row: Row): Row =>
 export const decodeRow = (row: Row): Row =>
   typeof row['data'] === 'string' ? { ...row, data: Buffer.from(row['data'], 'base64') } : row;
 
-/**
- * From store format 5, the header names the format of the rows. Older versions reject the additional field,
- * so a version that cannot open a store does not import its export either.
- */
 export const headerLine = (storeFormat: number): string =>
-  JSON.stringify({ rollcall: 'history', format: 1, ...(storeFormat >= 5 && { storeFormat }) });
+  JSON.stringify({ rollcall: 'history', format: 1, storeFormat });
 export const ExportHeader = z.strictObject({
   rollcall: z.literal('history'),
   format: z.literal(1),

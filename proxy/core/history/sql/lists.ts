@@ -63,7 +63,7 @@ export async function listChanges(
   const rows = await db
     .selectFrom('changes')
     .select(['id', 'at_ms as atMs', 'kind', 'member', 'before', 'after', 'note', 'since_ms as sinceMs'])
-    .where((eb) => eb.and(conditions(query, CHANGE_SEARCH_TEXT)))
+    .where((eb) => eb.and(conditions(query)))
     .orderBy('at_ms', 'desc')
     .orderBy('id', 'desc')
     .limit(query.limit + 1)
@@ -116,19 +116,9 @@ export async function operationsUnderWay(
   return readOccurrenceRows(rows);
 }
 
-/**
- * Searches both the stored text and the current description, because an older version may have worded the
- * change differently.
- */
-const CHANGE_SEARCH_TEXT = sql`shown || '\n' || words_of_change(kind, member, before, after, note)`;
-
-/**
- * Builds the SQL filters for the `changes` or `occurrences` table. `searchText` is the expression that a text
- * query is matched against.
- */
+/** Builds the SQL filters for the `changes` or `occurrences` table. */
 export function conditions(
   query: Omit<ListQuery, 'limit'> & { kinds?: readonly string[] | undefined },
-  searchText = sql`shown`,
 ): RawBuilder<SqlBool>[] {
   const { cluster, fromMs, toMs, member, kinds, text, cursor } = query;
   const all: RawBuilder<SqlBool>[] = [
@@ -138,7 +128,7 @@ export function conditions(
   ];
   if (member !== undefined) all.push(sql`member = ${member}`);
   if (kinds !== undefined) all.push(kinds.length === 0 ? sql`1 = 0` : sql`kind in (${sql.join(kinds)})`);
-  if (text !== undefined && text !== '') all.push(sql`${searchText} like ${likePattern(text)} escape '!'`);
+  if (text !== undefined && text !== '') all.push(sql`shown like ${likePattern(text)} escape '!'`);
   if (cursor !== undefined) {
     const { atMs, id } = parseCursor(cursor);
     all.push(sql`at_ms <= ${atMs}`, sql`(at_ms < ${atMs} or id < ${id})`);

@@ -6,6 +6,9 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { StoreError } from './store-error.ts';
 
+/** A value of `unconverted.format` that is larger than any format. See `unconverted.ts`. */
+export const UNCOMPACTED = 1000;
+
 export const MIGRATIONS: readonly string[] = [
   // `facts` and `samples` use rowid tables with a narrow index. In a WITHOUT ROWID table, any value larger
   // than a quarter of a page would need its own overflow page.
@@ -115,14 +118,18 @@ export const MIGRATIONS: readonly string[] = [
     cluster, kind, (CASE WHEN gone_ms - first_ms > 86400000 THEN 1 ELSE 0 END), gone_ms, first_ms
   );
   `,
-  // Format 12 changes no table. Older versions would read a failed start as a failed stop.
-  '',
+  // Older versions than format 12 would read a failed start as a failed stop. It also rewrites rows of format 11,
+  // so that number can no longer mark a store that awaits compacting.
+  `UPDATE unconverted SET format = ${UNCOMPACTED} WHERE format = 11;`,
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;
 
 /** Rows of this format and later ones need no conversion. */
-export const CURRENT_ROWS_FORMAT = 11;
+export const CURRENT_ROWS_FORMAT = 12;
+
+/** The format that added the table `unconverted`. Earlier rows can contain secrets. */
+export const FIRST_CONVERTED_FORMAT = 11;
 
 /** Returns 0 for an empty file. */
 export const versionOf = (database: DatabaseSync): number =>
@@ -184,7 +191,7 @@ export function migrate(database: DatabaseSync): void {
     // Another process may have applied it already.
     if (versionOf(database) === version) {
       database.exec(MIGRATIONS[version] ?? '');
-      if (found !== null && version + 1 === CURRENT_ROWS_FORMAT)
+      if (found !== null && found < CURRENT_ROWS_FORMAT && version + 1 >= FIRST_CONVERTED_FORMAT)
         database.prepare('INSERT INTO unconverted VALUES (?)').run(found);
       database.exec(`PRAGMA user_version = ${version + 1}`);
     }

@@ -5,19 +5,13 @@ import { plainMessage } from '#core/domain/text/plain-message.ts';
 import type { Change } from '#core/wire/change.ts';
 import type { NewOccurrence } from '../store.ts';
 
-export const changeSearchText = (change: ChangeText): string =>
-  join([change.member, change.kind, describeChange(change), change.note]);
-
-type ChangeText = Pick<Change, 'kind' | 'member' | 'before' | 'after' | 'note'>;
-
-/** Implements the SQL function `words_of_change`. */
-export const rowSearchText = (
-  kind: ChangeText['kind'],
-  member: string | null,
-  before: string | null,
-  after: string | null,
-  note: string | null,
-): string => changeSearchText({ kind, member, before, after, note: note && plainMessage(note) });
+/** Has the note both as the server wrote it and as it is displayed. */
+export function changeSearchText(
+  change: Pick<Change, 'kind' | 'member' | 'before' | 'after' | 'note'>,
+): string {
+  const { member, kind, note } = change;
+  return join([member, kind, describeChange(change), ...new Set([note, note && plainMessage(note)])]);
+}
 
 export function occurrenceSearchText(occurrence: NewOccurrence): string {
   switch (occurrence.kind) {

@@ -39,9 +39,9 @@ const TrackedProblem = z.object({
   ),
   recurrences: z.number(),
   isFlapping: z.boolean(),
-  /** Increases with every change that is notified at once. Only store format 5 has the change `progressed`. */
+  /** Increases with every change that is notified at once. */
   revision: z.number(),
-  change: z.enum(['began', 'escalated', 'flapping', 'settled', 'progressed']),
+  change: z.enum(['began', 'escalated', 'flapping', 'settled']),
   /** The last revision for which an alert was raised, or 0. */
   alertedRevision: z.number(),
   notified: z.array(z.object({ channel: z.string(), revision: z.number() })),

@@ -10,23 +10,6 @@ const time = z.number();
 
 const eventTime = { atMs: time, seenAtMs: time };
 
-const IdleOfFormat6 = z.pipe(
-  z.object({
-    is: z.literal('idle'),
-    atMs: time,
-    outcome: z.enum(['stopped', 'removed', 'dismissed', 'unmonitored']),
-  }),
-  z.transform(({ is, atMs, outcome }) => {
-    const reasons = {
-      stopped: { kind: 'unrecorded' },
-      removed: { kind: 'removed' },
-      dismissed: { kind: 'dismissed', by: null, atMs },
-      unmonitored: { kind: 'unwatched' },
-    } as const;
-    return { is, atMs, reason: reasons[outcome] };
-  }),
-);
-
 /** Stored with kind `instance-state` and name `PROJECT/NAME`. The last version of a record has its result. */
 export const InstanceStateFact = z.object({
   project: text,
@@ -91,7 +74,6 @@ export const InstanceStateFact = z.object({
       atMs: time,
       reason: z.union([InstanceReason, z.object({ kind: z.literal('removed') })]),
     }),
-    IdleOfFormat6,
     z.object({
       is: z.literal('running'),
       atMs: time,

@@ -25,8 +25,6 @@ import type { StoreResult } from '../store.ts';
 import { parseJson } from '../stored/read.ts';
 
 const BATCH_SIZE = 500;
-/** The last store format whose exports do not name it. */
-const UNNAMED_FORMAT = 4;
 
 export type ImportOptions = {
   /** Stores rows with unreadable content as they are, instead of failing. */
@@ -91,7 +89,7 @@ async function importLines(
           lineNumber,
           `not a history export, or exported by a newer Rollcall; the first line must be ${headerLine(SCHEMA_VERSION)}`,
         );
-      await markUnconverted(db, header.data.storeFormat ?? UNNAMED_FORMAT);
+      await markUnconverted(db, header.data.storeFormat);
       started = true;
       continue;
     }

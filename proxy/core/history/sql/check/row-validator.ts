@@ -1,6 +1,7 @@
 /** Validates the content of rows against the stored schemas, for `history check` and `history import`. */
 
 import * as z from 'zod/mini';
+import { withoutRetiredValues } from '#core/history/migration/retired-values.ts';
 import { convertedUsageText } from '#core/history/migration/usage-streams.ts';
 import { StoredOccurrence } from '#core/history/stored/occurrence.ts';
 import { type UnreadableRow, parseJson, readRow } from '#core/history/stored/read.ts';
@@ -23,7 +24,11 @@ export function createRowValidator(): RowValidator {
   const factProblem = ({ entity: id, value }: TableRow): string | undefined => {
     const entity = entities.get(id);
     if (entity === undefined) return 'fact refers to an unknown entity';
-    const problem = value === null ? undefined : jsonProblem(factSchema(entity.kind, entity.name), value);
+    if (value === null) return undefined;
+    const problem = jsonProblem(
+      factSchema(entity.kind, entity.name),
+      withoutRetiredValues(entity.kind, value),
+    );
     return problem && `${`${entity.kind} ${entity.name}`.trim()}: ${problem}`;
   };
   const samplesProblem = (row: TableRow): string | undefined => {
@@ -40,7 +45,7 @@ export function createRowValidator(): RowValidator {
     if (table === 'facts') return factProblem(row);
     if (table === 'samples') return samplesProblem(row);
     if (table === 'occurrences') return occurrenceProblem(row);
-    if (table === 'records') return jsonProblem(recordSchema(String(row['kind'])), row['body']);
+    if (table === 'records') return recordProblem(String(row['kind']), row['body']);
     if (table === 'displays') return schemaProblem(StoredGrant, row);
     return table === 'due' ? dueProblem(row) : undefined;
   };
@@ -60,6 +65,9 @@ function jsonProblem(schema: z.ZodMiniType | undefined, text: unknown): string |
   const value = parseJson(String(text));
   return value === undefined ? 'invalid JSON' : schema && schemaProblem(schema, value);
 }
+
+const recordProblem = (kind: string, body: unknown): string | undefined =>
+  jsonProblem(recordSchema(kind), withoutRetiredValues(kind, body));
 
 function occurrenceProblem({ id, at_ms: atMs, kind, member, body }: TableRow): string | undefined {
   const fields = parseJson(String(body));

@@ -113,19 +113,13 @@ async function formatOf(client: ClientBase): Promise<{ version: number; copy: 'b
   return format.rows[0];
 }
 
-/**
- * The `copy` column is set while the tables contain only a partial or complete copy of a SQLite file.
- * The function `words_of_change` returns the current description of a change in SQLite. Here it is a stub, so
- * searches match only the stored text.
- */
+/** The `copy` column is set while the tables contain only a partial or complete copy of a SQLite file. */
 const INITIAL_SCHEMA = `
   do $$ begin
     if to_regnamespace('rollcall') is null then create schema rollcall; end if;
   end $$;
   create table format (version integer not null, copy text);
   insert into format values (0, null);
-  create function words_of_change(text, text, text, text, text) returns text
-    language sql immutable as $$ select '' $$;
 `;
 
 async function migrate(client: ClientBase): Promise<void> {
