@@ -8,13 +8,10 @@ import { EXECUTABLE, ROOT, run, write } from './files.ts';
 import type { Runtime } from './runtime.ts';
 
 export const NODE = 'runtime/node';
-export const SQLITE_ADDON = `node_modules/better-sqlite3/prebuilds/linux-${process.arch}.node`;
 
 /** Matches paths within a package. Nested packages are copied on their own. */
 const UNUSED =
   /^(?:node_modules|tests?|docs?|examples?|benchmarks?|coverage)\/|(?:^|\/)\.|\.(?:map|[cm]?ts|md|sh)$|^index\.html$/;
-/** The C sources of SQLite, and binaries for other platforms. */
-const UNUSED_BY_SQLITE = /^node_modules\/better-sqlite3\/(?:deps|src|prebuilds)\//;
 
 /** Unpacks the npm package into `directory`, and adds its dependencies and the runtime. */
 export function assembleApplication(
@@ -29,8 +26,7 @@ export function assembleApplication(
     for (const entry of readdirSync(join(ROOT, path), { recursive: true, withFileTypes: true })) {
       const source = join(entry.parentPath, entry.name);
       const file = relative(ROOT, source);
-      if (!entry.isFile() || UNUSED.test(relative(path, file))) continue;
-      if (file === SQLITE_ADDON || !UNUSED_BY_SQLITE.test(file))
+      if (entry.isFile() && !UNUSED.test(relative(path, file)))
         write(join(directory, file), withoutShebang(source));
     }
   }

@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib';
 import { RELEASE } from '../proxy/core/util/version.ts';
 import { EXAMPLE_CONFIG } from '../proxy/features/setup/service/example-config.ts';
 import { SYSUSERS_ENTRY, UNIT_MARKER, formatUnit } from '../proxy/features/setup/service/unit.ts';
-import { NODE, SQLITE_ADDON, finishApplication } from './application.ts';
+import { NODE, finishApplication } from './application.ts';
 import { formatBashCompletion } from './completion.ts';
 import { EXECUTABLE, run, write } from './files.ts';
 import { formatManPage } from './man-page.ts';
@@ -46,7 +46,7 @@ export function buildDeb(application: string, version: string, workDir: string, 
     ARCHITECTURE: architecture,
     MAINTAINER,
     SIZE: run(root, 'du', '--summarize', '--apparent-size', '-k', '.').replace(/\s[^]*/, ''),
-    LIBRARIES: findLibraries(workDir, [at(APPLICATION, NODE), at(APPLICATION, SQLITE_ADDON)]),
+    LIBRARIES: findLibraries(workDir, at(APPLICATION, NODE)),
     UNIT_MARKER,
   };
   write(at('DEBIAN/md5sums'), formatChecksums(root));
@@ -66,13 +66,11 @@ function readTemplate(name: string, fields: Readonly<Record<string, string>> = {
   return text.replaceAll(/@([A-Z_]+)@/g, (placeholder, field: string) => fields[field] ?? placeholder);
 }
 
-/** Returns the packages that provide the shared libraries of the binaries, with their minimum versions. */
-function findLibraries(workDir: string, binaries: readonly string[]): string {
+/** Returns the packages that provide the shared libraries of the binary, with their minimum versions. */
+function findLibraries(workDir: string, binary: string): string {
   // dpkg-shlibdeps runs only in a source tree.
   write(join(workDir, 'debian/control'), 'Source: rollcall\n\nPackage: rollcall\nArchitecture: any\n');
-  return run(workDir, 'dpkg-shlibdeps', '-O', ...binaries)
-    .replace('shlibs:Depends=', '')
-    .trim();
+  return run(workDir, 'dpkg-shlibdeps', '-O', binary).replace('shlibs:Depends=', '').trim();
 }
 
 function formatChecksums(root: string): string {

@@ -97,7 +97,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
       );
       const names = components.map(({ name }) => name);
       expect(components).toContainEqual({ name: 'node', version: process.versions.node });
-      expect(names).toEqual(expect.arrayContaining(['fastify', 'better-sqlite3', 'react']));
+      expect(names).toEqual(expect.arrayContaining(['fastify', 'kysely', 'react']));
       expect(names).not.toContain('vite');
       const licenses = await readFile(join(release, 'THIRD-PARTY-LICENSES.txt'), 'utf8');
       for (const text of [

@@ -64,16 +64,12 @@ async function usePostgres<T>(
   use: ConnectionPurpose,
   work: (db: Sql) => Promise<T>,
 ): Promise<T> {
-  const db = connectPostgres(location, {
+  await using db = connectPostgres(location, {
     writes: use !== 'read',
     maxConnections: 1,
     queryTimeoutMs: 0,
     keepIdleConnections: true,
     prepare: (client) => prepare(client, use),
   });
-  try {
-    return await work(db);
-  } finally {
-    await db.destroy();
-  }
+  return await work(db);
 }
