@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import type { Config } from '#core/config/config.ts';
 import { DEFAULT_ALERTS } from '#core/config/options/alerts.ts';
 import { historyFile } from '#core/history/location/location.ts';
@@ -217,6 +217,14 @@ describe('with a history', () => {
   test('a backup exports the same data as the original', async () => {
     expect(await run(['backup', inside('rollcall.db')])).toMatchObject({ exitCode: EXIT.ok, stderr: '' });
     expect((await run(['export'], '.')).stdout).toBe((await run(['export'])).stdout);
+  });
+
+  test('a backup can have a relative name that looks like a URI', async () => {
+    const cwd = process.cwd();
+    onTestFinished(() => process.chdir(cwd));
+    process.chdir(dir);
+    expect(await run(['backup', 'file:b.db'])).toMatchObject({ exitCode: EXIT.ok, stderr: '' });
+    expect((await readdir(dir)).toSorted()).toEqual(['data', 'file:b.db']);
   });
 
   test('a backup includes the accepted certificates, the addresses and the session keys', async () => {

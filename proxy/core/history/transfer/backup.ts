@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { backup } from 'node:sqlite';
 import { shellArg } from '#core/domain/text/shell.ts';
 import { formatLocation, type StoreLocation } from '../location/location.ts';
@@ -34,7 +35,8 @@ async function copyAndVerify(file: string, to: string, onProgress?: OnProgress):
   database.exec('BEGIN; SELECT 1 FROM recorded');
   writeFileSync(to, '', { flag: 'wx', mode: 0o600 });
   onProgress?.('copying the history');
-  await backup(database, to);
+  // SQLite would read a relative path that starts with `file:` as a URI.
+  await backup(database, resolve(to));
   // An open snapshot would make the proxy's write-ahead log grow during the check.
   database.exec('ROLLBACK');
   onProgress?.('checking the copy');
