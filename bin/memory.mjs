@@ -9,7 +9,7 @@ export const FLAGS = [
 ];
 
 /**
- * Only for the Node that Rollcall bundles or fetches. V8 has these flags for testing and can remove them, and Node
+ * Only for the Node that Rollcall bundles. V8 has these flags for testing and can remove them, and Node
  * does not start with a flag that it does not know.
  */
 export const OWN_NODE_FLAGS = [
