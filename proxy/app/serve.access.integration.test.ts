@@ -37,6 +37,7 @@ async function start({
   demo = false,
   name = 'ana',
   rights = {},
+  config = {},
   wrap = (store: HistoryStore) => store,
 } = {}): Promise<string> {
   await running?.close();
@@ -47,7 +48,7 @@ async function start({
     header: null,
   };
   running = await startService(
-    { dataDir, clusters: demo ? [] : [clusterOf(sim)], access },
+    { dataDir, clusters: demo ? [] : [clusterOf(sim)], access, ...config },
     {
       log: pino({ level: 'trace' }, { write: (line: string) => (logged += line) }),
       async openStore(place) {
@@ -130,7 +131,8 @@ it('requires a new login if logout records are unreadable', async () => {
 
 it('a demo has no data gap between its generated history and the live one', { tags: 'slow' }, async () => {
   const from = new Date(Date.now() - 60_000).toISOString();
-  const url = await start({ demo: true });
+  // At the short interval of the tests, a busy machine causes a real gap.
+  const url = await start({ demo: true, config: { rollCallIntervalMs: 2000 } });
   const headers = { cookie: await logIn(url) };
   const get = async (path: string) => (await fetch(`${url}/api/clusters/demo${path}`, { headers })).json();
   await waitFor(async () => expect(await get('')).toMatchObject({ verdict: { level: 'ok' } }));

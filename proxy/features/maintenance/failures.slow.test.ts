@@ -36,7 +36,8 @@ const paused = (id: string): Promise<MaintenanceRun> =>
 
 /** The evacuation moves `on-node-2`, and then fails at an ephemeral instance. */
 async function failEvacuation(version: 'lxd-5.21' | 'lxd-6'): Promise<string> {
-  await startWithInstances({ version });
+  // At the simulator's speed, the error would be gone after 250 ms. This gives Rollcall the 5 s of a real server.
+  await startWithInstances({ version, timings: { operationRetentionMs: 100_000 } });
   const config = { 'cluster.evacuate': 'migrate' };
   await sim.control.createInstance({
     name: 'p-build',
