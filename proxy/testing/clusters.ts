@@ -118,7 +118,7 @@ const NO_PAST: HistoryReader = {
   samples: nothing,
   digestOccurrences: nothing,
   lastingEvents: nothing,
-  strain: nothing,
+  saturation: nothing,
   sampleSteps: nothing,
   instanceUsage: nothing,
   usageOnMember: nothing,

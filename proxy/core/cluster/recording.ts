@@ -109,7 +109,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       series: past.series,
       usageBreakdown: past.usageBreakdown,
       storageBreakdown: past.storageBreakdown,
-      strain: past.strain,
+      saturation: past.saturation,
       rises: async (query) => (await flushUpTo(query.atMs)).rises(query),
       samples: past.samples,
       sampleSteps: past.sampleSteps,

@@ -20,8 +20,8 @@ import type { ChartRange, Series, SeriesRange, StatusHistory } from '../wire/ser
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
 import type { RisesQuery } from './read/breakdown/rises.ts';
+import type { Saturation, SaturationQuery } from './read/breakdown/saturation.ts';
 import type { StorageQuery } from './read/breakdown/storage.ts';
-import type { Strain, StrainQuery } from './read/breakdown/strain.ts';
 import type { UsageBreakdownQuery } from './read/breakdown/usage.ts';
 import type { ShownProblem, ShownProblemsQuery } from './read/shown-problems.ts';
 import type { Transitions } from './read/transitions.ts';
@@ -90,7 +90,7 @@ export type HistoryReader = InstanceReader & {
   /** Returns what each instance used of the member or the cluster in the range that ends at `atMs`. */
   usageBreakdown(query: UsageBreakdownQuery): ReadResult<UsageBreakdown | undefined>;
   storageBreakdown(query: StorageQuery): ReadResult<StorageBreakdown | undefined>;
-  strain(query: StrainQuery): ReadResult<Strain>;
+  saturation(query: SaturationQuery): ReadResult<Saturation>;
   /** Returns the input of `topHolder`. */
   rises(query: RisesQuery): ReadResult<Rise[] | undefined>;
   /** Returns the usage of the day before `atMs`, relative to the capacity that `members` have. */

@@ -98,32 +98,12 @@ export type UsageQuery = {
   member?: string | undefined;
 };
 
-/** The last step may be incomplete. Without `members` and `instances`, it covers all. */
-export type UsageMeansQuery = Steps & {
+/** The range need not be whole steps. The summary can have more than the `members` and `series` that are asked for. */
+export type UsageSummaryQuery = Steps & {
   cluster: string;
   members?: readonly string[] | undefined;
-  /** In the form of `instanceName`. */
-  instances?: readonly string[] | undefined;
-  series: readonly StoredSeriesName[];
+  series?: readonly StoredSeriesName[];
 };
-
-/** The usage of one instance on one member. Each column has a value for every step. */
-export type UsageMeans = InstanceRef & {
-  member: string;
-  /** For how long any of the series, other than the size, had a reading. */
-  runningMs: number[];
-  /** For each series of the query, the means over the time in which it was measured. */
-  means: (number | null)[][];
-  /** For each series in turn, the highest stored value and its step, or -1 twice. Only those of traffic and disk I/O are means. */
-  peaks: number[];
-  /** The start of the stored step that has the peak of memory. */
-  memoryPeakAtMs?: number;
-  firstSizeBytes?: number;
-  lastSizeBytes?: number;
-};
-
-/** `storedStepMs` is the longest stored step that was found. If it exceeds the query's step, the means are not valid. */
-export type UsageMeansResult = ParsedRows<UsageMeans> & { storedStepMs: number };
 
 export type NewOccurrence = StoredOccurrence extends infer One
   ? One extends StoredOccurrence
@@ -342,8 +322,11 @@ export type HistoryStore = {
   samplesAt(cluster: string, atMs: number, withinMs: number, member?: string): StoreResult<SampleRow[]>;
   /** Returns the instance usage of the steps that overlap the range, at the resolution that is stored. */
   usage(query: UsageQuery): StoreResult<ParsedRows<UsagePoint>>;
-  /** Summarizes instance usage in the query's steps. It blocks the store, so ask for a few hours at a time. */
-  usageMeans(query: UsageMeansQuery): StoreResult<UsageMeansResult>;
+  /**
+   * Returns the text of a `UsageSummary` for the first part of the range, which is at most a day. Its step divides that
+   * of the query.
+   */
+  usageSummary(query: UsageSummaryQuery): StoreResult<string>;
   /**
    * Returns the notes that overlap the range, sorted by start time. With `incident`, it returns all notes of that
    * incident, and none of another.

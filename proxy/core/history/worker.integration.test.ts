@@ -52,8 +52,8 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   samples: (store) => store.samples({ ...DURING, stepMs: HOUR }),
   sampleSteps: (store) => store.sampleSteps({ ...DURING, stepMs: HOUR }),
   samplesAt: (store) => store.samplesAt('prod', DAY_0, HOUR, 'node-2'),
-  usageMeans: (store) =>
-    store.usageMeans({
+  usageSummary: (store) =>
+    store.usageSummary({
       cluster: 'prod',
       fromMs: DAY_0,
       toMs: DAY_0 + 60_000,

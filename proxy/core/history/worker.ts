@@ -115,7 +115,7 @@ export function openInThread(
     sampleSteps: (wanted) => call('sampleSteps', wanted),
     samplesAt: (cluster, atMs, withinMs, member) => call('samplesAt', cluster, atMs, withinMs, member),
     usage: (query) => call('usage', query),
-    usageMeans: (query) => call('usageMeans', query),
+    usageSummary: (query) => call('usageSummary', query),
     notes: (...query) => call('notes', ...query),
     addNote: (cluster, note) => call('addNote', cluster, note),
     reviseNote: (cluster, id, basedOn, revision) => call('reviseNote', cluster, id, basedOn, revision),

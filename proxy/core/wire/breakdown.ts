@@ -38,8 +38,16 @@ export type RangeMeans = z.infer<typeof RangeMeans>;
 /** `instances` names the first few. */
 const SomeInstances = z.object({ count: z.number(), instances: z.array(InstanceRef) });
 
+const LimitedFigures = z.array(z.enum(['cpu', 'memory', 'processes']));
+
+/** An instance's highest reading, the index of the step that has it, and its time as exactly as it is stored. */
+const Peak = z.object({ value: z.number(), step: z.number(), atMs: z.number() });
+
 const UsingInstance = z.extend(NamedInstance, {
+  /** The last one that it was on. */
   member: z.exactOptional(z.string()),
+  /** Set if it was on several during the range, oldest first. */
+  members: z.exactOptional(z.array(z.object({ name: z.string(), fromMs: z.number() }))),
   /** Each limit is set only if it applied whenever the instance was there during the range. */
   cpuLimitCores: z.exactOptional(z.number()),
   memoryLimitBytes: z.exactOptional(z.number()),
@@ -52,7 +60,7 @@ const UsingInstance = z.extend(NamedInstance, {
 export const InstanceStatistics = z.extend(UsingInstance, {
   figures: z.partialRecord(z.enum(SERIES_NAMES), z.object({ mean: z.number(), peak: z.number() })),
   /** The figures whose peak was at the limit that applied then. */
-  atLimit: z.array(z.enum(['cpu', 'memory', 'processes'])),
+  atLimit: LimitedFigures,
 });
 export type InstanceStatistics = z.infer<typeof InstanceStatistics>;
 
@@ -66,12 +74,17 @@ export const UsageBreakdown = z.object({
     z.extend(UsingInstance, {
       usage: UsageShare,
       means: RangeMeans,
-      /** Its highest reading, the index of the step that has it, and its time as exactly as it is stored. */
-      memoryPeak: z.exactOptional(z.object({ value: z.number(), step: z.number(), atMs: z.number() })),
+      cpuPeak: z.exactOptional(Peak),
+      memoryPeak: z.exactOptional(Peak),
     }),
   ),
   /** Every instance that ran during the range. Set only with `all=true`. */
   all: z.exactOptional(z.array(InstanceStatistics)),
+  /** The instances that reached a limit. The first few are listed: those that still exist, and then the latest. */
+  atLimit: z.object({
+    count: z.number(),
+    instances: z.array(z.extend(NamedInstance, { figures: LimitedFigures, lastAtMs: z.number() })),
+  }),
   /** The largest user of a chart in each step in which it is not among `instances`. */
   unnamedLeaders: z.array(
     z.object({ chart: z.enum(BREAKDOWN_CHARTS), step: z.number(), name: z.string(), value: z.number() }),

@@ -2,6 +2,14 @@
 
 export type UsageUnit = 'cores' | 'bytes' | 'bytesPerSecond' | 'count';
 
+/** An idle instance stays below these values, so a chart's axis reaches at least this far. */
+export const NOISE_LEVELS: Readonly<Record<UsageUnit, number>> = {
+  cores: 0.05,
+  bytes: 2 ** 22,
+  bytesPerSecond: 2 ** 13,
+  count: 10,
+};
+
 /** A family of `/1.0/metrics`, without the product's prefix. */
 export type MetricSource = {
   metric: string;

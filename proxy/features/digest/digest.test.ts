@@ -530,13 +530,13 @@ it("titles an incident by a team's own instances", async () => {
 
 it('shares its costly reads for two minutes', async () => {
   const { read, history, clock } = await site();
-  const strain = vi.spyOn(history, 'strain');
+  const saturation = vi.spyOn(history, 'saturation');
   await Promise.all([read(), read(), read({ lengthMs: DAY })]);
   await read();
-  expect(strain).toHaveBeenCalledTimes(1);
+  expect(saturation).toHaveBeenCalledTimes(1);
   clock.nowMs += 2 * MINUTE;
   await read();
-  expect(strain).toHaveBeenCalledTimes(2);
+  expect(saturation).toHaveBeenCalledTimes(2);
 });
 
 describe('/api/digest', () => {

@@ -7,7 +7,7 @@ import { counted } from '#core/domain/summary/phrases.ts';
 import { formatDuration } from '#core/domain/text/duration.ts';
 import { formatBytes, formatCount } from '#core/domain/text/quantities.ts';
 import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
-import type { Overload, TimeAtLimit } from '#core/history/read/breakdown/strain.ts';
+import type { Overload, InstanceAtLimit } from '#core/history/read/breakdown/saturation.ts';
 import type { DigestFinding } from '#core/wire/digest.ts';
 import { describeTimeLeft } from '../resilience/rules/findings.ts';
 import type { ResilienceFinding } from '../resilience/wire/resilience.ts';
@@ -31,6 +31,8 @@ const TOPICS: Partial<Record<ResilienceFinding['code'], string>> = {
   'mixed-versions': 'Versions',
 };
 
+const isOngoing = ({ state }: InstanceAtLimit): boolean => state === 'ongoing';
+
 const describeHours = (ms: number): string =>
   `${Math.min(24, Math.round(ms / HOUR_MS))} of the last 24 hours`;
 
@@ -53,14 +55,15 @@ function poolLine({ key: cluster, snapshot, atMs }: ClusterFacts, pool: FillingP
   };
 }
 
-function limitLine({ key: cluster, atMs }: ClusterFacts, time: TimeAtLimit): FindingCandidate {
+function limitLine({ key: cluster, atMs }: ClusterFacts, time: InstanceAtLimit): FindingCandidate {
   const { topic, format } = LIMITS[time.figure];
   const name = instanceLink(cluster, time, { range: time.ms < HOUR_MS ? '1h' : '24h', at: atMs });
-  const limit = sentence`${strong('at its limit')} of ${format(time.limit)}`;
+  const reached = strong(time.state === 'former' ? 'at its former limit' : 'at its limit');
+  const limit = sentence`${reached} of ${format(time.limit)}`;
   const parts =
     time.ms < HOUR_MS
       ? sentence`${name} has been ${limit} for at least 10 minutes.`
-      : sentence`${name} was ${limit} for ${describeHours(time.ms)}${time.isOngoing ? ', and still is' : ''}.`;
+      : sentence`${name} was ${limit} for ${describeHours(time.ms)}${isOngoing(time) ? ', and still is' : ''}.`;
   const path = pathOf(['clusters', cluster, 'usage'], { range: '24h', list: 'all', at: atMs });
   return { cluster, topic, parts, others: { noun: 'reached limit', path } };
 }
@@ -94,17 +97,17 @@ function resilienceLine(
 
 /** Returns one list for each kind of line, with the most important kind and line first. What the band shows is omitted. */
 export function findingsOf(facts: ClusterFacts, projects: readonly string[] | null): FindingCandidate[][] {
-  const { snapshot, pools, strain, findings } = facts;
+  const { snapshot, pools, saturation, findings } = facts;
   const fullPools = openWithCode('pool-full', snapshot).map(({ subject }) => subject);
   const fullInstances = new Set(
     openWithCode('instance-memory-full', snapshot).map(({ subject }) =>
       qualifiedName({ ...subject, name: subject.name ?? '' }),
     ),
   );
-  const limits = strain.atLimit
-    .filter((each) => (each.ms >= HOUR_MS || each.isOngoing) && (projects?.includes(each.project) ?? true))
+  const limits = saturation.atLimit
+    .filter((each) => (each.ms >= HOUR_MS || isOngoing(each)) && (projects?.includes(each.project) ?? true))
     .filter((each) => each.figure !== 'memory' || !fullInstances.has(qualifiedName(each)))
-    .toSorted((a, b) => Number(b.isOngoing) - Number(a.isOngoing) || b.ms - a.ms)
+    .toSorted((a, b) => Number(isOngoing(b)) - Number(isOngoing(a)) || b.ms - a.ms)
     .map((each) => limitLine(facts, each));
   if (projects !== null) return [[], limits];
   const isUpgrading = snapshot.upgrade !== undefined || openWithCode('mixed-versions', snapshot).length > 0;
@@ -113,7 +116,7 @@ export function findingsOf(facts: ClusterFacts, projects: readonly string[] | nu
       .filter(({ pool, member }) => !fullPools.some((each) => each.name === pool && each.member === member))
       .map((each) => poolLine(facts, each)),
     limits,
-    strain.overloads
+    saturation.overloads
       .filter(({ ms }) => ms >= HOUR_MS)
       .toSorted((a, b) => b.ms - a.ms)
       .map((each) => loadLine(facts, each)),
@@ -124,8 +127,8 @@ export function findingsOf(facts: ClusterFacts, projects: readonly string[] | nu
 }
 
 /** Returns the reasons why lines can be missing, as clauses. */
-export function doubtsOf({ strain }: ClusterFacts): string[] {
-  if (strain.recordedMs < MIN_RECORDED_MS) return ['there is less than a day of recent history'];
-  if (strain.lacksUsage) return ['the usage of instances cannot be read'];
-  return strain.unmeasuredMs > HOUR_MS ? ['the usage of instances is missing for part of the day'] : [];
+export function doubtsOf({ saturation }: ClusterFacts): string[] {
+  if (saturation.recordedMs < MIN_RECORDED_MS) return ['there is less than a day of recent history'];
+  if (saturation.lacksUsage) return ['the usage of instances cannot be read'];
+  return saturation.unmeasuredMs > HOUR_MS ? ['the usage of instances is missing for part of the day'] : [];
 }

@@ -7,9 +7,10 @@ import { RANGE_MS } from '#core/domain/chart-range.ts';
 import { isDecisive } from '#core/domain/edits/differences.ts';
 import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { haveSameLimit } from '#core/domain/resources/at-limit.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
-import type { Strain } from '#core/history/read/breakdown/strain.ts';
+import type { Saturation } from '#core/history/read/breakdown/saturation.ts';
 import { listResolvedIncidents, readIncident } from '#core/history/read/incidents.ts';
 import type { RecordParser } from '#core/history/read/record-parser.ts';
 import { type Retirement, isStopped, readRetirements, readTurnover } from '#core/history/read/retirements.ts';
@@ -52,7 +53,7 @@ export type ClusterFacts = Range &
     snapshot: ClusterSnapshot;
     pools: FillingPool[];
     findings: readonly ResilienceFinding[];
-    strain: Strain;
+    saturation: Saturation;
     incidents: IncidentSummary[];
     /** The last one before the range. */
     lastIncident: IncidentSummary | undefined;
@@ -195,7 +196,7 @@ export async function readClusterFacts(
     ),
   );
   const activity = await shared([key, atMs, toMs - fromMs], () => readActivity(cluster, range));
-  // The shared read can be older than the list of instances.
+  // The shared reads can be older than the list of instances.
   const current = atMs === null ? cluster.members.shownInstances().value : null;
   const stopped = current && new Map(current.filter(isStopped).map((each) => [instanceKey(each), each]));
   const retirements = activity.retirements.flatMap((each) => {
@@ -203,6 +204,15 @@ export async function readClusterFacts(
     const instance = stopped.get(instanceKey(each.instance));
     return instance === undefined ? [] : { ...each, instance };
   });
+  const saturation = await shared([key, atMs, 'saturation'], () =>
+    unwrap(history.saturation({ atMs: toMs, threads })),
+  );
+  const instances = new Map(current?.map((each) => [instanceKey(each), each]));
+  const atLimit = saturation.atLimit.map((each) =>
+    haveSameLimit(each.figure, each.settings, instances.get(instanceKey(each)) ?? each.settings)
+      ? each
+      : { ...each, state: 'former' as const },
+  );
   const incidents = await readIncidents(sources, cluster, query);
   const earlier = { clusters: [key], severities: [], fromMs: undefined, toMs: fromMs };
   // At a past time, the first of these can still be open.
@@ -219,7 +229,7 @@ export async function readClusterFacts(
     snapshot,
     pools,
     findings: analysis.assessment().findings,
-    strain: await shared([key, atMs, 'strain'], () => unwrap(history.strain({ atMs: toMs, threads }))),
+    saturation: { ...saturation, atLimit },
     retirements,
     incidents,
     lastIncident,

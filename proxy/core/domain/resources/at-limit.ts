@@ -1,6 +1,7 @@
 /** Decides which of an instance's figures are at their limit. */
 
 import type { InstanceUsage } from '#core/wire/instance-usage.ts';
+import { MINUTE_MS } from '../time.ts';
 import { type Configured, cpuLimitOf, memoryLimitOf, processLimitOf } from './instance-limits.ts';
 
 export const LIMITED_FIGURES = ['cpu', 'memory', 'processes'] as const;
@@ -17,12 +18,31 @@ const SHARES: Readonly<Record<LimitedFigure, { min: number; max: number }>> = {
   processes: { min: 0.95, max: Infinity },
 };
 
+const isAtLimit = (figure: LimitedFigure, amount: number, limit: number): boolean =>
+  amount >= limit * SHARES[figure].min && amount <= limit * SHARES[figure].max;
+
 export const figuresAtLimit = (amounts: LimitedAmounts): LimitedFigure[] =>
   LIMITED_FIGURES.filter((figure) => {
     const { amount, limit } = amounts[figure];
-    if (amount === null || limit === null) return false;
-    return amount >= limit * SHARES[figure].min && amount <= limit * SHARES[figure].max;
+    return amount !== null && limit !== null && isAtLimit(figure, amount, limit);
   });
+
+/** Returns for how long a stored step is known to have been at a limit. A peak is the reading of one minute. */
+export function timeAtLimitMs(
+  figure: LimitedFigure,
+  { mean, peak, ranMs }: { mean: number; peak: number; ranMs: number },
+  limit: number,
+): number {
+  if (isAtLimit(figure, mean, limit)) return ranMs;
+  return isAtLimit(figure, peak, limit) ? MINUTE_MS : 0;
+}
+
+/** Whether both configurations give the figure the same limit. */
+export function haveSameLimit(figure: LimitedFigure, a: Configured, b: Configured): boolean {
+  if (figure === 'cpu') return cpuLimitOf(a) === cpuLimitOf(b);
+  if (figure === 'processes') return processLimitOf(a) === processLimitOf(b);
+  return a.limits?.memory === b.limits?.memory && a.limits?.softMemory === b.limits?.softMemory;
+}
 
 type Reading = Pick<InstanceUsage, 'cpuCores' | 'memoryBytes' | 'memoryTotalBytes' | 'processes'>;
 

@@ -31,8 +31,8 @@ import {
 import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { readMemoryRises, readPoolRises } from './breakdown/rises.ts';
+import { readSaturation } from './breakdown/saturation.ts';
 import { readStorageBreakdown } from './breakdown/storage.ts';
-import { readStrain } from './breakdown/strain.ts';
 import { readUsageBreakdown } from './breakdown/usage.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
 import { incidentsDuring } from './incidents.ts';
@@ -342,7 +342,8 @@ export function createHistoryReader({
           })),
         );
       }),
-    strain: (query) => read((unreadable) => readStrain({ store, cluster, trailingGap, unreadable }, query)),
+    saturation: (query) =>
+      read((unreadable) => readSaturation({ store, cluster, trailingGap, unreadable }, query)),
     rises: (query) =>
       readMember(query.member, query.atMs, ['pools'], async ({ pools }, past, unreadable) => {
         const deps = { store, cluster, trailingGap, unreadable };

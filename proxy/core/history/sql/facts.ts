@@ -148,13 +148,14 @@ export async function factsOver(
   return parts.flat().toSorted(byKindNameTime);
 }
 
-function factsAfter(
+/** Returns the records that start after `fromMs` and before `toMs`, in any order. */
+export function factsAfter(
   db: Sql,
   cluster: string,
   kinds: readonly string[],
   fromMs: number,
   toMs: number,
-  names: readonly string[] | undefined,
+  names?: readonly string[],
 ): Promise<UnparsedFact[]> {
   return db
     .selectFrom('entities')

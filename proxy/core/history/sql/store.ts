@@ -16,11 +16,11 @@ import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';
 import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
 import { listRecords, putRecords } from './records.ts';
 import { readSampleSteps, readSamples, readSamplesAt } from './samples/sample-reads.ts';
-import { readUsageMeans } from './samples/usage-means.ts';
 import { readUsage } from './samples/usage-reads.ts';
 import { readShortLivedCutoff } from './short-lived-cutoff.ts';
 import { sizeOf } from './size.ts';
 import { attempt } from './store-error.ts';
+import { readSummary } from './summaries/stored-summaries.ts';
 import type { Sql } from './tables.ts';
 import { listTokens, putToken } from './tokens.ts';
 import { type StoreSpace, createUpkeep } from './upkeep/upkeep.ts';
@@ -92,7 +92,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
     samplesAt: (cluster, atMs, withinMs, member) =>
       reading((snapshot) => readSamplesAt(snapshot, cluster, atMs, withinMs, member)),
     usage: (query) => reading((snapshot) => readUsage(snapshot, query)),
-    usageMeans: (query) => reading((snapshot) => readUsageMeans(snapshot, query)),
+    usageSummary: (query) => run(() => readSummary(db, query)),
     notes: (...query) => run(() => listNotes(db, ...query)),
     addNote: (cluster, note) => run(() => addNote(db, cluster, note)),
     reviseNote: (cluster, id, basedOn, revision) => run(() => reviseNote(db, cluster, id, basedOn, revision)),

@@ -73,6 +73,17 @@ type Due = { step_ms: number; from_ms: number; series: number };
 /** The retention cutoff of each sample tier. A tier without a row has not had any samples deleted. */
 type TierCutoffRow = { step_ms: number; from_ms: number };
 
+/** `data` is a compressed `UsageSummary`. While that is being computed, `builder` is set and `data` is empty. */
+type UsageSummaries = {
+  id: Generated<number>;
+  cluster: string;
+  from_ms: number;
+  to_ms: number;
+  step_ms: number;
+  builder: string | null;
+  data: Uint8Array;
+};
+
 type Notes = { id: Generated<number>; cluster: string; created_ms: number };
 
 /** `deleted` is 0 or 1. */
@@ -140,7 +151,8 @@ export type Tables = {
   records: Records;
 };
 
-export type Sql = Kysely<Tables>;
+/** Exports, moves and checks omit the summaries, which are derived from the other tables. */
+export type Sql = Kysely<Tables & { usage_summaries: UsageSummaries }>;
 
 /** The primary key of each table. Sorting by it gives the same order in every database. */
 export const PRIMARY_KEYS: Record<keyof Tables, readonly string[]> = {

@@ -5,6 +5,7 @@ import { writeChanges, writeOccurrences } from './lists.ts';
 import { writeSamples } from './samples/sample-writes.ts';
 import { writeUsage } from './samples/usage-writes.ts';
 import { StoreError } from './store-error.ts';
+import { discardSummariesAfter } from './summaries/stored-summaries.ts';
 import type { Sql } from './tables.ts';
 
 export async function writeBatch(db: Sql, batch: Batch, admit?: (trx: Sql) => Promise<void>): Promise<void> {
@@ -17,6 +18,7 @@ export async function writeBatch(db: Sql, batch: Batch, admit?: (trx: Sql) => Pr
     await writeOccurrences(trx, batch.cluster, batch.occurrences);
     await writeSamples(trx, batch.cluster, batch.samples);
     await writeUsage(trx, batch.cluster, batch.usage ?? []);
+    await discardSummariesAfter(trx, batch);
   });
 }
 

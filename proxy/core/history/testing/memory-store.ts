@@ -19,6 +19,7 @@ import type {
   StoreFailure,
   StoredRecord,
 } from '../store.ts';
+import { emptySummary, stringifySummary } from '../usage-summary.ts';
 
 export type MemoryStore = HistoryStore & {
   /** Makes all writes fail with this failure. Null restores normal operation. */
@@ -190,7 +191,7 @@ export function openMemory(): MemoryStore {
       }
       return stored([...matches.values()]);
     },
-    usageMeans: () => stored({ items: [], unreadable: [], storedStepMs: 0 }),
+    usageSummary: (query) => stored(stringifySummary(emptySummary(query))),
     usage: () => stored({ items: [], unreadable: [] }),
     notes: () => stored([]),
     addNote: missing,

@@ -5,6 +5,7 @@ import type { Result } from '#core/util/result.ts';
 import type { AuditEntry } from '#core/wire/audit.ts';
 import type { AuditQuery, HistoryStore, StoreFailure, UsageQuery } from '../store.ts';
 import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
+import { parseSummary } from '../usage-summary.ts';
 import {
   DAY,
   DAY_0,
@@ -542,19 +543,36 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       );
       await write(1, DAY_0, { usage: [...usage, usageSample(DAY_0, { name: 'db', member: 'node-2' })] });
       const query = { cluster: 'prod', fromMs: DAY_0, toMs: DAY_0 + 20 * MINUTE, stepMs: 10 * MINUTE };
-      const meansOf = async (members?: string[]) =>
-        valueOf(await store.usageMeans({ ...query, members, series: ['cpuCores', 'sizeBytes'] }));
+      const summaryOf = async (members?: string[]) =>
+        parseSummary(
+          valueOf(await store.usageSummary({ ...query, members, series: ['cpuCores', 'sizeBytes'] })),
+        );
       const own = {
-        runningMs: [4 * MINUTE, 0],
-        means: [[2, null], expect.anything()],
-        lastSizeBytes: 5 * MIB,
+        minutes: [4],
+        means: { cpuCores: [2000] },
+        tracks: [{ firstStep: 0, lastSizeBytes: 5 * MIB }],
       };
-      expect(await meansOf(['node-1'])).toMatchObject({ storedStepMs: MINUTE, items: [own] });
+      expect(await summaryOf(['node-1'])).toMatchObject({ storedStepMs: MINUTE, ...own });
       while (valueOf(await store.upkeep(DEFAULT_RETENTION, DAY_0 + DAY)));
-      expect(await meansOf(['node-1'])).toMatchObject({ storedStepMs: 5 * MINUTE, items: [own] });
-      expect((await meansOf()).items).toHaveLength(2);
-      const named = await store.usageMeans({ ...query, instances: ['default/db'], series: ['cpuCores'] });
-      expect(valueOf(named).items).toMatchObject([{ name: 'db' }]);
+      expect(await summaryOf(['node-1'])).toMatchObject({ storedStepMs: 5 * MINUTE, ...own });
+      expect((await summaryOf()).tracks).toHaveLength(2);
+    });
+
+    test('the usage summary of a whole day is stored, rebuilt after late usage, and expires', async () => {
+      const nowMs = DAY_0 + DAY + HOUR;
+      const query = { cluster: 'prod', fromMs: DAY_0, toMs: nowMs, stepMs: 6 * HOUR };
+      const summaryAfter = async (upkeepAtMs?: number) => {
+        if (upkeepAtMs !== undefined) while (valueOf(await store.upkeep(DEFAULT_RETENTION, upkeepAtMs)));
+        const { stepMs, toMs, tracks } = parseSummary(valueOf(await store.usageSummary(query)));
+        return [stepMs, toMs, tracks.length];
+      };
+      await write(1, DAY_0, { usage: [usageSample(DAY_0)] });
+      await write(2, nowMs, {});
+      expect(await summaryAfter(nowMs)).toEqual([2 * HOUR, DAY_0 + DAY, 1]);
+      await write(3, nowMs, { usage: [usageSample(DAY_0, { name: 'late' })] });
+      expect(await summaryAfter()).toEqual([6 * HOUR, DAY_0 + DAY, 2]);
+      expect(await summaryAfter(nowMs)).toEqual([2 * HOUR, DAY_0 + DAY, 2]);
+      expect(await summaryAfter(nowMs + 401 * DAY)).toEqual([6 * HOUR, DAY_0 + DAY, 0]);
     });
 
     test('instance usage becomes 5 min means, then hourly means, and then expires', async () => {

@@ -21,7 +21,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     sampleSteps: refuse,
     samplesAt: refuse,
     usage: refuse,
-    usageMeans: refuse,
+    usageSummary: refuse,
     notes: refuse,
     addNote: refuse,
     reviseNote: refuse,

@@ -52,6 +52,7 @@ beforeAll(async () => {
         unaccountedMemoryBytes: [],
         unmeasured: [],
         load: { values: [], members: [] },
+        atLimit: { count: 0, instances: [] },
         unnamedLeaders: [],
         unread: [],
         withProxy: { count: 0, instances: [] },

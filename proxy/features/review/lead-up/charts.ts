@@ -7,7 +7,10 @@ import { poolSpacesOf } from '#core/domain/resources/pools.ts';
 import type { Use } from '#core/domain/resources/top-user.ts';
 import { leadUpBounds, subjectKey, subjectsOf } from '#core/domain/summary/lead-up.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
-import { type Stays, readStays } from '#core/history/read/breakdown/stays.ts';
+import {
+  type InstanceHistories,
+  readInstanceHistories,
+} from '#core/history/read/breakdown/instance-histories.ts';
 import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
 import type { HistoryStore, UsagePoint } from '#core/history/store.ts';
 import type { Range } from '#core/http/request/range.ts';
@@ -86,7 +89,7 @@ type LeadUpContext = {
   /** Reads the usage of a member's instances once for all charts. */
   usageOn: LeadRead<UsagePoint[]>;
   /** Like `usageOn`, for where those instances were. */
-  staysOn: LeadRead<Stays>;
+  historiesOn: LeadRead<InstanceHistories>;
   nowMs: number;
 };
 
@@ -113,15 +116,22 @@ export async function readLeadUp(
       cluster.history.usageOnMember(member, Math.min(fromMs, toMs - HOUR_MS), toMs + READING_LAG_MS + 1),
     ),
   );
-  const staysOn = oncePerLead((member, { fromMs, toMs }) =>
-    readStays(
+  const historiesOn = oncePerLead((member, { fromMs, toMs }) =>
+    readInstanceHistories(
       store,
-      { cluster: cluster.key, member, fromMs: Math.floor(fromMs), toMs: Math.floor(toMs) + 1 },
+      {
+        cluster: cluster.key,
+        member,
+        fromMs: Math.floor(fromMs),
+        toMs: Math.floor(toMs) + 1,
+        stepMs: MINUTE_MS,
+        series: [],
+      },
       [],
     ),
   );
   const { problems } = incident;
-  const context = { cluster, store, snapshot, bounds, onsetMs, problems, usageOn, staysOn, nowMs };
+  const context = { cluster, store, snapshot, bounds, onsetMs, problems, usageOn, historiesOn, nowMs };
   const charts = CHARTS.flatMap((kind) => {
     const own = subjects.filter(
       (subject) =>
@@ -295,7 +305,7 @@ async function readTop(
   { metric }: ChartKind,
   { subject, member }: { subject: ProblemSubject; member: string },
   usage: Omit<HostedUsage, 'points'>,
-  { cluster: { history }, usageOn, staysOn, nowMs }: LeadUpContext,
+  { cluster: { history }, usageOn, historiesOn, nowMs }: LeadUpContext,
 ): Promise<TopOfLine> {
   const { lead } = usage;
   if (metric === 'latency') return {};
@@ -312,7 +322,7 @@ async function readTop(
     (each) => (isLoad ? each.cpuCores : each.memoryBytes) !== null,
   );
   if (points.length === 0) return {};
-  const followed = followInstances(points, await staysOn(member, lead), lead);
+  const followed = followInstances(points, await historiesOn(member, lead), lead);
   const topInstance = (isLoad ? topByCpu : topByMemory)({ ...usage, ...followed });
   return topInstance ? { topInstance } : {};
 }

@@ -131,11 +131,10 @@ describe('the charts of a lead-up', () => {
       return ok([{ ...usageSample(at(-60), { member: name }), stepMs: MINUTE }]);
     };
     const { history, charts } = await start({}, { usageOnMember });
-    const over = vi.spyOn(history.store, 'over');
+    const summary = vi.spyOn(history.store, 'usageSummary');
     await charts(incidentOf(host('node-1'), host('node-2')));
     expect(calls).toEqual(['start node-1', 'end node-1', 'start node-2', 'end node-2']);
-    const kinds = over.mock.calls.flatMap(([, each]) => each).filter((kind) => kind.startsWith('instance@'));
-    expect(kinds).toEqual(['instance@node-1', 'instance@node-2']);
+    expect(summary.mock.calls.map(([{ members }]) => members)).toEqual([['node-1'], ['node-2']]);
   });
 
   it('are shares of the capacity at each time', async () => {

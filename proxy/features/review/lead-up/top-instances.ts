@@ -5,9 +5,14 @@ import { volumeOf } from '#core/domain/resources/sizes.ts';
 import { type Rise, type Use, highest, topHolder, topUsers } from '#core/domain/resources/top-user.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import { instanceName } from '#core/history/facts.ts';
-import { type Stay, type Stays, isRunning, wasAbsent } from '#core/history/read/breakdown/stays.ts';
+import {
+  type InstanceHistories,
+  type Placement,
+  wasAbsent,
+} from '#core/history/read/breakdown/instance-histories.ts';
 import { peakOf } from '#core/history/read/past-usage.ts';
 import type { UsagePoint } from '#core/history/store.ts';
+import { isRunning } from '#core/history/usage-summary.ts';
 import type { Range } from '#core/http/request/range.ts';
 import type { Problem } from '#core/wire/incident.ts';
 import type { FigureBasis, LeadUpLine, TopInstance } from '#core/wire/lead-up.ts';
@@ -159,24 +164,24 @@ export function topInPool(
 /** Gives the points the last names of their instances, and drops those of a deleted namesake. */
 export function followInstances(
   points: readonly UsagePoint[],
-  stays: Stays,
+  histories: InstanceHistories,
   { fromMs, toMs }: Range,
 ): Required<Pick<HostedUsage, 'points' | 'existed' | 'hasUnmeasured'>> {
   const own = points.flatMap((point) => {
-    const { key, ref } = stays.identify(point, point.atMs);
+    const { key, ref } = histories.identify(point, point.atMs);
     return key === instanceName(ref) ? { ...point, ...ref } : [];
   });
   const startMs = own.reduce((min, point) => Math.min(min, Math.max(fromMs, endOf(point))), toMs);
   const measured = new Set(own.map(instanceName));
-  const runsOf = (key: string): Stay[] => stays.byInstance.get(key)?.filter(isRunning) ?? [];
+  const runsOf = (key: string): Placement[] => histories.byKey.get(key)?.placements.filter(isRunning) ?? [];
   return {
     points: own,
     existed(point) {
       const key = instanceName(point);
-      return stays.byInstance.has(key) && !wasAbsent(stays, key, runsOf(key), startMs);
+      return histories.byKey.has(key) && !wasAbsent(histories, key, runsOf(key), startMs);
     },
-    hasUnmeasured: [...stays.byInstance.keys()].some(
-      (key) => !measured.has(key) && runsOf(key).some((stay) => stay.toMs > toMs),
+    hasUnmeasured: [...histories.byKey.keys()].some(
+      (key) => !measured.has(key) && runsOf(key).some((each) => each.toMs > toMs),
     ),
   };
 }

@@ -32,6 +32,7 @@ function rowsOf(instances: NamedUsage[], rest: Partial<UsageBreakdown> = {}): Us
     unaccountedMemoryBytes: [],
     unmeasured: [],
     load: { values: [], members: [] },
+    atLimit: { count: 0, instances: [] },
     unnamedLeaders: [],
     unread: [],
     withProxy: { count: 0, instances: [] },

@@ -572,3 +572,99 @@ it('names the largest user of a step, although it is not among the six', async (
   ).usage();
   expect(found.unnamedLeaders).toContainEqual({ chart: 'cpu', step: 30, name: 'small', value: 1 });
 });
+
+it.each(['node-1', null])('names a short peak of CPU instead of a tiny job (%s)', async (member) => {
+  const steady = ['a', 'b', 'c', 'd', 'e', 'f'];
+  const { reader, age } = await historyWith({
+    facts: [...[...steady, 'build'].map((name) => placed(name)), placed('job', at(7)), removed('job', at(8))],
+    usage: [
+      ...steady.flatMap((name) => ran(name, 0, 60, { cpuCores: 0.5 })),
+      ...ran('build', 0, 59, { cpuCores: 0, memoryBytes: MIB }),
+      ...ran('build', 59, 60, { cpuCores: 5.81, memoryBytes: MIB }),
+      ...ran('job', 7, 8, { cpuCores: 0.01, memoryBytes: 206 * 1024 }),
+    ],
+  });
+  await age(3 * DAY);
+  const { instances = [] } =
+    (await unwrap(reader.usageBreakdown({ member, range: 'month', atMs: END_MS }))) ?? {};
+  expect(instances.map(({ name }) => name)).not.toContain('job');
+  expect(instances.find(({ name }) => name === 'build')?.cpuPeak).toEqual({
+    value: 5.81,
+    atMs: at(55),
+    step: 359,
+  });
+});
+
+it('says on which members a moved instance was', async () => {
+  const { reader } = await historyWith({
+    facts: [placed('db'), removed('db', at(30)), placed('db', at(30), {}, 'node-2')],
+    usage: [...ran('db', 0, 30), ...ran('db', 30, 60, { member: 'node-2' })],
+  });
+  const found = await unwrap(reader.usageBreakdown({ member: null, range: 'hour', atMs: END_MS }));
+  expect(found?.instances[0]?.members).toEqual([
+    { name: 'node-1', fromMs: at(0) },
+    { name: 'node-2', fromMs: at(30) },
+  ]);
+});
+
+describe('a limit', () => {
+  const limited = (fromMs: number, cpu: string) =>
+    placed('db', fromMs, { limits: { cpu }, hasAllLimits: true });
+  const read = async (facts: Fact[], usage: UsageSample[], ageMs = 0) => {
+    const { reader, age } = await historyWith({ facts, usage });
+    await age(ageMs);
+    const page = await unwrap(reader.usageBreakdown({ member: null, range: 'day', atMs: END_MS }));
+    const digest = await unwrap(reader.saturation({ atMs: END_MS, threads: new Map() }));
+    return { page: page?.atLimit, digest: digest.atLimit };
+  };
+
+  it('that only a peak reached counts as one minute, on the page and for the digest', async () => {
+    const usage = [
+      ...ran('db', 0, 11, { cpuCores: 0.1 }),
+      ...ran('db', 11, 12),
+      ...ran('db', 12, 60, { cpuCores: 0.1 }),
+    ];
+    expect(await read([limited(START_MS, '1')], usage, DAY)).toMatchObject({
+      page: { count: 1, instances: [{ name: 'db', figures: ['cpu'], lastAtMs: at(10) }] },
+      digest: [{ name: 'db', figure: 'cpu', ms: MINUTE, state: 'past' }],
+    });
+  });
+
+  it.each([
+    ['ongoing', []],
+    ['former', [limited(at(59), '4')]],
+  ])('is %s after an hour at it', async (state, edits) => {
+    const { digest } = await read([limited(START_MS, '1'), ...edits], ran('db', 0, 60));
+    expect(digest).toMatchObject([{ limit: 1, state }]);
+  });
+});
+
+describe('on a new installation, the rest of a pool does not change', () => {
+  const watch = [
+    fact('', START_MS, { state: 'blind', cause: 'not-running' }, 'watch'),
+    fact('', at(20), { state: 'watching' }, 'watch'),
+  ];
+  const samples = measured('pool:tank', 1000 * MIB).slice(20);
+
+  it('because a disk was listed some minutes after the start', async () => {
+    const history = await historyWith({
+      facts: [...watch, placed('db', at(25))],
+      usage: held('db', 25, 60, 800),
+      samples,
+    });
+    const pool = await history.pool('day');
+    expect([pool?.instances[0]?.sizes.slice(-2), pool?.rest?.growthBytes]).toEqual([
+      [800 * MIB, 800 * MIB],
+      0,
+    ]);
+  });
+
+  it('because sizes began to measure something else', async () => {
+    const usage = [
+      ...held('db', 20, 30, 1),
+      ...held('db', 30, 60, 800).map((each) => ({ ...each, sizeMeasure: 1 })),
+    ];
+    const history = await historyWith({ facts: [...watch, placed('db', at(20))], usage, samples });
+    expect((await history.pool())?.rest?.growthBytes).toBe(0);
+  });
+});

@@ -3,9 +3,10 @@
 import { poolMetric } from '#core/domain/resources/metrics.ts';
 import type { Rise } from '#core/domain/resources/top-user.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
-import { coursesOf, riseOf } from './courses.ts';
+import { isRunning } from '#core/history/usage-summary.ts';
+import { findRise, readAllAmounts } from './growth.ts';
+import { isInPool } from './instance-histories.ts';
 import { type BreakdownDeps, readSources } from './sources.ts';
-import { isInPool, isRunning } from './stays.ts';
 import { type Pool, readSizes } from './storage.ts';
 
 /** With `pool`, `member` is any member that reports it. Without, it is about that member's memory. */
@@ -19,10 +20,10 @@ export async function readMemoryRises(
   const sources = await readSources(
     deps,
     { member, atMs, range: 'hour' },
-    { stepMs: MINUTE_MS, series: ['memoryBytes'], metrics: ['memoryUsed'], ofAllMembers: false },
+    { stepMs: MINUTE_MS, series: ['memoryBytes'], metrics: ['memoryUsed'] },
   );
-  const { courses } = await coursesOf(sources, isRunning);
-  return riseOf(sources, courses, sources.metric('memoryUsed'), usedBytes);
+  const { amounts } = await readAllAmounts(sources, { series: 'memoryBytes', includes: isRunning });
+  return findRise(sources, amounts, sources.metric('memoryUsed'), usedBytes);
 }
 
 /** A disk can fill within minutes or over a day. */
@@ -34,8 +35,11 @@ export async function readPoolRises(
   const rises: Rise[] = [];
   for (const range of ['hour', 'day'] as const) {
     const sources = await readSizes(deps, { member, atMs, range }, [pool]);
-    const { courses } = await coursesOf(sources, isInPool(pool, member));
-    rises.push(...riseOf(sources, courses, sources.metric(poolMetric(pool.name)), pool.usedBytes));
+    const { amounts } = await readAllAmounts(sources, {
+      series: 'sizeBytes',
+      includes: isInPool(pool, member),
+    });
+    rises.push(...findRise(sources, amounts, sources.metric(poolMetric(pool.name)), pool.usedBytes));
   }
   return rises;
 }

@@ -10,14 +10,26 @@ import { growthBetween, topHolder } from '#core/domain/resources/top-user.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import { instanceName } from '#core/history/facts.ts';
 import type { PoolsFact } from '#core/history/stored/member.ts';
+import { VOLUME } from '#core/history/usage-summary.ts';
+import { inTurn, mapInTurns } from '#core/util/take-turns.ts';
 import { type Holding, MAX_NAMED, type PoolBreakdown, type StorageBreakdown } from '#core/wire/breakdown.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { InstanceUsage } from '#core/wire/instance-usage.ts';
 import { FIGURE_SERIES } from '#core/wire/usage-series.ts';
-import { type Column, addAt, durationsOf, filled, rounded } from './axis.ts';
-import { type Course, amountOf, coursesOf, firstFigureOf, riseOf } from './courses.ts';
+import { unwrap } from '../store-reads.ts';
+import {
+  type Column,
+  type StepValues,
+  addAt,
+  filled,
+  forEachStep,
+  rounded,
+  startOfStep,
+  valueAt,
+} from './axis.ts';
+import { type AmountSeries, findFirstFigure, findRise, readAllAmounts } from './growth.ts';
+import { describeDeparture, isInPool, wasAbsent } from './instance-histories.ts';
 import { type BreakdownDeps, type BreakdownQuery, type BreakdownSources, readSources } from './sources.ts';
-import { VOLUME, goneOf, isInPool } from './stays.ts';
 
 /** `usedBytes` is the latest reading, which is null if there is no recent one. */
 export type Pool = NonNullable<PoolsFact['value']>[number] & { usedBytes: number | null };
@@ -36,153 +48,187 @@ export type StorageQuery = BreakdownQuery & {
   live?: { sizes: readonly InstanceUsage[]; usedBytes: ReadonlyMap<string, number> };
 };
 
-type Holder = Course & {
-  /** The mean of each step, by its index. */
-  sizes: Map<number, number>;
+/** The root disk of an instance, or a custom volume. */
+type Disk = AmountSeries & {
+  /** The mean of each step, or NaN. */
+  sizes: StepValues;
   /** Zero once it has left the pool. */
   sizeBytes: number;
   growthBytes: number | null;
-  /** Set if it was on the pool before its size was first read. */
-  firstKnown?: { step: number; bytes: number };
+  /** Whether it came to the pool during the range. */
+  isNew: boolean;
 };
 
-function holderOf(sources: BreakdownSources, course: Course): Holder {
+/** `firstStep` is the first one in which history was recorded. */
+function measureDisk(sources: BreakdownSources, series: AmountSeries, firstStep: number): Disk {
   const { steps, atMs, watchedMs } = sources;
-  const { readings, comparable, last, latest } = course;
-  const read = new Map(readings.map((each) => [each.step, amountOf(each)]));
-  const newestStep = readings.at(-1)?.step ?? 0;
-  const sizes = new Map<number, number>();
-  let size: number | undefined;
-  for (const [step, presentMs] of durationsOf(steps, course.stays)) {
+  const { readings, comparable, placements, last, latest } = series;
+  const first = findFirstFigure(sources, series, { first: firstStep, last: firstStep });
+  const isNew = first?.amount === 0;
+  // Rollcall lists a disk some time after it starts. That does not make the disk smaller in its first step.
+  const [oldest] = placements;
+  const wasThere = oldest && !wasAbsent(sources.histories, series.key, placements, oldest.fromMs - 1);
+  const unseenMs = wasThere ? oldest.fromMs - startOfStep(steps, series.presentMs.firstStep) : 0;
+  const sizes: StepValues = { firstStep: series.presentMs.firstStep, values: [] };
+  let [size, next] = [Number.NaN, 0];
+  forEachStep(series.presentMs, (ms, step) => {
+    const isRead = readings[next]?.step === step;
     // A disk keeps its space while nobody reads its size.
-    size = step > newestStep ? latest.amount : (read.get(step) ?? size);
-    const ms = watchedMs[step] ?? 0;
-    if (size !== undefined && (ms > 0 || read.has(step))) sizes.set(step, size * Math.min(1, presentMs / ms));
-  }
+    size = isRead ? (readings[next++]?.amount ?? size) : next === readings.length ? latest.amount : size;
+    const [presentMs, stepMs] = [ms + (step === sizes.firstStep ? unseenMs : 0), watchedMs[step] ?? 0];
+    sizes.values.push(ms > 0 && (stepMs > 0 || isRead) ? size * Math.min(1, presentMs / stepMs) : Number.NaN);
+  });
   const sizeBytes = last.toMs > atMs ? latest.amount : 0;
-  const firstStep = Math.max(
-    0,
-    watchedMs.findIndex((ms) => ms > 0),
-  );
-  const first = firstFigureOf(sources, course, { first: firstStep, last: firstStep });
   const exact = growthBetween(first, { ...latest, amount: sizeBytes });
   // The history has rounded the first size, but not a live one.
   const growth = exact !== undefined && Math.abs(exact) <= SIZE_RESOLUTION / 2 ? 0 : exact;
   const isChangeKnown =
     growth !== undefined &&
     (growth !== 0 || (comparable.length > 1 && comparable.length === readings.length));
-  const [oldest] = readings;
-  const isNew = first?.amount === 0;
   return {
-    ...course,
+    ...series,
     sizes,
     sizeBytes,
     growthBytes: isChangeKnown || isNew ? (growth ?? null) : null,
-    ...(!isNew && { firstKnown: { step: oldest.step, bytes: oldest.slice.firstSizeBytes ?? 0 } }),
+    isNew,
   };
 }
 
-function sumOf({ steps }: BreakdownSources, holders: readonly Holder[]): Holding {
+function sumDisks({ steps }: BreakdownSources, disks: readonly Disk[]): Holding {
   const sizes = filled<number | null>(steps, null);
-  for (const holder of holders) for (const [step, bytes] of holder.sizes) addAt(sizes, step, bytes);
+  for (const disk of disks)
+    forEachStep(disk.sizes, (bytes, step) => Number.isNaN(bytes) || addAt(sizes, step, bytes));
   const total = (values: readonly number[]): number | null =>
     values.length === 0 ? null : values.reduce((sum, each) => sum + each);
   return {
     sizes: rounded(sizes),
-    sizeBytes: total(holders.map(({ sizeBytes }) => sizeBytes)),
-    growthBytes: total(holders.flatMap(({ growthBytes }) => growthBytes ?? [])),
+    sizeBytes: total(disks.map(({ sizeBytes }) => sizeBytes)),
+    growthBytes: total(disks.map(({ growthBytes }) => growthBytes).filter((bytes) => bytes !== null)),
   };
 }
 
-function restOf(pool: Pool, usedBytes: Column, held: Column, holders: readonly Holder[]): Holding | null {
-  // Before the first size of an instance that was already there, nobody knows what the instances held.
-  const knownSteps = holders.flatMap(({ firstKnown }) => firstKnown?.step ?? []);
+/** Returns by how much a disk's size has changed since `step` only because it was read for the first time, or in another way. */
+function findApparentGrowth(disk: Disk, step: number): number {
+  const { readings, comparable, sizes, sizeBytes, growthBytes, isNew } = disk;
+  const wasComparable = comparable.length === readings.length && readings[0].step <= step;
+  return isNew || wasComparable ? 0 : sizeBytes - (growthBytes ?? 0) - (valueAt(sizes, step) || 0);
+}
+
+/** Returns what no disk accounts for. `ofDisks` has the sum of their sizes. */
+function findRest(pool: Pool, usedBytes: Column, ofDisks: Column, disks: readonly Disk[]): Holding | null {
+  // Before the first size of a disk that was already there, nobody knows what the disks used.
+  const knownSteps = disks.flatMap(({ isNew, readings }) => (isNew ? [] : readings[0].step));
   const fromStep = knownSteps.length === 0 ? 0 : knownSteps.reduce((a, b) => Math.min(a, b));
   const rests = usedBytes.map((used, step) =>
-    used === null || (step < fromStep && held[step] === null) ? null : used - (held[step] ?? 0),
+    used === null || (step < fromStep && ofDisks[step] === null) ? null : used - (ofDisks[step] ?? 0),
   );
   const known = rests.filter((bytes) => bytes !== null);
-  // The sizes of the instances are their latest, so the mean of the last step would not add up with them.
-  const heldBytes = holders.reduce((sum, holder) => sum + holder.sizeBytes, 0);
-  const latest = pool.usedBytes === null ? null : Math.round(pool.usedBytes - heldBytes);
+  // The sizes of the disks are their latest, so the mean of the last step would not add up with them.
+  const diskBytes = disks.reduce((sum, disk) => sum + disk.sizeBytes, 0);
+  const latest = pool.usedBytes === null ? null : Math.round(pool.usedBytes - diskBytes);
   const sizeBytes = latest !== null && latest >= 0 ? latest : known.at(-1);
-  if (holders.length === 0 || sizeBytes === undefined || sizeBytes < 0) return null;
+  if (disks.length === 0 || sizeBytes === undefined || sizeBytes < 0) return null;
   if (known.filter((bytes) => bytes < 0).length > Math.max(1, MAX_EXCEEDING_SHARE * known.length))
     return null;
-  // The rest does not shrink when an instance's size becomes known.
   const firstStep = rests.findIndex((bytes) => bytes !== null);
-  const foundLater = holders.reduce(
-    (sum, { firstKnown }) => sum + (firstKnown && firstKnown.step > firstStep ? firstKnown.bytes : 0),
-    0,
-  );
+  const apparent = disks.reduce((sum, disk) => sum + findApparentGrowth(disk, firstStep), 0);
   return {
     sizes: rests.map((bytes) => (bytes === null ? null : Math.max(0, bytes))),
     sizeBytes,
-    growthBytes: known.length < 2 ? null : sizeBytes - Math.max(0, (known[0] ?? 0) - foundLater),
+    growthBytes: known.length < 2 ? null : sizeBytes - Math.max(0, (known[0] ?? 0) - apparent),
   };
 }
 
 /** Returns the instances that have the volume at the end of the range. Another project can use a volume of `default`. */
-function usersOf({ stays, atMs }: BreakdownSources, { ref, last }: Holder): InstanceRef[] {
-  return [...stays.byInstance.values()].flatMap((own) => {
-    const { instance, member, toMs = 0 } = own.at(-1) ?? {};
-    if (!instance?.volumes?.includes(ref.name) || toMs <= atMs || (last.member || member) !== member)
-      return [];
-    const { project, name } = instance;
-    const isOwn = stays.byInstance.has(instanceName({ project, name: ref.name }));
-    return (isOwn ? project : 'default') === ref.project ? { project, name } : [];
+function findUsers({ histories: { byKey }, atMs }: BreakdownSources, volume: Disk): InstanceRef[] {
+  return [...byKey.values()].flatMap(({ ref, placements }) => {
+    const { settings, member, toMs = 0 } = placements.at(-1) ?? {};
+    if (!settings?.volumes?.includes(volume.ref.name) || toMs <= atMs) return [];
+    const isOwn = byKey.has(instanceName({ project: ref.project, name: volume.ref.name }));
+    const isReachable = (volume.last.member || member) === member;
+    return isReachable && (isOwn ? ref.project : 'default') === volume.ref.project ? ref : [];
   });
 }
 
-async function poolBreakdownOf(
-  sources: BreakdownSources,
-  { member, live }: StorageQuery,
-  pool: Pool,
-): Promise<PoolBreakdown> {
-  const { stays, atMs } = sources;
-  const { courses, unmeasured } = await coursesOf(sources, isInPool(pool, member));
-  const current = new Map(live?.sizes.map((each) => [`${instanceName(each)}@${each.member}`, each]));
-  const readingOf = ({ key, last }: Course) => current.get(`${key}@${last.member}`);
-  const holders = courses.map((course) => {
-    const { sizeBytes: amount, sizeMeasure: measure } = readingOf(course) ?? {};
-    if (amount === undefined) return holderOf(sources, course);
-    const comparable = (measure ?? 0) === course.latest.measure ? course.comparable : [];
-    return holderOf(sources, { ...course, comparable, latest: { amount, atMs, measure } });
-  });
-  holders.sort((a, b) => compareInstances(a.ref, b.ref));
-
-  const held = sumOf(sources, holders).sizes;
-  const grown = holders.flatMap((each) =>
+/** Returns the largest disks, and those that grew most. */
+function chooseNamed(disks: readonly Disk[], ofDisks: Column): Disk[] {
+  const highest = ({ sizeBytes, sizes }: Disk): number =>
+    sizes.values.reduce((most, bytes) => (bytes > most ? bytes : most), sizeBytes);
+  const grown = disks.flatMap((each) =>
     (each.growthBytes ?? 0) > 0 ? [[each, each.growthBytes ?? 0] as const] : [],
   );
-  const named = mostNotable(
-    [
-      {
-        peaks: new Map(holders.map((each) => [each, Math.max(each.sizeBytes, ...each.sizes.values())])),
-        highestTotal: Math.max(...held.map((bytes) => bytes ?? 0)),
-      },
-      { peaks: new Map(grown), highestTotal: grown.reduce((sum, [, bytes]) => sum + bytes, 0) },
-    ],
-    MAX_NAMED,
-  );
-  const others = holders.filter((holder) => !named.includes(holder));
-  const isVolume = ({ last }: Holder): boolean => last.instance.type === VOLUME;
-  const usedBytes = rounded(sources.metric(poolMetric(pool.name))).map((bytes, step, all) => {
+  const bySize = {
+    peaks: new Map(disks.map((each) => [each, highest(each)])),
+    highestTotal: Math.max(...ofDisks.map((bytes) => bytes ?? 0)),
+  };
+  const byGrowth = { peaks: new Map(grown), highestTotal: grown.reduce((sum, [, bytes]) => sum + bytes, 0) };
+  return mostNotable([bySize, byGrowth], MAX_NAMED);
+}
+
+/** Replaces the last stored size with the current one. */
+function withLiveSize(series: AmountSeries, live: InstanceUsage | undefined, atMs: number): AmountSeries {
+  const { sizeBytes: amount, sizeMeasure: measure } = live ?? {};
+  if (amount === undefined) return series;
+  const comparable = (measure ?? 0) === series.latest.measure ? series.comparable : [];
+  return { ...series, comparable, latest: { amount, atMs, measure } };
+}
+
+function readUsedBytes(sources: BreakdownSources, { live }: StorageQuery, pool: Pool): Column {
+  return rounded(sources.metric(poolMetric(pool.name))).map((bytes, step, all) => {
     if (sources.watchedMs[step] === 0) return null;
     // The current minute is not stored yet.
     const isCurrent = step === all.length - 1 && sources.steps.stepMs === MINUTE_MS;
     return (isCurrent ? live?.usedBytes.get(pool.name) : undefined) ?? bytes;
   });
+}
+
+function describeRootDisk({ ref, last: { member, settings, identity } }: Disk) {
+  const [quotaBytes, { lastUsedAtMs }] = [parseByteSize(settings.limits?.disk ?? ''), identity];
+  return {
+    ...ref,
+    type: settings.type,
+    member,
+    status: settings.status,
+    ...(lastUsedAtMs !== null && { lastUsedAtMs }),
+    ...(quotaBytes && { quotaBytes }),
+  };
+}
+
+const isVolume = ({ last }: Disk): boolean => last.settings.type === VOLUME;
+
+async function breakDownPool(
+  sources: BreakdownSources,
+  query: StorageQuery,
+  pool: Pool,
+): Promise<Omit<PoolBreakdown, 'areVolumesDenied'>> {
+  const { histories, atMs, watchedMs } = sources;
+  const includes = isInPool(pool, query.member);
+  const { amounts, unmeasured } = await readAllAmounts(sources, { series: 'sizeBytes', includes });
+  const current = new Map(query.live?.sizes.map((each) => [`${instanceName(each)}@${each.member}`, each]));
+  const findLive = ({ key, last }: AmountSeries) => current.get(`${key}@${last.member}`);
+  const firstStep = Math.max(
+    0,
+    watchedMs.findIndex((ms) => ms > 0),
+  );
+  const disks = await mapInTurns(amounts, (each) =>
+    measureDisk(sources, withLiveSize(each, findLive(each), atMs), firstStep),
+  );
+  disks.sort((a, b) => compareInstances(a.ref, b.ref));
+
+  const ofDisks = sumDisks(sources, disks).sizes;
+  const named = await inTurn(() => chooseNamed(disks, ofDisks));
+  const others = disks.filter((disk) => !named.includes(disk));
+  const usedBytes = readUsedBytes(sources, query, pool);
   const top =
-    pool.usedBytes === null ? undefined : topHolder(riseOf(sources, holders, usedBytes, pool.usedBytes));
-  const figuresOf = (holder: Holder) => {
-    const { measure } = holder.latest;
-    const sizeAtMs = readingOf(holder)?.sizeAtMs;
+    pool.usedBytes === null ? undefined : topHolder(findRise(sources, disks, usedBytes, pool.usedBytes));
+  const describeSizes = (disk: Disk) => {
+    const { measure } = disk.latest;
+    const sizeAtMs = findLive(disk)?.sizeAtMs;
     const isTop =
-      top?.growth !== undefined && instanceId(top) === instanceId(holder.ref) && holder.last.toMs > atMs;
+      top?.growth !== undefined && instanceId(top) === instanceId(disk.ref) && disk.last.toMs > atMs;
     return {
-      ...goneOf(stays, holder.key, holder.last, atMs),
-      ...sumOf(sources, [holder]),
+      ...describeDeparture(histories, disk.key, disk.last, atMs),
+      ...sumDisks(sources, [disk]),
       ...(measure && { sizeMeasure: Math.round(measure) }),
       ...(sizeAtMs !== undefined && { sizeAtMs }),
       ...(isTop && { grewMost: true as const }),
@@ -192,38 +238,25 @@ async function poolBreakdownOf(
   const volumes = [...named.filter(isVolume), ...unnamedVolumes].slice(0, MAX_VOLUMES);
   const otherVolumes = unnamedVolumes.filter((each) => !volumes.includes(each));
   const otherInstances = others.filter((each) => !isVolume(each));
-  const unsizedVolumes = unmeasured.filter(({ instance }) => instance.type === VOLUME).length;
+  const unsizedVolumes = unmeasured.filter(({ settings }) => settings.type === VOLUME).length;
   return {
     name: pool.name,
     isShared: pool.remote === true,
     usedBytes,
     totalBytes: pool.totalBytes,
-    instances: named
-      .filter((each) => !isVolume(each))
-      .map((holder) => {
-        const { type, status, lastUsedAtMs, limits } = holder.last.instance;
-        const quotaBytes = parseByteSize(limits?.disk ?? '');
-        return {
-          ...holder.ref,
-          type,
-          ...figuresOf(holder),
-          member: holder.last.member,
-          status,
-          ...(lastUsedAtMs !== null && { lastUsedAtMs }),
-          ...(quotaBytes && { quotaBytes }),
-        };
-      }),
-    others: { ...sumOf(sources, otherInstances), count: otherInstances.length },
+    instances: named.flatMap((disk) =>
+      isVolume(disk) ? [] : { ...describeRootDisk(disk), ...describeSizes(disk) },
+    ),
+    others: { ...sumDisks(sources, otherInstances), count: otherInstances.length },
     unsized: unmeasured.length - unsizedVolumes,
-    volumes: volumes.map((holder) => ({
-      ...(volumeOf(holder.ref) ?? holder.ref),
-      ...figuresOf(holder),
-      usedBy: usersOf(sources, holder),
+    volumes: volumes.map((disk) => ({
+      ...(volumeOf(disk.ref) ?? disk.ref),
+      ...describeSizes(disk),
+      usedBy: findUsers(sources, disk),
     })),
-    otherVolumes: { ...sumOf(sources, otherVolumes), count: otherVolumes.length },
+    otherVolumes: { ...sumDisks(sources, otherVolumes), count: otherVolumes.length },
     unsizedVolumes,
-    ...(stays.deniedPools.includes(pool.name) && { areVolumesDenied: true }),
-    rest: restOf(pool, usedBytes, held, holders),
+    rest: findRest(pool, usedBytes, ofDisks, disks),
   };
 }
 
@@ -237,8 +270,6 @@ export const readSizes = (
     series: ['sizeBytes', 'sizeMeasure'],
     metrics: pools.map(({ name }) => poolMetric(name)),
     ofAllMembers: pools.some(({ remote }) => remote === true),
-    // A shared pool can have instances of every member, but the local ones of other members do not matter.
-    holds: (stay) => pools.some((pool) => isInPool(pool, query.member)(stay)),
   });
 
 export async function readStorageBreakdown(
@@ -248,10 +279,15 @@ export async function readStorageBreakdown(
 ): Promise<StorageBreakdown> {
   const sources = await readSizes(deps, query, pools);
   const { fromMs, stepMs } = sources.steps;
+  // A record that has only the name of a pool says that Rollcall may not read its volumes.
+  const volumes = await unwrap(deps.store.at(deps.cluster, ['volume'], query.atMs));
   return {
     nowMs: query.atMs,
     fromMs,
     stepMs,
-    pools: await Promise.all(pools.map((pool) => poolBreakdownOf(sources, query, pool))),
+    pools: await Array.fromAsync(pools, async (pool) => ({
+      ...(await breakDownPool(sources, query, pool)),
+      ...(volumes.some(({ name }) => name === pool.name) && { areVolumesDenied: true as const }),
+    })),
   };
 }

@@ -156,3 +156,19 @@ export async function readTierCutoffs(db: Sql): Promise<(tier: Tier) => number> 
   const rows = await db.selectFrom('kept').selectAll().execute();
   return ({ stepMs }) => rows.find(({ step_ms }) => step_ms === stepMs)?.from_ms ?? Number.MIN_SAFE_INTEGER;
 }
+
+/** Returns when the oldest row with one of these values of `step_ms` begins, or Infinity. */
+export async function oldestSampleMs(db: Sql, stepsMs: readonly number[]): Promise<number> {
+  let oldestMs = Infinity;
+  for (const stepMs of stepsMs) {
+    const oldest = await db
+      .selectFrom('samples')
+      .select('from_ms')
+      .where('step_ms', '=', stepMs)
+      .orderBy('from_ms')
+      .limit(1)
+      .executeTakeFirst();
+    oldestMs = Math.min(oldestMs, oldest?.from_ms ?? Infinity);
+  }
+  return oldestMs;
+}

@@ -73,42 +73,45 @@ const shardsOf = (db: Sql, cluster: string, instance?: InstanceRef) =>
     .where('metric', '=', USAGE_METRIC)
     .$if(instance !== undefined, (query) => query.where('member', '=', instance ? shardOf(instance) : ''));
 
-/** Returns the rows of a tier that overlap the range, oldest first. */
+/** Returns the rows that overlap the range, oldest first. One query reads all tiers, because rows move between them. */
 export async function readUsageRows(
   db: Sql,
   { cluster, fromMs, toMs, instance }: UsageQuery,
-  { chunkMs }: Tier,
-): Promise<{ id: number; from_ms: number; data: Uint8Array }[]> {
+): Promise<{ id: number; from_ms: number; tier: Tier; data: Uint8Array }[]> {
   const shards = (await shardsOf(db, cluster, instance).execute()).map(({ id }) => id);
   if (shards.length === 0) return [];
-  return db
-    .selectFrom('samples')
-    .select(['id', 'from_ms', 'data'])
-    .where('series', 'in', shards)
-    .where('step_ms', '=', chunkMs)
-    .where('from_ms', '>=', floorTo(fromMs, chunkMs))
-    .where('from_ms', '<', toMs)
-    .orderBy('from_ms')
+  const rows = await USAGE_TIERS.map(({ chunkMs }) =>
+    db
+      .selectFrom('samples')
+      .select(['id', 'step_ms', 'from_ms', 'data'])
+      .where('series', 'in', shards)
+      .where('step_ms', '=', chunkMs)
+      .where('from_ms', '>=', floorTo(fromMs, chunkMs))
+      .where('from_ms', '<', toMs),
+  )
+    .reduce((all, ofTier) => all.unionAll(ofTier))
     .execute();
+  return USAGE_TIERS.toReversed()
+    .flatMap((tier) => rows.flatMap((row) => (row.step_ms === tier.chunkMs ? { ...row, tier } : [])))
+    .toSorted((a, b) => a.from_ms - b.from_ms);
 }
 
 export async function readUsage(db: Sql, query: UsageQuery): Promise<ParsedRows<UsagePoint>> {
   const { fromMs, toMs } = query;
   const items: UsagePoint[] = [];
   const unreadable: UnreadableRow[] = [];
-  for (const { stepMs, chunkMs } of USAGE_TIERS) {
-    const rows = await readUsageRows(db, query, { stepMs, chunkMs });
-    for (const row of rows) {
-      const tracks = unpackUsage(row.data, query);
-      if (tracks === null)
-        unreadable.push({ kind: USAGE_METRIC, name: String(row.id), problem: 'invalid data' });
-      const startMs = Math.max(row.from_ms, floorTo(fromMs, stepMs));
-      const endMs = Math.min(row.from_ms + chunkMs, toMs);
-      for (const track of tracks ?? []) {
-        for (let atMs = startMs; atMs < endMs; atMs += stepMs) {
-          const point = pointAt(track, (atMs - row.from_ms) / stepMs, atMs, stepMs);
-          if (point !== undefined) items.push(point);
-        }
+  const rows = await readUsageRows(db, query);
+  for (const row of rows.toSorted((a, b) => a.tier.stepMs - b.tier.stepMs)) {
+    const { stepMs, chunkMs } = row.tier;
+    const tracks = unpackUsage(row.data, query);
+    if (tracks === null)
+      unreadable.push({ kind: USAGE_METRIC, name: String(row.id), problem: 'invalid data' });
+    const startMs = Math.max(row.from_ms, floorTo(fromMs, stepMs));
+    const endMs = Math.min(row.from_ms + chunkMs, toMs);
+    for (const track of tracks ?? []) {
+      for (let atMs = startMs; atMs < endMs; atMs += stepMs) {
+        const point = pointAt(track, (atMs - row.from_ms) / stepMs, atMs, stepMs);
+        if (point !== undefined) items.push(point);
       }
     }
   }

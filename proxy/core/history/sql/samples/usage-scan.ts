@@ -3,14 +3,11 @@
  * spend most of its time on garbage, so this reads the numbers from the text into arrays that it reuses.
  */
 
-import { instanceName } from '#core/history/facts.ts';
-import type { UsageMeansQuery } from '#core/history/store.ts';
 import { type TrackOwner, USAGE_TIERS, inflateUsage, ownerSuffixOf, parseOwner } from './usage-format.ts';
 
-/** `owner` is the same object for all its tracks. `columns` are NaN without a reading, and valid only during the call. */
-export type TrackVisitor = (owner: TrackOwner, columns: readonly Float64Array[]) => void;
-
 const MAX_STEPS = Math.max(...USAGE_TIERS.map(({ chunkMs, stepMs }) => chunkMs / stepMs));
+export const createColumn = (): Float64Array => new Float64Array(MAX_STEPS);
+
 const codeOf = (character: string): number => character.charCodeAt(0);
 const [CLOSE, COMMA, MINUS, ZERO, NULL] = [codeOf(']'), codeOf(','), codeOf('-'), codeOf('0'), codeOf('n')];
 
@@ -38,49 +35,37 @@ function readColumn(text: string, from: number, column: Float64Array): void {
 }
 
 /**
- * Returns a function that visits a row's selected tracks, with the columns that have these stored names. It
- * returns false if the row cannot be read.
+ * Returns a function that reads each track of these members from a row into `columns`, by their stored names, and then
+ * calls `visit`. A step without a reading is NaN, and `owner` is the same object in every row. The function returns
+ * false if the row cannot be read.
  */
 export function createUsageScanner(
-  names: readonly string[],
-  { members, instances }: Pick<UsageMeansQuery, 'members' | 'instances'>,
-): (data: Uint8Array, visit: TrackVisitor) => boolean {
+  columns: ReadonlyMap<string, Float64Array>,
+  members: readonly string[] | undefined,
+): (data: Uint8Array, visit: (owner: TrackOwner) => void) => boolean {
   const suffixes = members?.map(ownerSuffixOf) ?? [''];
-  const keys = names.map((name) => `${JSON.stringify(name)}\t`);
-  const columns = names.map(() => new Float64Array(MAX_STEPS));
-  const selected = instances && new Set(instances);
-  const known = new Map<string, TrackOwner | null>();
-  const selectedOwner = (cell: string): TrackOwner | null => {
-    let owner = known.get(cell);
-    if (owner === undefined) {
-      const parsed = parseOwner(cell);
-      owner = selected === undefined || selected.has(instanceName(parsed)) ? parsed : null;
-      known.set(cell, owner);
-    }
-    return owner;
-  };
+  const keyed = Array.from(columns, ([name, column]) => ({ key: `${JSON.stringify(name)}\t`, column }));
+  const known = new Map<string, TrackOwner>();
 
   return (data, visit) => {
     try {
       const { owners, lines } = inflateUsage(data);
-      const wanted = keys.map((key) => ({
+      const cursors = keyed.map(({ key, column }) => ({
+        column,
         line: lines.find((line) => line.startsWith(key)),
         at: 0,
         index: -1,
       }));
       owners.forEach((cell, index) => {
         if (!suffixes.some((suffix) => cell.endsWith(suffix))) return;
-        const owner = selectedOwner(cell);
-        if (owner === null) return;
-        columns.forEach((column, place) => {
-          column.fill(Number.NaN);
-          const cursor = wanted[place];
-          if (cursor?.line === undefined) return;
+        for (const cursor of cursors) {
+          cursor.column.fill(Number.NaN);
+          if (cursor.line === undefined) continue;
           for (; cursor.index < index; cursor.index += 1)
             cursor.at = cursor.line.indexOf('\t', cursor.at) + 1;
-          readColumn(cursor.line, cursor.at + 1, column);
-        });
-        visit(owner, columns);
+          readColumn(cursor.line, cursor.at + 1, cursor.column);
+        }
+        visit(known.getOrInsertComputed(cell, parseOwner));
       });
       return true;
     } catch {

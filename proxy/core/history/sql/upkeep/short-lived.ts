@@ -12,6 +12,7 @@ import { parseJson } from '#core/history/stored/read.ts';
 import { InstanceStateFact } from '#core/history/stored/transitions.ts';
 import { advanceShortLivedCutoff, readShortLivedCutoff } from '../short-lived-cutoff.ts';
 import { slices } from '../slices.ts';
+import { discardSummaries } from '../summaries/stored-summaries.ts';
 import type { Sql } from '../tables.ts';
 import { readIncidentTest } from './incident-instances.ts';
 import { type InstanceEvent, readInstanceEvents } from './instance-events.ts';
@@ -106,6 +107,7 @@ async function dropFromCluster(db: Sql, cluster: string, names: string[], batch:
         await trx.deleteFrom(table).where('id', 'in', ids).execute();
     if (jobs.length === 0) return;
     await advanceShortLivedCutoff(trx, cluster, withMargin(spanOf(jobs)).toMs);
+    await discardSummaries(trx, cluster, spanOf(jobs));
     // A fault stays, so that the past verdict still agrees with what was shown.
     await deleteRuns(trx, new Set(jobs.flatMap(({ runs }) => runs).filter((run) => !isFault(run))));
   });

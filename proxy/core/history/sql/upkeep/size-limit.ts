@@ -4,6 +4,7 @@
  */
 
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { oldestSampleMs } from '../samples/sample-chunks.ts';
 import { TIERS, floorTo } from '../samples/tiers.ts';
 import { USAGE_CHUNKS_MS } from '../samples/usage-format.ts';
 import { dropUsageBefore } from '../samples/usage-writes.ts';
@@ -66,15 +67,8 @@ export function createSizeLimit(
 /** Metrics have their own retention, so they can be older than the start of the history. Infinity for an empty store. */
 async function oldestTime(db: Sql): Promise<number> {
   const times = (await db.selectFrom('recorded').select('first_ms').execute()).map((row) => row.first_ms);
-  for (const stepMs of [...TIERS.map((tier) => tier.stepMs), ...USAGE_CHUNKS_MS]) {
-    const oldest = await db
-      .selectFrom('samples')
-      .select('from_ms')
-      .where('step_ms', '=', stepMs)
-      .orderBy('from_ms')
-      .limit(1)
-      .executeTakeFirst();
-    if (oldest !== undefined) times.push(oldest.from_ms);
-  }
-  return Math.min(...times);
+  return Math.min(
+    ...times,
+    await oldestSampleMs(db, [...TIERS.map((tier) => tier.stepMs), ...USAGE_CHUNKS_MS]),
+  );
 }

@@ -3,6 +3,7 @@
 import type { Retention } from '#core/history/store.ts';
 import { expireAudit } from '../audit-and-sessions.ts';
 import { expireUsage } from '../samples/usage-writes.ts';
+import { buildMissingSummary, expireSummaries } from '../summaries/stored-summaries.ts';
 import type { Sql } from '../tables.ts';
 import { expireLists, expireRuns } from './expire-lists.ts';
 import { expireSamples } from './expire-samples.ts';
@@ -36,8 +37,10 @@ export function createUpkeep(
       await prune(changesFromMs, nowMs),
     ].includes(true);
     await expireRuns(db, changesFromMs);
+    await expireSummaries(db, retention, nowMs);
     // What expires anyway may free enough space.
-    const hasMore = isExpiring || (await enforceSizeLimit(retention.maxBytes, nowMs));
+    const isDeleting = isExpiring || (await enforceSizeLimit(retention.maxBytes, nowMs));
+    const hasMore = isDeleting || (await buildMissingSummary(db, retention, nowMs));
     return space.shrink(retention.maxBytes) || hasMore;
   };
 }

@@ -1,0 +1,153 @@
+/**
+ * Keeps the usage summaries of whole hours and days, so that a chart reads about as many values as it has steps. They
+ * only save time: a period without one is summarized when it is read.
+ */
+
+import { randomUUID } from 'node:crypto';
+import { promisify } from 'node:util';
+import { deflate, inflateSync } from 'node:zlib';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { memberOfInstanceKind } from '#core/history/facts.ts';
+import type { Batch, Retention, UsageSummaryQuery } from '#core/history/store.ts';
+import { stringifySummary } from '#core/history/usage-summary.ts';
+import { oldestSampleMs } from '../samples/sample-chunks.ts';
+import { floorTo } from '../samples/tiers.ts';
+import { USAGE_CHUNKS_MS } from '../samples/usage-format.ts';
+import type { Sql } from '../tables.ts';
+import { summarize } from './summarize.ts';
+
+type Level = { stepMs: number; periodMs: number; keptMs(retention: Retention): number };
+
+/** For the charts of a month, a week and a day. None outlasts the stored usage that has its resolution. */
+const LEVELS: readonly Level[] = [
+  { stepMs: 2 * HOUR_MS, periodMs: DAY_MS, keptMs: ({ quarterMs }) => quarterMs },
+  { stepMs: 30 * MINUTE_MS, periodMs: DAY_MS, keptMs: ({ minuteMs }) => Math.min(minuteMs, 30 * DAY_MS) },
+  { stepMs: 10 * MINUTE_MS, periodMs: HOUR_MS, keptMs: ({ minuteMs }) => Math.min(minuteMs, 3 * DAY_MS) },
+];
+
+/** The final reading of an instance arrives after its minute, so an earlier summary would often be built twice. */
+const GRACE_MS = 3 * MINUTE_MS;
+
+const summariesOf = (db: Sql, cluster: string) =>
+  db.selectFrom('usage_summaries').where('cluster', '=', cluster).where('builder', 'is', null);
+
+/** Returns the JSON of a summary that begins at `fromMs`. It can end before `toMs`, and have shorter steps. */
+export async function readSummary(db: Sql, query: UsageSummaryQuery): Promise<string> {
+  const { cluster, fromMs, stepMs } = query;
+  const toMs = Math.min(query.toMs, floorTo(fromMs, DAY_MS) + DAY_MS);
+  const stepsMs = LEVELS.flatMap((level) => (stepMs % level.stepMs === 0 ? level.stepMs : []));
+  const next =
+    stepsMs.length === 0
+      ? undefined
+      : await summariesOf(db, cluster)
+          .select(['id', 'from_ms'])
+          .where('step_ms', 'in', stepsMs)
+          .where('from_ms', '>=', fromMs)
+          .where('to_ms', '>', fromMs)
+          .where('to_ms', '<=', toMs)
+          .orderBy('from_ms')
+          .orderBy('step_ms', 'desc')
+          .limit(1)
+          .executeTakeFirst();
+  const stored = next?.from_ms === fromMs ? await readStored(db, cluster, next.id) : undefined;
+  const untilMs = next !== undefined && next.from_ms > fromMs ? next.from_ms : toMs;
+  return stored ?? stringifySummary(await summarize(db, { ...query, toMs: untilMs }));
+}
+
+/** A damaged summary is deleted, so that it is built again. */
+async function readStored(db: Sql, cluster: string, id: number): Promise<string | undefined> {
+  const row = await summariesOf(db, cluster).select('data').where('id', '=', id).executeTakeFirst();
+  try {
+    return row && inflateSync(row.data).toString();
+  } catch {
+    await db.deleteFrom('usage_summaries').where('id', '=', id).execute();
+    return undefined;
+  }
+}
+
+/** Deletes the summaries that overlap a range in which records or usage have changed. */
+export async function discardSummaries(
+  db: Sql,
+  cluster: string,
+  { fromMs, toMs = Number.MAX_SAFE_INTEGER }: { fromMs: number; toMs?: number },
+): Promise<void> {
+  await db
+    .deleteFrom('usage_summaries')
+    .where('cluster', '=', cluster)
+    .where('to_ms', '>', fromMs)
+    .where('from_ms', '<=', toMs)
+    .execute();
+}
+
+/** A record is valid until the next one, so it can change every later summary. */
+export async function discardSummariesAfter(db: Sql, { cluster, facts, usage = [] }: Batch): Promise<void> {
+  let fromMs = Infinity;
+  for (const { atMs } of usage) fromMs = Math.min(fromMs, atMs);
+  for (const fact of facts)
+    if (fact.kind === 'volume' || memberOfInstanceKind(fact.kind) !== null)
+      fromMs = Math.min(fromMs, fact.fromMs);
+  if (fromMs !== Infinity) await discardSummaries(db, cluster, { fromMs });
+}
+
+const readRecorded = (db: Sql) => db.selectFrom('recorded').selectAll().orderBy('cluster').execute();
+
+/** The size limit and the retention of records both move `firstMs`, the start of the history. */
+const keptFromMs = (level: Level, firstMs: number, retention: Retention, nowMs: number): number =>
+  Math.max(firstMs, nowMs - level.keptMs(retention));
+
+export async function expireSummaries(db: Sql, retention: Retention, nowMs: number): Promise<void> {
+  for (const { cluster, first_ms: firstMs } of await readRecorded(db))
+    for (const level of LEVELS)
+      await db
+        .deleteFrom('usage_summaries')
+        .where('cluster', '=', cluster)
+        .where('step_ms', '=', level.stepMs)
+        .where('from_ms', '<', keptFromMs(level, firstMs, retention, nowMs))
+        .execute();
+}
+
+type Period = { cluster: string; fromMs: number; toMs: number; stepMs: number };
+
+/** Returns the missing summary that ends last, because recent ranges are viewed most. */
+async function findMissing(db: Sql, retention: Retention, nowMs: number): Promise<Period | undefined> {
+  const usageFromMs = await oldestSampleMs(db, USAGE_CHUNKS_MS);
+  let newest: Period | undefined;
+  for (const { cluster, first_ms: firstMs, at_ms: lastMs } of await readRecorded(db)) {
+    const rows = await summariesOf(db, cluster).select(['step_ms', 'from_ms']).execute();
+    for (const level of LEVELS) {
+      const { stepMs, periodMs } = level;
+      const built = new Set(rows.flatMap((row) => (row.step_ms === stepMs ? row.from_ms : [])));
+      let fromMs = floorTo(Math.min(lastMs, nowMs) - GRACE_MS, periodMs) - periodMs;
+      while (built.has(fromMs)) fromMs -= periodMs;
+      const toMs = fromMs + periodMs;
+      const isWanted = toMs > usageFromMs && fromMs >= keptFromMs(level, firstMs, retention, nowMs);
+      if (isWanted && toMs > (newest?.toMs ?? 0)) newest = { cluster, fromMs, toMs, stepMs };
+    }
+  }
+  return newest;
+}
+
+/** Builds one missing summary. Returns false if none is missing. */
+export async function buildMissingSummary(db: Sql, retention: Retention, nowMs: number): Promise<boolean> {
+  const period = await findMissing(db, retention, nowMs);
+  if (period === undefined) return false;
+  const { cluster, fromMs, toMs, stepMs } = period;
+  // Writes continue meanwhile. One that concerns the period deletes this row, and the result is then not stored.
+  const claim = { builder: randomUUID(), data: new Uint8Array() };
+  const { id } = await db.transaction().execute((trx) =>
+    trx
+      .insertInto('usage_summaries')
+      .values({ cluster, from_ms: fromMs, to_ms: toMs, step_ms: stepMs, ...claim })
+      .onConflict((on) => on.columns(['cluster', 'to_ms', 'step_ms']).doUpdateSet(claim))
+      .returning('id')
+      .executeTakeFirstOrThrow(),
+  );
+  const data = await promisify(deflate)(stringifySummary(await summarize(db, period)));
+  await db
+    .updateTable('usage_summaries')
+    .set({ builder: null, data })
+    .where('id', '=', id)
+    .where('builder', '=', claim.builder)
+    .execute();
+  return true;
+}
