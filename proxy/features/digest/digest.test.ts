@@ -241,6 +241,14 @@ describe('an instance at a limit', () => {
     expect(await look({ facts: [...facts, placed('db', {}, ago(HOUR))], usage })).toEqual([QUIET]);
   });
 
+  it('is not said to be still at a limit that was just raised', async () => {
+    const { facts, usage } = withUsage(used('db', ago(3 * HOUR), NOW_MS, { processes: 100 }));
+    const raised = placed('db', { limits: { processes: '900' } }, ago(1000));
+    expect(await look({ facts: [...facts, raised], usage })).toEqual([
+      'db was at its former limit of 100 processes for 3 of the last 24 hours.',
+    ]);
+  });
+
   it.each([{ ignore: 'at-limit' }, { ephemeral: true }])('is left out with %j', async (more) => {
     expect(await look(withUsage(busy, more))).toEqual([QUIET]);
   });

@@ -4,14 +4,14 @@
  * For one chart, the highest value that each instance reached, and the highest total of a step. Values up to `noise` do
  * not show.
  */
-export type ChartPeaks<Id> = { peaks: ReadonlyMap<Id, number>; highestTotal: number; noise?: number };
+export type ChartPeaks<Id> = { peaks: Iterable<readonly [Id, number]>; highestTotal: number; noise?: number };
 
 type Candidate<Id> = { id: Id; share: number; isVisible: boolean };
 
 /** Returns the `count` largest, with the part of the chart's height that each fills. */
 function rank<Id>({ peaks, highestTotal, noise = 0 }: ChartPeaks<Id>, count: number): Candidate<Id>[] {
   // A month can have many thousands of instances, which need no order among themselves.
-  const top: [Id, number][] = [];
+  const top: (readonly [Id, number])[] = [];
   for (const entry of peaks) {
     if (top.length === count && entry[1] <= (top.at(-1)?.[1] ?? 0)) continue;
     top.splice(top.findLastIndex(([, peak]) => peak >= entry[1]) + 1, 0, entry);

@@ -53,8 +53,8 @@ function liveSizesOf({ members }: Cluster, member: string, nowMs: number): NonNu
 }
 
 export function registerBreakdowns(app: FastifyInstance, deps: { clusters: Clusters; now(): number }): void {
-  // A long range holds all of its readings in memory while it is read. Short ranges do not wait for those.
-  const long = createReadQueue<Breakdown>({ concurrency: 1, maxJobs: 6 });
+  // A long range holds the summaries of all its days in memory while it is read. Short ranges do not wait for those.
+  const long = createReadQueue<Breakdown>({ concurrency: 1, maxJobs: 60 });
   const short = createReadQueue<Breakdown>({ concurrency: 3, maxJobs: 60 });
 
   function respond(

@@ -25,8 +25,14 @@ import { type Identify, type NamedPeriod, followNames, parseRef } from './instan
 /** A period in which an instance did not change. `member` has the name that it has at the end of the range. */
 export type Placement = Period & { member: string; identity: InstanceIdentity; settings: InstanceSettings };
 
-/** The usage of an instance on one member, which is `summary.tracks[index]`. */
-export type Track = { member: string; summary: UsageSummary; index: number; stored: SummaryTrack };
+/** The usage of an instance on one member. `stored` is `summary.tracks[index]`, and the period is that of its steps. */
+export type Track = Period & {
+  member: string;
+  summary: UsageSummary;
+  index: number;
+  offset: number;
+  stored: SummaryTrack;
+};
 
 /** `ref` is the last name, and `key` differs from that of a later namesake. Both lists are oldest first. */
 export type InstanceHistory = { key: string; ref: InstanceRef; placements: Placement[]; tracks: Track[] };
@@ -81,10 +87,10 @@ export function describeDeparture(
 /** One instance for as long as it kept its name and its member. */
 type Presence = NamedPeriod & Pick<InstanceHistory, 'placements' | 'tracks'> & { member: string };
 
-/** Returns the period of a track's readings. */
-function measuredPeriod({ fromMs, stepMs }: UsageSummary, { firstStep, length }: SummaryTrack): Period {
-  const startMs = (Math.floor(fromMs / stepMs) + firstStep) * stepMs;
-  return { fromMs: Math.max(fromMs, startMs), toMs: startMs + length * stepMs };
+function openTrack(summary: UsageSummary, stored: SummaryTrack, index: number): Track {
+  const [{ stepMs }, { member, firstStep, length, offset }] = [summary, stored];
+  const fromMs = (Math.floor(summary.fromMs / stepMs) + firstStep) * stepMs;
+  return { fromMs, toMs: fromMs + length * stepMs, member, summary, index, offset, stored };
 }
 
 /** Adds a track to the presence that it continues, or else returns a new one. */
@@ -97,7 +103,7 @@ function addTrack(track: Track, rangeFromMs: number, continued: Presence | undef
     else if (settings !== undefined)
       placements.push({ fromMs: Math.max(fromMs, rangeFromMs), toMs, member, identity: stored, settings });
   }
-  const { fromMs, toMs } = placements[0] ?? measuredPeriod(summary, stored);
+  const { fromMs, toMs } = placements[0] ?? track;
   const presence = continued ?? { identity: stored, member, fromMs, toMs, placements, tracks: [] };
   presence.toMs = placements.at(-1)?.toMs ?? toMs;
   if (stored.createdAtMs !== null) presence.identity = stored;
@@ -121,11 +127,11 @@ async function readPresences(
     for (const [index, stored] of summary.tracks.entries()) {
       const { member, records } = stored;
       if (members?.has(member) === false) continue;
-      const isContinued = (records[0]?.[0] ?? fromMs) < fromMs;
-      const continued = isContinued ? open.get(`${member}\n${instanceName(stored)}`) : undefined;
-      const presence = addTrack({ member, summary, index, stored }, query.fromMs, continued);
+      const key = `${member}\n${instanceName(stored)}`;
+      const continued = (records[0]?.[0] ?? fromMs) < fromMs ? open.get(key) : undefined;
+      const presence = addTrack(openTrack(summary, stored, index), query.fromMs, continued);
       if (continued === undefined) presences.push(presence);
-      if (records.at(-1)?.[1] === summary.toMs) stillOpen.set(`${member}\n${instanceName(stored)}`, presence);
+      if (records.at(-1)?.[1] === summary.toMs) stillOpen.set(key, presence);
     }
     unreadable.push(...summary.unreadable);
     [fromMs, open] = [summary.toMs, stillOpen];

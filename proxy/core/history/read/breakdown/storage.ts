@@ -158,10 +158,10 @@ function chooseNamed(disks: readonly Disk[], ofDisks: Column): Disk[] {
     (each.growthBytes ?? 0) > 0 ? [[each, each.growthBytes ?? 0] as const] : [],
   );
   const bySize = {
-    peaks: new Map(disks.map((each) => [each, highest(each)])),
+    peaks: disks.map((each) => [each, highest(each)] as const),
     highestTotal: Math.max(...ofDisks.map((bytes) => bytes ?? 0)),
   };
-  const byGrowth = { peaks: new Map(grown), highestTotal: grown.reduce((sum, [, bytes]) => sum + bytes, 0) };
+  const byGrowth = { peaks: grown, highestTotal: grown.reduce((sum, [, bytes]) => sum + bytes, 0) };
   return mostNotable([bySize, byGrowth], MAX_NAMED);
 }
 

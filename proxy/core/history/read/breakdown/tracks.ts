@@ -5,62 +5,62 @@ import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Steps } from '#core/history/store.ts';
 import { type InstanceSettings, MISSING, isAboutSize, unitOfSeries } from '#core/history/usage-summary.ts';
 import type { StoredSeriesName } from '#core/wire/usage-series.ts';
-import { type StepValues, stepAt } from './axis.ts';
+import { type StepValues, startOfStep, stepAt } from './axis.ts';
 import type { Track } from './instance-histories.ts';
 
-/** Returns when the first step of the track begins. That can be before its summary does. */
-const startOfTrack = ({ summary: { fromMs, stepMs }, stored }: Track): number =>
-  (Math.floor(fromMs / stepMs) + stored.firstStep) * stepMs;
-
-/** Returns a zero for each step that the tracks span. */
-function zerosFor(steps: Steps, tracks: readonly Track[]): StepValues {
-  let [firstStep, lastStep] = [Infinity, -1];
+/** Returns the steps that the tracks span. */
+function findSpan(steps: Steps, tracks: readonly Track[]): { firstStep: number; length: number } {
+  let [fromMs, toMs] = [Infinity, -Infinity];
   for (const track of tracks) {
-    const startMs = startOfTrack(track);
-    firstStep = Math.min(firstStep, stepAt(steps, startMs));
-    lastStep = Math.max(lastStep, stepAt(steps, startMs + (track.stored.length - 1) * track.summary.stepMs));
+    fromMs = Math.min(fromMs, track.fromMs);
+    toMs = Math.max(toMs, track.toMs);
   }
-  if (lastStep === -1) return { firstStep: 0, values: [] };
-  return { firstStep, values: Array<number>(lastStep + 1 - firstStep).fill(0) };
+  if (tracks.length === 0) return { firstStep: 0, length: 0 };
+  const firstStep = stepAt(steps, fromMs);
+  return { firstStep, length: stepAt(steps, toMs - 1) + 1 - firstStep };
+}
+
+/** `weights` are the minutes in which the series had a reading, or any series if it is null. `sums` are weighted by them. */
+function addUp(
+  steps: Steps,
+  tracks: readonly Track[],
+  series: StoredSeriesName | null,
+): { firstStep: number; sums: number[]; weights: number[] } {
+  const { firstStep, length } = findSpan(steps, tracks);
+  const [sums, weights] = [Array<number>(length).fill(0), Array<number>(length).fill(0)];
+  const startMs = startOfStep(steps, firstStep);
+  for (const { summary, offset, fromMs, toMs } of tracks) {
+    const minutes = series !== null && isAboutSize(series) ? summary.sizeMinutes : summary.minutes;
+    const means = series === null ? minutes : (summary.means[series] ?? []);
+    let at = Math.floor((fromMs - startMs) / steps.stepMs);
+    let nextStepMs = startMs + (at + 1) * steps.stepMs;
+    for (let atMs = fromMs, index = offset; atMs < toMs; atMs += summary.stepMs, index += 1) {
+      if (atMs >= nextStepMs) {
+        at += 1;
+        nextStepMs += steps.stepMs;
+      }
+      const mean = means[index] ?? MISSING;
+      if (mean === MISSING) continue;
+      const weight = minutes[index] ?? 0;
+      sums[at] = (sums[at] ?? 0) + mean * weight;
+      weights[at] = (weights[at] ?? 0) + weight;
+    }
+  }
+  return { firstStep, sums, weights };
 }
 
 /** Returns for how long the instance was measured while it ran. */
 export function measuredMsBySteps(steps: Steps, tracks: readonly Track[]): StepValues {
-  const { firstStep, values } = zerosFor(steps, tracks);
-  for (const track of tracks) {
-    const [{ minutes, stepMs }, { offset, length }, startMs] = [
-      track.summary,
-      track.stored,
-      startOfTrack(track),
-    ];
-    for (let index = 0; index < length; index += 1) {
-      const at = stepAt(steps, startMs + index * stepMs) - firstStep;
-      values[at] = (values[at] ?? 0) + (minutes[offset + index] ?? 0) * MINUTE_MS;
-    }
-  }
-  return { firstStep, values };
+  const { firstStep, weights } = addUp(steps, tracks, null);
+  return { firstStep, values: weights.map((minutes) => minutes * MINUTE_MS) };
 }
 
 /** Returns the means over the time in which the series was measured, or NaN. They have the steps of `measuredMsBySteps`. */
 export function meansBySteps(steps: Steps, tracks: readonly Track[], series: StoredSeriesName): StepValues {
-  const { firstStep, values } = zerosFor(steps, tracks);
-  const weights = values.slice();
-  for (const track of tracks) {
-    const { summary, stored } = track;
-    const [means = [], startMs] = [summary.means[series], startOfTrack(track)];
-    const minutes = isAboutSize(series) ? summary.sizeMinutes : summary.minutes;
-    for (let index = 0; index < stored.length; index += 1) {
-      const mean = means[stored.offset + index] ?? MISSING;
-      if (mean === MISSING) continue;
-      const weight = minutes[stored.offset + index] ?? 0;
-      const at = stepAt(steps, startMs + index * summary.stepMs) - firstStep;
-      values[at] = (values[at] ?? 0) + mean * weight;
-      weights[at] = (weights[at] ?? 0) + weight;
-    }
-  }
+  const { firstStep, sums, weights } = addUp(steps, tracks, series);
   const unit = unitOfSeries(series);
-  for (let at = 0; at < values.length; at += 1) values[at] = ((values[at] ?? 0) / (weights[at] ?? 0)) * unit;
-  return { firstStep, values };
+  for (let at = 0; at < sums.length; at += 1) sums[at] = ((sums[at] ?? 0) / (weights[at] ?? 0)) * unit;
+  return { firstStep, values: sums };
 }
 
 /** `atMs` is the start of the stored step. It is known only for CPU and memory. */

@@ -2,6 +2,7 @@
 
 import { stepOfRange } from '#core/domain/chart-range.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { compareInstances } from '#core/domain/instances/instance.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import type { PoolsFact } from '#core/history/stored/member.ts';
 import { inTurn, mapInTurns } from '#core/util/take-turns.ts';
@@ -10,7 +11,7 @@ import { digitsOf } from '#core/wire/usage-series.ts';
 import { type Column, addAt, filled, forEachStep, roundTo, rounded, stepAt } from './axis.ts';
 import { computeStatistics, describeInstance, hasProxy, isOnZfs } from './describe-instance.ts';
 import { describeDeparture } from './instance-histories.ts';
-import { type RankedChart, byName, rankInstances } from './ranking.ts';
+import { type RankedChart, rankInstances } from './ranking.ts';
 import { type InstanceShares, SHARE_SERIES, type ShareSeries, computeShares } from './shares.ts';
 import { type BreakdownDeps, type BreakdownQuery, type BreakdownSources, readSources } from './sources.ts';
 import { findPeak, findReachedLimits } from './tracks.ts';
@@ -117,13 +118,11 @@ function findUnaccountedMemory(
 }
 
 function listUnmeasured(
-  { chart, peaks }: RankedChart,
-  instances: readonly InstanceShares[],
+  { chart, unmeasured }: RankedChart,
   zfsPools: ReadonlySet<string>,
 ): UsageBreakdown['unmeasured'] {
-  const missing = instances.filter((instance) => !peaks.has(instance));
-  const onZfs = chart === 'disk' ? missing.filter(({ history }) => isOnZfs(history, zfsPools)).length : 0;
-  return missing.length === 0 ? [] : [{ chart, ...countAndName(missing), onZfs }];
+  const onZfs = chart === 'disk' ? unmeasured.filter(({ history }) => isOnZfs(history, zfsPools)).length : 0;
+  return unmeasured.length === 0 ? [] : [{ chart, ...countAndName(unmeasured), onZfs }];
 }
 
 export async function readUsageBreakdown(
@@ -137,8 +136,10 @@ export async function readUsageBreakdown(
     metrics: ['memoryUsed', 'answered', 'load1'],
   });
   const { steps, atMs } = sources;
-  const { instances, recordedMs } = await computeShares(sources);
-  await inTurn(() => instances.sort(byName));
+  const { instances: unsorted, recordedMs } = await computeShares(sources);
+  const instances = await inTurn(() =>
+    unsorted.toSorted((a, b) => compareInstances(a.history.ref, b.history.ref)),
+  );
   const { charts, named } = await rankInstances(steps, instances);
   const others = instances.filter((instance) => !named.includes(instance));
   const zfsPools = new Set(pools.flatMap(({ name, pool }) => (pool?.driver === 'zfs' ? name : [])));
@@ -173,6 +174,6 @@ export async function readUsageBreakdown(
     unaccountedMemoryBytes: findUnaccountedMemory(sources, { instances, recordedMs }, lackingMemory),
     unread: unreadPeriods(sources, lackingMemory, lackingRates),
     withProxy: countAndName(instances.filter(({ history }) => hasProxy(history))),
-    unmeasured: charts.flatMap((chart) => listUnmeasured(chart, instances, zfsPools)),
+    unmeasured: charts.flatMap((chart) => listUnmeasured(chart, zfsPools)),
   };
 }
