@@ -10,8 +10,9 @@ import { pages } from './survey/pages.ts';
 import type { Visit } from './survey/part.ts';
 import { routes } from './survey/routes.ts';
 import { startTarget } from './survey/target.ts';
+import { viewers } from './survey/viewers.ts';
 
-const PARTS = { routes, pages, commands };
+const PARTS = { routes, pages, commands, viewers };
 
 function choose<T extends string>(option: string, all: readonly T[], given: string | undefined): T[] {
   const chosen = all.filter((each) => (given ?? each) === each);
@@ -31,9 +32,9 @@ await runBenchmark({
   name: 'survey',
   summary: 'Costs of every GET route, page and command. --filter selects those whose name contains TEXT.',
   option: ['minutes', 2],
-  selectors: { part: 'routes|pages|commands', site: 'small|large', filter: 'TEXT' },
+  selectors: { part: 'routes|pages|commands|viewers', site: 'small|large', filter: 'TEXT' },
   async measure(minutes, _scope, report, { part, site, filter = '' }): Promise<BenchmarkResults> {
-    const parts = choose('part', ['routes', 'pages', 'commands'], part);
+    const parts = choose('part', ['routes', 'pages', 'commands', 'viewers'], part);
     const isSelected = (name: string): boolean => name.includes(filter);
     const results: Required<BenchmarkResults> = { tables: [], budgets: [], notes: [] };
     for (const size of choose('site', ['small', 'large'], site))

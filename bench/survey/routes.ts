@@ -60,6 +60,7 @@ function variantsOf(
   const variants: (Variant | false | undefined)[] = [
     { label: '', query: {} },
     range && { label: `range=${longest}`, query: { range: longest } },
+    find('all') && { label: 'all instances, range=month', query: { range: 'month', all: 'true' } },
     find('from') && { label: '30 days', query: { from, to } },
     find('days') && { label: '30 days', query: { days: '30' } },
     find('at') && { label: 'past', query: { at } },

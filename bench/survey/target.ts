@@ -53,9 +53,14 @@ async function waitForIncident(url: string, state: 'open' | 'resolved'): Promise
 }
 
 /** Returns the ID of the resolved incident. */
-async function failRack({ main: { control }, rack }: Site, url: string): Promise<string> {
+export async function failRack(
+  { main: { control }, rack }: Site,
+  url: string,
+  meanwhile?: () => Promise<unknown>,
+): Promise<string> {
   await Promise.all(rack.map((member) => control.cutPower(member)));
   await waitForIncident(url, 'open');
+  await meanwhile?.();
   await Promise.all(rack.map((member) => control.start(member)));
   return waitForIncident(url, 'resolved');
 }
