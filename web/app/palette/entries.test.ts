@@ -277,3 +277,47 @@ it('names a standalone server once, and lists a deleted instance after one that 
     },
   ]);
 });
+
+describe('an action', () => {
+  const names = ['logs-1', 'blog', 'postgres', 'app-start'];
+  const index = toIndex(
+    allEntries({
+      clusters: [{ key: 'prod', name: 'prod', members: many(100) }],
+      instances: names.map((name) => ({ cluster: 'prod', project: 'shop', name, location: 'node-2' })),
+      here: { ...nowhere, past: false },
+      actions: [
+        ...many(100).map((name) => paletteAction('Evacuate', name)),
+        ...names.flatMap((name) =>
+          ['Stop', 'Start'].map((label) => paletteAction(label, name, { context: 'node-2' })),
+        ),
+      ],
+      loggedIn: 'ana',
+      canAddCluster: false,
+      paths,
+    }),
+  );
+  const found = (typed: string): string[] =>
+    find(typed, index).groups.flatMap(({ items }) => items.map(({ name }) => name));
+
+  it.each([
+    ['ogs', 'logs-1', 'Stop logs-1'],
+    ['node-2 logs', 'logs-1', 'Stop logs-1'],
+    ['log', 'blog', 'Stop blog'],
+    ['stgr', 'postgres', 'Stop postgres'],
+    ['start', 'app-start', 'Start app-start'],
+    ['e77', 'node-77', 'Evacuate node-77'],
+  ])('follows its subject for %j', (typed, subject, action) => {
+    expect(found(typed).filter((name) => name === subject || name === action)).toEqual([subject, action]);
+  });
+
+  it('takes no place of its subject in a shortened list', () => {
+    expect(found('ode-').filter((name) => name.startsWith('node-'))).toHaveLength(MAX_RESULTS);
+  });
+
+  it.each([
+    ['stop ogs', 'Stop logs-1'],
+    ['evac 77', 'Evacuate node-77'],
+  ])('comes first for %j, which names it', (typed, action) => {
+    expect(found(typed)[0]).toBe(action);
+  });
+});

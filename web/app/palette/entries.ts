@@ -30,6 +30,7 @@ export type PaletteGroup =
   | 'Members'
   | 'Instances'
   | 'Actions'
+  | 'Related actions'
   | 'Deleted instances';
 
 export type PaletteEntry = {
@@ -42,6 +43,8 @@ export type PaletteEntry = {
   /** Additional search terms, which are not displayed. */
   keywords?: string;
   target: { to: string } | { command: PaletteCommand };
+  /** The member, instance or other object that an action changes. */
+  subject?: { name: string; context: string };
   /** Hidden until the user types. */
   searchOnly?: boolean;
   /** The cluster and member whose status icon the entry shows. */
@@ -243,6 +246,7 @@ export const actionEntries = (actions: readonly PaletteAction[]): PaletteEntry[]
   actions.map(({ offer, context, suggested }) => ({
     ...action(`${offer.label} ${offer.name}`.trim(), offer.disabledReason ?? context, { offer }),
     id: `Actions ${JSON.stringify(offer.preset)}`,
+    subject: { name: offer.name, context },
     searchOnly: !suggested,
   }));
 
@@ -266,7 +270,11 @@ const ACTIONS: readonly PaletteEntry[] = [
 ];
 
 /** Entries that are preprocessed so that searching is fast enough to run on every keystroke. */
-export type PaletteIndex = readonly { entry: PaletteEntry; target: RankTarget }[];
+export type PaletteIndex = readonly {
+  entry: PaletteEntry;
+  target: RankTarget;
+  subject: RankTarget | undefined;
+}[];
 
 export const toIndex = (entries: readonly PaletteEntry[]): PaletteIndex =>
   entries.map((entry) => ({
@@ -276,6 +284,7 @@ export const toIndex = (entries: readonly PaletteEntry[]): PaletteIndex =>
       `${entry.context} ${entry.keywords ?? ''} ${entry.group}`,
       entry.addresses,
     ),
+    subject: entry.subject && toRankTarget(entry.subject.name, entry.subject.context),
   }));
 
 /** Rendering more results would make typing lag. */
@@ -292,6 +301,7 @@ const GROUP_PRIORITY: readonly PaletteGroup[] = [
   'Servers',
   'Members',
   'Instances',
+  'Related actions',
   'Deleted instances',
 ];
 /** The display order of groups that match equally well, for example when the query is empty. */
@@ -302,29 +312,32 @@ const GROUP_ORDER: readonly PaletteGroup[] = [
   'Members',
   'Actions',
   'Instances',
-  'Deleted instances',
 ];
+/**
+ * These follow the others, however well they match. An action must not precede its subject, and deleted instances
+ * arrive last, when they would replace the result that Enter is about to open.
+ */
+const LAST_GROUPS: readonly PaletteGroup[] = ['Related actions', 'Deleted instances'];
 
 /** Returns the matches, best first within each group. Groups are ordered by their best match. */
 export function find(typed: string, index: PaletteIndex): PaletteResults {
   const isEmptyQuery = typed.trim() === '';
-  const matches = index.flatMap(({ entry, target }) => {
+  const matches = index.flatMap(({ entry, target, subject }) => {
     if (isEmptyQuery && entry.searchOnly === true) return [];
-    const rank = rankOf(typed, target);
-    return rank === null ? [] : [{ entry, rank }];
+    // A query that the subject alone satisfies does not ask for the action.
+    const subjectRank = subject && !isEmptyQuery ? rankOf(typed, subject) : null;
+    const rank = subjectRank ?? rankOf(typed, target);
+    const group: PaletteGroup = subjectRank === null ? entry.group : 'Related actions';
+    return rank === null ? [] : [{ entry, group, rank }];
   });
   const best = matches
-    .toSorted(
-      (a, b) =>
-        a.rank - b.rank || GROUP_PRIORITY.indexOf(a.entry.group) - GROUP_PRIORITY.indexOf(b.entry.group),
-    )
+    .toSorted((a, b) => a.rank - b.rank || GROUP_PRIORITY.indexOf(a.group) - GROUP_PRIORITY.indexOf(b.group))
     .slice(0, MAX_RESULTS);
-  const groups = GROUP_ORDER.flatMap((value) => {
-    const ofGroup = best.filter(({ entry }) => entry.group === value);
+  const groups = [...GROUP_ORDER, ...LAST_GROUPS].flatMap((value) => {
+    const ofGroup = best.filter(({ group }) => group === value);
     const [first] = ofGroup;
     if (first === undefined) return [];
-    // These arrive last, and must not replace the result that Enter is about to open.
-    const rank = value === 'Deleted instances' ? Infinity : first.rank;
+    const rank = LAST_GROUPS.includes(value) ? Number.MAX_VALUE : first.rank;
     return [{ value, rank, items: ofGroup.map(({ entry }) => entry) }];
   });
   return {
