@@ -3,7 +3,7 @@ import { instanceId } from '#core/domain/instances/instance.ts';
 import { NOW_MS, instance, vitals } from '#core/domain/testing/snapshots.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
-import { withCommittedMemory, withInstanceFigures } from './instance-figures.ts';
+import { withCommittedMemory, withInstanceFigures, withRootPools } from './instance-figures.ts';
 
 // What LXD 6.9 reports for a `dir` pool on ext4 once writes fail.
 const POOL = { name: 'small', usedBytes: 556_990_464, totalBytes: 601_563_136 };
@@ -78,4 +78,11 @@ test.each([
 ])('the committed memory with %s', (_case, listed, expected) => {
   const measured = vitals({ memory: { totalBytes: 8000, usedBytes: 100, freeBytes: null } });
   expect(withCommittedMemory(measured, undefined, listed).memory?.committedBytes).toBe(expected);
+});
+
+test('lists the pools of the root disks, the most used first', () => {
+  const onTank = { ...DB, placement: { rootPool: 'tank' } };
+  const unread = instance('job', 'node-1');
+  expect(withRootPools(vitals({}), [DB, onTank, onTank, unread]).rootPools).toEqual(['tank', 'small']);
+  expect(withRootPools(vitals({}), [unread])).not.toHaveProperty('rootPools');
 });

@@ -91,3 +91,11 @@ export function withCommittedMemory(
   const committedBytes = committedBytesOf(needs);
   return committedBytes === null ? vitals : { ...vitals, memory: { ...memory, committedBytes } };
 }
+
+export function withRootPools(vitals: MemberMetrics, listed: readonly MonitoredInstance[]): MemberMetrics {
+  const rootPools = [...Map.groupBy(listed, ({ placement }) => placement?.rootPool ?? '')]
+    .filter(([pool]) => pool !== '')
+    .toSorted(([a, onA], [b, onB]) => onB.length - onA.length || a.localeCompare(b))
+    .map(([pool]) => pool);
+  return rootPools.length === 0 ? vitals : { ...vitals, rootPools };
+}

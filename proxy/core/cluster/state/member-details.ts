@@ -30,7 +30,7 @@ import type { Series } from '#core/wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '#core/wire/snapshot.ts';
 import { type Inspections, type SharedInspections, createInspections } from '../inspection/inspections.ts';
 import type { DateHeader } from '../sensors/clock-sensor.ts';
-import { withCommittedMemory, withInstanceFigures } from './instance-figures.ts';
+import { withCommittedMemory, withInstanceFigures, withRootPools } from './instance-figures.ts';
 import {
   type InstanceUsageState,
   type MemberCounters,
@@ -218,7 +218,10 @@ export function createMemberDetails(): MemberDetails {
       return known;
     const from = { state, hardware, poolUsage, unavailablePools, server: server.value, list: pools, counts };
     const own = counts && (instances.byMember().get(server_name) ?? []);
-    const measured = vitalsOf(record, counts, () => instances.on(server_name));
+    const measured = withRootPools(
+      vitalsOf(record, counts, () => instances.on(server_name)),
+      own ?? [],
+    );
     const vitals = withCommittedMemory(measured, reading, instances.list() && own);
     const view = {
       ...from,

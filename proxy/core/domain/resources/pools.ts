@@ -55,6 +55,18 @@ export const poolSpacesOf = ({ fullestPool, otherPools = [] }: MemberMetrics): P
   fullestPool === null ? [] : [fullestPool, ...otherPools];
 
 /**
+ * Returns the pool that holds most of a member's instances, or the fullest one if none is known to hold any. A local
+ * pool precedes a shared one, whose space says nothing about the member.
+ */
+export function findInstancePool(vitals: MemberMetrics, pools: readonly PoolTotal[]): PoolSpace | null {
+  const all = poolSpacesOf(vitals);
+  const holding = (vitals.rootPools ?? []).flatMap((pool) => all.filter(({ name }) => name === pool));
+  const candidates = vitals.rootPools === undefined ? all : holding;
+  const isShared = (pool: string): boolean => pools.some(({ name, remote }) => name === pool && remote);
+  return candidates.find(({ name }) => !isShared(name)) ?? candidates[0] ?? null;
+}
+
+/**
  * Whether the pool's usage is Ceph's raw figure. The server's total adds only the usable free space to it, so the
  * share is too high. It cannot be corrected, because the server does not report the number of replicas.
  */

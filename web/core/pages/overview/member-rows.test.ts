@@ -169,3 +169,18 @@ describe('members that wait for an upgrade', () => {
     ).toEqual(['d']);
   });
 });
+
+it('sorts Pool free by the pool of the instances, not by the fullest one', () => {
+  const fullestPool = { name: 'ceph', usedBytes: 900, totalBytes: 1000 };
+  const all = [10, 50].map((usedBytes, at) => {
+    const otherPools = [{ name: 'local', usedBytes, totalBytes: 100 }];
+    return online(`node-${at}`, [], { vitals: vitals({ fullestPool, otherPools, rootPools: ['local'] }) });
+  });
+  const sorted = sortMembers(
+    all,
+    { column: 'pool-free', descending: false },
+    snapshotOf({ members: all }),
+    NOW_MS,
+  );
+  expect(names(sorted)).toEqual(['node-1', 'node-0']);
+});

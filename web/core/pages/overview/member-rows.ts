@@ -12,7 +12,7 @@ import {
   isUnreachable,
   readingsOf,
 } from '~domain/members/readings.ts';
-import { freeBytesOf } from '~domain/resources/pools.ts';
+import { findInstancePool, freeBytesOf } from '~domain/resources/pools.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { Look } from '~domain/verdict/look.ts';
@@ -162,7 +162,9 @@ export const filterMembers = (
 const ROLE_ORDER = { leader: 0, voter: 1, 'stand-by': 2, spare: 3 } as const;
 
 /** Sort key for each column. Unreachable members sort after reachable ones, and unknown metrics sort last. */
-const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => SortKey>> = {
+const SORT_KEYS: Readonly<
+  Record<Exclude<Column, 'status'>, (member: Member, snapshot: ClusterSnapshot) => SortKey>
+> = {
   name: (member) => member.server_name,
   seen: ({ probe }) => (probe.state === 'answering' ? (probe.latencyMs ?? 0) : Number.MAX_VALUE),
   database: (member) => ROLE_ORDER[databaseRole(member.roles)],
@@ -171,7 +173,10 @@ const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => 
   available: ({ vitals: { memory } }) =>
     memory === null || memory.usedBytes === null ? null : memory.totalBytes - memory.usedBytes,
   committed: ({ vitals }) => vitals.memory?.committedBytes ?? null,
-  'pool-free': ({ vitals: { fullestPool } }) => fullestPool && freeBytesOf(fullestPool),
+  'pool-free': ({ vitals }, { pools }) => {
+    const pool = findInstancePool(vitals, pools);
+    return pool && freeBytesOf(pool);
+  },
   storage: ({ vitals: { fullestPool } }) =>
     fullestPool === null ? null : share(fullestPool.usedBytes, fullestPool.totalBytes),
   instances: ({ vitals }) =>
@@ -201,9 +206,13 @@ export function sortMembers(
     if (column === null) return -memberSeverity(member, snapshot, nowMs);
     if (column === 'status') return conclusionOf(member, snapshot, nowMs).word;
     const isBlank = (column === 'load' || column === 'uptime') && isUnreachable(member, snapshot, nowMs);
-    return isBlank ? null : SORT_KEYS[column](member);
+    return isBlank ? null : SORT_KEYS[column](member, snapshot);
   };
-  const sorted = sortRows(sortRows(members, SORT_KEYS.name, false), keyOf, descending);
+  const sorted = sortRows(
+    sortRows(members, ({ server_name }) => server_name, false),
+    keyOf,
+    descending,
+  );
   return worstFirst ? sortRows(sorted, (member) => memberSeverity(member, snapshot, nowMs), true) : sorted;
 }
 

@@ -3,7 +3,7 @@
 import { type ReactNode, lazy } from 'react';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { type Freshness, describeAge, freshnessOf, isInstanceListCurrent } from '~domain/members/readings.ts';
-import { countsReplicas, freeBytesOf, poolSpacesOf } from '~domain/resources/pools.ts';
+import { countsReplicas, findInstancePool, freeBytesOf, poolSpacesOf } from '~domain/resources/pools.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
@@ -167,16 +167,17 @@ export function committedCell({ member, readings: { memory } }: MemberRow, nowMs
   );
 }
 
-/** Shows the same pool as the Storage column, and names it if the member has several. */
-export function poolFreeCell({ member, readings: { pool } }: MemberRow, nowMs: number): ReactNode {
-  if (pool === null) return unknown;
+/** Names the pool if the member has several. All are read together, so they have the same age. */
+export function poolFreeCell({ member, snapshot, readings }: MemberRow, nowMs: number): ReactNode {
+  const pool = findInstancePool(member.vitals, snapshot.pools);
+  if (pool === null || readings.pool === null) return unknown;
   const all = poolSpacesOf(member.vitals).map(
     (each) => `${each.name}: ${formatBytes(freeBytesOf(each))} free`,
   );
   return (
-    <MetricCell reading={pool} nowMs={nowMs} title={all.join(', ')}>
-      {formatBytes(freeBytesOf(pool.value))}{' '}
-      {all.length > 1 && <UntrustedText text={pool.value.name} className="one-line text-faint" />}
+    <MetricCell reading={readings.pool} nowMs={nowMs} title={all.join(', ')}>
+      {formatBytes(freeBytesOf(pool))}{' '}
+      {all.length > 1 && <UntrustedText text={pool.name} className="one-line text-faint" />}
     </MetricCell>
   );
 }
