@@ -123,3 +123,26 @@ test.describe('a virtual machine', () => {
     );
   });
 });
+
+instanceTest('chosen columns that do not fit are named, and a phone shows them', async ({ page }) => {
+  await page.setViewportSize({ width: 1000, height: 768 });
+  await page.goto(
+    '/clusters/prod/instances?q=shop/db-1&columns=name,status,member,project,type,started,created,image,profiles',
+  );
+  const last = page.getByRole('columnheader', { name: 'Profiles' });
+  const right = page.getByRole('button', { name: /^Scroll right/ });
+  await expect(right).toContainText('Profiles');
+  await expect(last).not.toBeInViewport();
+  await right.press('Enter');
+  await expect(last).toBeInViewport();
+  await expect(page.getByRole('button', { name: /^Scroll left/ })).toContainText('Name');
+  await expect(right).not.toContainText('Profiles');
+  await expect(right).toBeFocused();
+  await expectAccessible(page, 'a list that scrolls sideways');
+
+  await page.setViewportSize({ width: 2400, height: 768 });
+  await expect(right).toBeHidden();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.getByRole('cell', { name: 'container', exact: true })).toBeVisible();
+  await expectNoHorizontalScroll(page, 'chosen columns on a phone');
+});

@@ -11,6 +11,7 @@ import type { Sort } from '../lib/rows.ts';
 import { Button } from './Button.tsx';
 import { Icon } from './Icon.tsx';
 import { fitNameColumns, minWidthRem } from './name-columns.ts';
+import { OffscreenColumns } from './OffscreenColumns.tsx';
 import { Suspense, useHydrating } from './Suspense.tsx';
 import { type RowConfig, type TableColumn, TableRow } from './TableRow.tsx';
 import { useWidthRem } from './useWidthRem.ts';
@@ -126,7 +127,7 @@ export function LongTable<Row, Name extends string>({
       ))}
     </tbody>
   );
-  return (
+  const box = (
     <div
       ref={scroller}
       {...(linked ? { 'data-shortcut': 'rows' } : { tabIndex: 0, role: 'group', 'aria-label': label })}
@@ -179,6 +180,13 @@ export function LongTable<Row, Name extends string>({
         <noscript>{`Showing ${MAX_STATIC_ROWS} of ${rows.length} ${label.toLowerCase()}.`}</noscript>
       )}
     </div>
+  );
+  if (!scrollsPage) return box;
+  return (
+    <>
+      <OffscreenColumns scroller={scroller} labels={fitted.map((column) => column.label)} />
+      {box}
+    </>
   );
 }
 

@@ -1,6 +1,6 @@
 /**
  * The URL filter for members and instances. A row must match all terms in `?q=` and one of the statuses or
- * probe states in `?status=`.
+ * probe states in `?status=`. Instance lists also accept traits there, such as `at-limit`.
  */
 
 import type { Filter } from '#web/lib/rows.ts';

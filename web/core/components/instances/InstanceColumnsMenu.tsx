@@ -8,6 +8,8 @@ type InstanceColumnsMenuProps = {
   /** Includes those whose values can still arrive, so that no entry moves when they do. */
   offered: readonly InstanceColumn[];
   filled: readonly InstanceColumn[];
+  /** The number of chosen columns that the table omits for lack of values. */
+  emptyCount: number;
   chosen: readonly InstanceColumn[];
   /** The column that orders the rows is shown even if it is not chosen. */
   sorted: InstanceColumn | null;
@@ -15,12 +17,14 @@ type InstanceColumnsMenuProps = {
   onChange(columns: readonly InstanceColumn[] | null): void;
 };
 
-export function InstanceColumnsMenu({ offered, filled, chosen, sorted, onChange }: InstanceColumnsMenuProps) {
+export function InstanceColumnsMenu(props: InstanceColumnsMenuProps) {
+  const { offered, filled, emptyCount, chosen, sorted, onChange } = props;
   return (
-    <div className="max-md:hidden">
+    <div className="flex items-center max-md:hidden">
       <Button look="ghost" popoverTarget="instance-columns" className="h-7">
         Columns
       </Button>
+      {emptyCount > 0 && <span className="text-sm text-faint"> {emptyCount} without data</span>}
       <Popover id="instance-columns" label="Columns" align="end" className="w-96">
         <div className="columns-2 gap-0">
           {offered

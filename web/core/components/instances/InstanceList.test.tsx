@@ -466,3 +466,36 @@ it.each([
   ];
   expect(render({ instances, usage, search: `?q=${text}` }).names).toEqual(expected);
 });
+
+it.each([
+  ['at-limit', ['a', 'c'], 'Running1Frozen1Unwatched1At a limit2'],
+  ['Running,at-limit', ['c'], 'Running1Frozen1Unwatched0At a limit1'],
+  ['Running,Frozen,at-limit', ['a', 'c'], 'Running1Frozen1Unwatched1At a limit2'],
+  ['Running,unwatched', ['b'], 'Running1Frozen1Unwatched1At a limit0'],
+  ['unwatched,at-limit', ['a'], 'Running0Frozen1Unwatched1At a limit1'],
+])('requires one status and every trait of %s, and counts accordingly', (status, expected, counts) => {
+  const limits = { processes: '100' };
+  const instances = [
+    instance('a', 'node-1', { status: 'Frozen', limits, watched: false }),
+    instance('b', 'node-1', { watched: false }),
+    instance('c', 'node-1', { limits }),
+  ];
+  const busy = instances.map(({ name }) => withFigures(name, { processes: 100 }));
+  const { names, html } = render({ instances, usage: busy, search: `?status=${status}` });
+  expect(names).toEqual(expected);
+  expect(html.replaceAll(/<[^>]+>/g, '')).toContain(counts);
+});
+
+it('names the network through which a row matches', () => {
+  const instances = [instance('a', 'node-1', { networks: ['ovn-shop'] }), instance('b', 'node-1')];
+  expect(render({ instances, usage, search: '?q=ovn' }).rows).toEqual([
+    expect.stringContaining('network ovn-shop'),
+  ]);
+});
+
+it('counts and lists the chosen columns that it omits for lack of values', () => {
+  const textFor = (search: string) =>
+    render({ instances: three, usage, search }).html.replaceAll(/<[^>]+>/g, '');
+  expect(textFor('?columns=name,cpu,description')).toMatch(/Columns 1 without data.*Description no data/);
+  expect(textFor('')).not.toContain('without data');
+});

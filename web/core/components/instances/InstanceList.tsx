@@ -2,6 +2,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
 import { instanceId } from '~domain/instances/instance.ts';
+import { splitUserTerms } from '~domain/instances/user-filter.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
@@ -34,11 +35,9 @@ import { StatusShape } from '../StatusShape.tsx';
 import { TextFilter } from '../TextFilter.tsx';
 import { describeScope } from './affected-rows.ts';
 import { findingsOf } from './findings.ts';
+import { HAS_PROBLEM, TRAITS, filterInstances } from './instance-filter.ts';
 import {
-  AT_LIMIT,
-  HAS_PROBLEM,
   type InstanceRow,
-  UNWATCHED,
   countStatuses,
   headlineOf,
   kindOf,
@@ -46,7 +45,6 @@ import {
   rowFromUsage,
   shownStatus,
   sortInstances,
-  statusesOf,
   toRows,
 } from './instance-rows.ts';
 import { InstanceColumnsMenu } from './InstanceColumnsMenu.tsx';
@@ -140,7 +138,13 @@ export function InstanceList({
   const kept = [sort.column, ...(awaited ?? NONE)];
   const readable = metricsOnly ? columns.filter((column) => METRICS_COLUMNS.has(column)) : columns;
   const available = readable.filter((column) => withValues.includes(column) || kept.includes(column));
-  const offered = readable.filter((column) => available.includes(column) || arrivesLater(column));
+  // A first choice includes the architecture by default, and it is omitted where it is the same for all.
+  const empty = readable.filter(
+    (column) => choice?.includes(column) && !available.includes(column) && column !== 'architecture',
+  );
+  const offered = readable.filter(
+    (column) => available.includes(column) || arrivesLater(column) || empty.includes(column),
+  );
   const ruler = useRef<HTMLDivElement>(null);
   const widthRem = useWidthRem(ruler, USUAL_WIDTH_REM);
   const defaults = useDefaultColumns(available, all, {
@@ -216,6 +220,7 @@ export function InstanceList({
       <InstanceColumnsMenu
         offered={offered}
         filled={withValues}
+        emptyCount={empty.length}
         chosen={chosen}
         sorted={sort.column}
         onChange={setChoice}
@@ -294,6 +299,8 @@ export function InstanceList({
         <InstanceTable
           instances={shown}
           columns={visibleColumns}
+          areColumnsChosen={choice !== null}
+          filterText={splitUserTerms(filter.text).rest}
           sort={sort}
           onSort={setSort}
           nowMs={nowMs}
@@ -318,19 +325,12 @@ export function InstanceList({
   );
 }
 
-const TRAITS = new Map([
-  [HAS_PROBLEM, 'With a problem'],
-  [UNWATCHED, 'Unwatched'],
-  [AT_LIMIT, 'At a limit'],
-]);
-
 const countOf = (status: string, rows: readonly InstanceRow[]): number =>
-  rows.filter((row) => (TRAITS.has(status) ? statusesOf(row).includes(status) : shownStatus(row) === status))
-    .length;
+  rows.filter((row) => TRAITS.get(status)?.applies(row) ?? shownStatus(row) === status).length;
 
 type InstanceFiltersProps = {
   all: readonly InstanceRow[];
-  /** The rows that the other filters leave. Null while they are not known. */
+  /** The rows that the text matches. Null while they are not known. */
   counted: readonly InstanceRow[] | null;
   filter: Filter;
   onFilter(filter: Filter): void;
@@ -343,12 +343,17 @@ function InstanceFilters({ all, counted, filter, onFilter }: InstanceFiltersProp
     ...filter.statuses.filter((status) => !TRAITS.has(status)),
     ...[...TRAITS.keys()].filter((trait) => filter.statuses.includes(trait) || countOf(trait, all) > 0),
   ]);
+  // Statuses are alternatives, so only the traits narrow their counts.
+  const withTraits =
+    counted &&
+    filterInstances(counted, { text: '', statuses: filter.statuses.filter((status) => TRAITS.has(status)) });
+  const withAll = withTraits && filterInstances(withTraits, { ...filter, text: '' });
   return (
     <>
       <TextFilter
         label="Filter instances"
         placeholder="Filter instances"
-        hint="Type any text in the list, or a user key with its value, such as user.team=web."
+        hint="Type any text in the list, a pool, a network, or a user key with its value, such as user.team=web."
         text={filter.text}
         onChange={(text) => onFilter({ ...filter, text })}
       />
@@ -361,7 +366,7 @@ function InstanceFilters({ all, counted, filter, onFilter }: InstanceFiltersProp
             onClick={() => onFilter(toggleStatus(filter, status))}
             className="max-w-56"
           >
-            <FilterLabel status={status} rows={counted} />
+            <FilterLabel status={status} rows={TRAITS.has(status) ? withAll : withTraits} />
           </Button>
         ))}
       </div>
@@ -384,7 +389,7 @@ function FilterLabel({ status, rows }: FilterLabelProps) {
     <>
       {status === HAS_PROBLEM && <StatusShape shape="attention" className="size-3" />}
       {!TRAITS.has(status) && <InstanceShape status={isAllLastKnown ? 'Unknown' : status} />}
-      <UntrustedText text={TRAITS.get(status) ?? status} className="one-line" />
+      <UntrustedText text={TRAITS.get(status)?.label ?? status} className="one-line" />
       <span className="whitespace-nowrap text-faint">{counts.filter(Boolean).join(' + ')}</span>
     </>
   );

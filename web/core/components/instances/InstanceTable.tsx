@@ -11,7 +11,13 @@ import { Checkbox } from '#web/ui/Field.tsx';
 import { LongTable } from '#web/ui/LongTable.tsx';
 import { useStableValue } from '#web/ui/useStableValue.ts';
 import { TrackTextures } from '../lanes/Track.tsx';
-import { INSTANCE_COLUMN_DEFS, figureColumn, nameColumn, shownOnPhone } from './instance-columns.tsx';
+import {
+  INSTANCE_COLUMN_DEFS,
+  figureColumn,
+  nameColumn,
+  shownOnPhone,
+  statusColumn,
+} from './instance-columns.tsx';
 import type { InstanceRow } from './instance-rows.ts';
 import { StripsContext, useStrips } from './InstanceStrip.tsx';
 import { byFigure, isHiddenByZfs } from './row-figures.ts';
@@ -21,6 +27,9 @@ const AGE_REFRESH_MS = 10_000;
 type InstanceTableProps = {
   instances: readonly InstanceRow[];
   columns: readonly InstanceColumn[];
+  /** True if the user chose the columns. A phone then shows them all. */
+  areColumnsChosen?: boolean;
+  filterText?: string;
   sort: Sort<InstanceColumn | null>;
   onSort(sort: Sort<InstanceColumn | null>): void;
   nowMs: number;
@@ -33,6 +42,10 @@ type InstanceTableProps = {
 
 export function InstanceTable(props: InstanceTableProps) {
   const { instances, columns, sort, onSort, nowMs, selected, onSelect, range = 'month' } = props;
+  const { areColumnsChosen = false, filterText = '' } = props;
+  const shown = useStableValue(columns);
+  // By default, a phone has room for only the figure that orders the rows.
+  const onPhone = useStableValue(columns.filter((column) => areColumnsChosen || column === sort.column));
   const hasUnwatched = useMemo(() => instances.some(({ watched }) => watched === false), [instances]);
   const zfsNotes = useStableValue(byFigure((figure) => instances.some((row) => isHiddenByZfs(row, figure))));
   const strips = useStrips(nowMs, RANGE_MS[range]);
@@ -44,12 +57,14 @@ export function InstanceTable(props: InstanceTableProps) {
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
-      // A phone has room for only the figure that orders the rows.
-      ...(sort.column !== null && { [sort.column]: shownOnPhone(sort.column) }),
-      ...byFigure((figure) =>
-        figureColumn(figure, { isOnPhone: figure === sort.column, hasZfsNote: zfsNotes[figure] }),
-      ),
       history: { ...INSTANCE_COLUMN_DEFS.history, label: period },
+      ...Object.fromEntries(
+        onPhone.map((column) => [column, shownOnPhone(column, column === 'history' ? period : undefined)]),
+      ),
+      ...byFigure((figure) =>
+        figureColumn(figure, { isOnPhone: onPhone.includes(figure), hasZfsNote: zfsNotes[figure] }),
+      ),
+      status: statusColumn(filterText, shown),
       name: {
         ...nameColumn({ hasUnwatched, hasCheckbox: selected !== undefined }),
         cell: (instance: InstanceRow) =>
@@ -67,7 +82,7 @@ export function InstanceTable(props: InstanceTableProps) {
           ),
       },
     }),
-    [selected, onSelect, hasUnwatched, period, sort.column, zfsNotes],
+    [selected, onSelect, hasUnwatched, period, onPhone, zfsNotes, filterText, shown],
   );
   // Round the time, so that a quiet list does not re-render on every clock tick.
   const roundedMs = nowMs - (nowMs % AGE_REFRESH_MS);

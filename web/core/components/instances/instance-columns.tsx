@@ -23,6 +23,7 @@ import { StatusShape } from '../StatusShape.tsx';
 import { RelativeTime } from '../time/RelativeTime.tsx';
 import { ElapsedTime } from '../time/Timestamp.tsx';
 import { FigureValue } from './FigureValue.tsx';
+import { explainMatch } from './instance-filter.ts';
 import { type InstanceRow, describeLastStatus, isUp, kindOf, shownStatus } from './instance-rows.ts';
 import { InstanceLink } from './InstanceLink.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
@@ -190,6 +191,26 @@ export const nameColumn = ({ hasUnwatched, hasCheckbox }: NameLayout): TableColu
   besideNameRem: VM_REM + (hasCheckbox ? CHECKBOX_REM : 0),
 });
 
+/** Adds why a row matches the filter. A wide row omits what one of its `columns` shows. */
+export const statusColumn = (
+  filterText: string,
+  columns: readonly InstanceColumn[],
+): TableColumn<InstanceRow> => ({
+  ...INSTANCE_COLUMN_DEFS.status,
+  cell: (row, nowMs) => (
+    <Status instance={row} nowMs={nowMs}>
+      {explainMatch(row, filterText).map(({ label, value, column }) => (
+        <span
+          key={`${label} ${value}`}
+          className={`one-line text-sm text-soft max-md:order-6 ${column && columns.includes(column) ? 'md:hidden' : ''}`}
+        >
+          {label} <UntrustedText text={value} />
+        </span>
+      ))}
+    </Status>
+  ),
+});
+
 /** The stacked layout has no column headers, so a value gets a label there. */
 const stackedLabel = (label: string): ReactNode => (
   <span aria-hidden="true" className="text-faint md:hidden">
@@ -197,18 +218,23 @@ const stackedLabel = (label: string): ReactNode => (
   </span>
 );
 
-/** Adds a column to the stacked layout, for as long as it orders the rows. */
-export function shownOnPhone(column: InstanceColumn): TableColumn<InstanceRow> {
+/** Adds a column to the stacked layout, because it is chosen or orders the rows. */
+export function shownOnPhone(
+  column: InstanceColumn,
+  label = INSTANCE_COLUMN_DEFS[column].label,
+): TableColumn<InstanceRow> {
   const usual = INSTANCE_COLUMN_DEFS[column];
   if (usual.narrow !== undefined) return usual;
   // The CPU cell has its own label.
   if (column === 'cpu') return { ...usual, narrow: SECOND_LINE };
   return {
     ...usual,
-    narrow: SECOND_LINE,
+    label,
+    // The strip has no width of its own.
+    narrow: column === 'history' ? `${SECOND_LINE} max-md:w-full` : SECOND_LINE,
     cell: (row, nowMs) => (
       <>
-        {stackedLabel(usual.label)}
+        {stackedLabel(label)}
         {usual.cell(row, nowMs)}
       </>
     ),
@@ -263,7 +289,9 @@ function Addresses({ instance, nowMs }: { instance: Instance; nowMs: number }) {
   );
 }
 
-function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
+type StatusProps = { instance: InstanceRow; nowMs: number; children?: ReactNode };
+
+function Status({ instance, nowMs, children }: StatusProps) {
   const { reason, down, quiet, staysStopped } = instance;
   const { lastKnown, problem } =
     down || staysStopped ? { lastKnown: undefined, problem: undefined } : instance;
@@ -293,6 +321,7 @@ function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
         </div>
       )}
       <LimitMark row={instance} />
+      {children}
     </div>
   );
 }

@@ -16,9 +16,9 @@ import {
 import { instance as running } from '~domain/testing/snapshots.ts';
 import type { Instance } from '~wire/instance.ts';
 import { findingsOf } from './findings.ts';
+import { explainMatch, filterInstances } from './instance-filter.ts';
 import {
   countStatuses,
-  filterInstances,
   isUp,
   shownStatus,
   sortByImportance,
@@ -61,6 +61,25 @@ describe('filterInstances', () => {
   ])('takes the number in %j as a version only beside a word of the image', (text, expected) => {
     const rows = [instance('db-04', { image: 'Debian 12' }), instance('db-07', { image: 'Ubuntu 22.04' })];
     expect(names(filterInstances(rows, { text, statuses: [] }))).toEqual(expected);
+  });
+
+  it.each([
+    ['lxdbr0', { db: ['network lxdbr0'], web: ['network lxdbr0'] }],
+    ['UPL', { web: ['network uplink'] }],
+    ['tank tan', { db: ['pool tank'] }],
+    ['db', { db: [] }],
+    ['db lxdbr0', { db: ['network lxdbr0'] }],
+    ['gpu local', { web: ['profile gpu', 'pool local'] }],
+  ])('finds %j by the start of a pool or network, and says why', (text, expected) => {
+    const rows = [
+      instance('db', { networks: ['lxdbr0'], pools: ['local', 'tank'] }),
+      instance('web', { networks: ['lxdbr0', 'uplink'], pools: ['local'], profiles: ['gpu'] }),
+    ];
+    const reasons = filterInstances(rows, { text, statuses: [] }).map((row) => [
+      row.name,
+      explainMatch(row, text).map(({ label, value }) => `${label} ${value}`),
+    ]);
+    expect(Object.fromEntries(reasons)).toEqual(expected);
   });
 });
 

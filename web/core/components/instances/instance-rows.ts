@@ -12,7 +12,7 @@ import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { Since } from '~wire/snapshot.ts';
 import type { InstanceColumn } from '#web/core/url/instances.ts';
-import { type Filter, type Sort, type SortKey, filterRows, hasWords, sortRows } from '#web/lib/rows.ts';
+import { type Sort, type SortKey, sortRows } from '#web/lib/rows.ts';
 import { compareNatural } from '#web/lib/text/natural.ts';
 import { formatCount } from '#web/lib/text/units.ts';
 import type { Findings } from './findings.ts';
@@ -35,15 +35,6 @@ export type InstanceRow = Instance &
     lastStatuses?: string[];
   };
 
-/** The value of the status filter that matches instances with an open problem. */
-export const HAS_PROBLEM = 'problem';
-
-/** The value of the status filter that matches instances that are not watched. */
-export const UNWATCHED = 'unwatched';
-
-/** The value of the status filter that matches instances with a figure at its limit. */
-export const AT_LIMIT = 'at-limit';
-
 /** The last known usage of an unreachable member says nothing about the present. */
 export const reachedLimitsOf = (row: InstanceRow): LimitedFigure[] =>
   row.usage === undefined || row.status === 'Unknown' ? [] : figuresAtLimit(limitedAmountsOf(row, row.usage));
@@ -56,7 +47,7 @@ export const shownStatus = ({ status, down, staysStopped }: InstanceRow): string
 export const describeLastStatus = (status: string): string =>
   `seen ${status === 'Error' ? 'in error' : status.toLowerCase()}`;
 
-const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
+export const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
 
 /**
  * A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. On an unreachable
@@ -171,40 +162,6 @@ export const kindOf = ({ type }: Pick<Instance, 'type'>): string =>
 /** Whether the instance has been up since its last start. */
 export const isUp = ({ status, lastUsedAtMs }: Pick<Instance, 'status' | 'lastUsedAtMs'>): boolean =>
   (status === 'Running' || status === 'Frozen') && lastUsedAtMs !== null;
-
-/** A build date, such as `(20260101_05:24)`, would match almost any number. */
-const IMAGE_SERIAL = /\(\d{8}[^)]*\)/;
-
-/** A number alone is meant for a name, such as `web-04`, so an image counts only if another word matches it. */
-const namesImage = ({ image = '' }: InstanceRow, text: string): boolean =>
-  text.split(/\s+/).some((word) => /\D/.test(word) && hasWords(image, word));
-
-const searchableFields = (instance: InstanceRow, text: string): string[] => [
-  qualifiedName(instance),
-  instance.location,
-  instance.project,
-  kindOf(instance),
-  instance.type === 'virtual-machine' ? 'VM' : '',
-  namesImage(instance, text) ? (instance.image?.replace(IMAGE_SERIAL, '') ?? '') : '',
-  shownStatus(instance),
-  instance.lastKnown?.status ?? instance.status,
-  instance.architecture,
-  instance.description,
-  ...instance.profiles,
-  ...addressesOf(instance),
-];
-
-export const statusesOf = (row: InstanceRow): string[] => [
-  ...(row.staysStopped ? [] : [row.status]),
-  shownStatus(row),
-  ...(row.lastStatuses ?? []),
-  ...(hasProblem(row) ? [HAS_PROBLEM] : []),
-  ...(row.watched === false ? [UNWATCHED] : []),
-  ...(reachedLimitsOf(row).length > 0 ? [AT_LIMIT] : []),
-];
-
-export const filterInstances = (instances: readonly InstanceRow[], filter: Filter): InstanceRow[] =>
-  filterRows(instances, filter, statusesOf, (row) => searchableFields(row, filter.text));
 
 const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>> = {
   name: qualifiedName,

@@ -6,7 +6,8 @@ import { instanceMatchesQuery } from '#web/core/api/instance-queries.ts';
 import { useAt } from '#web/core/url/at.tsx';
 import type { Filter } from '#web/lib/rows.ts';
 import { formatCount } from '#web/lib/text/units.ts';
-import { type InstanceRow, filterInstances } from './instance-rows.ts';
+import { filterInstances } from './instance-filter.ts';
+import type { InstanceRow } from './instance-rows.ts';
 
 type Filtered = {
   rows: InstanceRow[];
