@@ -271,6 +271,8 @@ export function registerFieldDescriptions(): void {
   });
   describeFields(InstanceUsage, {
     ...Object.fromEntries(SERIES_NAMES.map((name) => [name, USAGE_SERIES[name].description])),
+    memorySetting:
+      'The `limits.memory` under which `memoryTotalBytes` was measured, or an empty string for none. Set only on live readings.',
     sizeAtMs: 'When `sizeBytes` was read, if that was before `observedAtMs`. Set only on live readings.',
     sizeMeasure:
       'Two sizes can be compared only if this is equal. 1 means that the size includes snapshots. From 2 on, it is only the data that nothing else shares, as on btrfs.',

@@ -13,6 +13,7 @@ export const InstanceUsage = z.extend(InstanceRef, {
   cpuCores: z.nullable(z.number()),
   memoryBytes: z.nullable(z.number()),
   memoryTotalBytes: z.nullable(z.number()),
+  memorySetting: z.exactOptional(z.string()),
   ...Figures.shape,
   sizeAtMs: z.exactOptional(z.number()),
   sizeMeasure: z.exactOptional(z.number()),

@@ -117,3 +117,24 @@ test('gives a container with a quota on btrfs no growth of its files, which are 
   usage.update('node-1', ok([{ ...counters, rootDisk }]), MINUTE, START_MS);
   expect(usage.fileGrowthOf(db)).toBe(0);
 });
+
+test.each([
+  ['has the new total', [1800], ['20%']],
+  ["is from the server's cache", [900, 1800], ['10%', '20%']],
+  ['keeps its total for good', [900, 900], ['10%', '20%']],
+])('names the memory limit of a reading after an edit that %s', (_title, totals, expected) => {
+  let listed = [instance(DB.name, 'node-1', { limits: { memory: '10%' } })];
+  const usage = createInstanceUsage(
+    () => listed,
+    () => null,
+  );
+  const read = (minute: number, memoryTotalBytes: number) => {
+    const atMs = START_MS + minute * MINUTE;
+    const counters = { ...DB, cpuSeconds: 0, memoryTotalBytes, memoryAvailableBytes: 10, oomKills: 0 };
+    usage.update('node-1', ok([counters]), MINUTE, atMs);
+    return usage.list(atMs).value?.[0]?.memorySetting;
+  };
+  expect(read(0, 900)).toBe('10%');
+  listed = [instance(DB.name, 'node-1', { limits: { memory: '20%' } })];
+  expect(totals.map((total, at) => read(at + 1, total))).toEqual(expected);
+});

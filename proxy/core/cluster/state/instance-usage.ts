@@ -93,7 +93,7 @@ export function createInstanceUsage(
 ): InstanceUsageState {
   const byMember = new Map<string, MemberUsage>();
   /** Stored per member, because counters start again when an instance moves. */
-  const baselines = new Map<string, MemberCounters>();
+  const baselines = new Map<string, MemberCounters & { instances: Map<string, MonitoredInstance> }>();
   const oomKills = new Map<string, number[]>();
   const indexOf = createMemberIndexer();
   const listedOn = (member: string): readonly MonitoredInstance[] =>
@@ -184,8 +184,14 @@ export function createInstanceUsage(
     // The previous counter can come from the server's cache, and so be older than its reading.
     const maxCpuSeconds = ((threadsOf(member) ?? MAX_THREADS) * (elapsedMs + DISTINCT_METRICS_MS)) / 1000;
     const counters = new Map<string, InstanceCounters>();
-    baselines.set(member, { atMs: nowMs, sinceMs: recent?.sinceMs ?? nowMs, counters, hasAllProjects });
     const instances = new Map(listedOn(member).map((each) => [instanceId(each), each]));
+    baselines.set(member, {
+      atMs: nowMs,
+      sinceMs: recent?.sinceMs ?? nowMs,
+      counters,
+      hasAllProjects,
+      instances,
+    });
     return all.map((read) => {
       const instance = instances.get(instanceId(read));
       const key = instanceId(read);
@@ -201,6 +207,9 @@ export function createInstanceUsage(
       const size = instance ? sizeOf(instance, reported, inspection, pools()) : {};
       const previous = hasRate && before ? { counters: before, elapsedMs } : undefined;
       const unmonitored = unmonitoredOf(current, instance);
+      // The first response after an edit can come from the server's cache, and then has the same total.
+      const asMeasured =
+        (before?.memoryTotalBytes === memoryTotalBytes ? recent?.instances.get(key) : undefined) ?? instance;
       return {
         project,
         name,
@@ -211,6 +220,7 @@ export function createInstanceUsage(
           : null,
         memoryBytes: usedBytes(memoryTotalBytes, memoryAvailableBytes),
         memoryTotalBytes,
+        ...(asMeasured && { memorySetting: asMeasured.limits?.memory ?? '' }),
         ...figuresOf({
           counters: reported,
           previous,

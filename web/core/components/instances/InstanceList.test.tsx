@@ -468,6 +468,24 @@ it.each([
 });
 
 it.each([
+  ['a VM', 'virtual-machine', '4GiB', '8GiB'],
+  ['a percentage', 'container', '10%', '20%'],
+  ['a size that becomes a percentage', 'container', '4GiB', '50%'],
+])(
+  'does not judge a raised memory limit by the total of an older reading, for %s',
+  (_title, type, old, raised) => {
+    const full = { memoryBytes: 3.8 * GIB, memoryTotalBytes: 3.9 * GIB, processes: 9, memorySetting: old };
+    const rowWith = (memory: string) =>
+      render({
+        instances: [instance('a', 'node-1', { type, limits: { memory } })],
+        usage: [withFigures('a', full)],
+      }).rows[0];
+    expect(rowWith(old)).toContain('At memory limit');
+    expect(rowWith(raised)).not.toContain('limit');
+  },
+);
+
+it.each([
   ['at-limit', ['a', 'c'], 'Running1Frozen1Unwatched1At a limit2'],
   ['Running,at-limit', ['c'], 'Running1Frozen1Unwatched0At a limit1'],
   ['Running,Frozen,at-limit', ['a', 'c'], 'Running1Frozen1Unwatched1At a limit2'],

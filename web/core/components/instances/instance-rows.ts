@@ -59,6 +59,12 @@ function usageApplies(instance: Instance, usage: InstanceUsage, isLastKnown: boo
   return ['Running', 'Ready', 'Frozen'].includes(instance.status);
 }
 
+/** The total stands for the limit of a VM and for a percentage, so it expires with the setting behind it. */
+function withoutOutdatedTotal(usage: InstanceUsage, { limits }: Instance): InstanceUsage {
+  const isOutdated = usage.memorySetting !== undefined && usage.memorySetting !== (limits?.memory ?? '');
+  return isOutdated ? { ...usage, memoryTotalBytes: null } : usage;
+}
+
 function withCurrentStatus(instance: Instance, findings: Findings): Instance {
   const { isSnapshotFresh, isListCurrent, unread, readAtMs } = findings;
   if (isListCurrent && !unread.includes(instance.location)) return instance;
@@ -122,7 +128,7 @@ export function toRows(
       ...instance,
       usage:
         usage !== undefined && usageApplies(instance, usage, isUsageLastKnown && away.includes(location))
-          ? usage
+          ? withoutOutdatedTotal(usage, instance)
           : undefined,
       problem: problemByKey.get(key),
       quiet: quietByKey.get(key),
