@@ -303,7 +303,7 @@ async function check(
 describe.each(['webhook', 'chat', 'mail'] as const)('a %s receiver', (type) => {
   it.each(Object.entries({ ...RECEIVERS, ...(type === 'mail' && MAIL_SERVERS) }))(
     'that %s',
-    { timeout: Math.max(SEEDS * 1000, 120_000) },
+    { timeout: Math.max(SEEDS * 1000, 30_000) },
     async (_title, kind) => {
       const broken: string[] = [];
       for (let seed = 1; seed <= SEEDS; seed += 1) broken.push(...(await check(type, kind, seed)));

@@ -1,5 +1,6 @@
 /** Plays seeded incidents against one receiver on a virtual clock, with the real queue and its stored form. */
 
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { vi } from 'vitest';
 import type { AlertChannel } from '#core/config/config.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
@@ -101,8 +102,25 @@ export function aboutAlert(
 /** Ends a run that retries without a pause. */
 const MAX_REQUESTS = 50_000;
 
-export async function play({ channel, receiver, messages, restartsMs, untilMs, random }: Plan): Promise<Run> {
+/**
+ * Only the play's own timers are virtual. Test files share a process, and a timer loop that an earlier one has left
+ * behind would otherwise run through all the virtual hours.
+ */
+export async function play(plan: Plan): Promise<Run> {
+  const realSetTimeout = setTimeout;
+  const context = new AsyncLocalStorage<true>();
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'] });
+  globalThis.setTimeout = new Proxy(setTimeout, {
+    apply: (virtual, self, args) => Reflect.apply(context.getStore() ? virtual : realSetTimeout, self, args),
+  });
+  try {
+    return await context.run(true, deliver, plan);
+  } finally {
+    vi.useRealTimers();
+  }
+}
+
+async function deliver({ channel, receiver, messages, restartsMs, untilMs, random }: Plan): Promise<Run> {
   const run: Run = {
     requests: [],
     reports: [],
@@ -192,19 +210,15 @@ export async function play({ channel, receiver, messages, restartsMs, untilMs, r
     dispatcher.setSending(true);
     return dispatcher;
   };
-  try {
-    let dispatcher = start();
-    for (const message of messages)
-      setTimeout(() => dispatcher.notify({ channel: channel.name, message }), message.atMs);
-    for (const atMs of restartsMs)
-      setTimeout(() => {
-        dispatcher.setSending(false);
-        dispatcher = start();
-      }, atMs);
-    await vi.advanceTimersByTimeAsync(untilMs);
-    dispatcher.setSending(false);
-    return { ...run, left: queued(), isBlocked: dispatcher.isBlocked(channel) };
-  } finally {
-    vi.useRealTimers();
-  }
+  let dispatcher = start();
+  for (const message of messages)
+    setTimeout(() => dispatcher.notify({ channel: channel.name, message }), message.atMs);
+  for (const atMs of restartsMs)
+    setTimeout(() => {
+      dispatcher.setSending(false);
+      dispatcher = start();
+    }, atMs);
+  await vi.advanceTimersByTimeAsync(untilMs);
+  dispatcher.setSending(false);
+  return { ...run, left: queued(), isBlocked: dispatcher.isBlocked(channel) };
 }
