@@ -6,6 +6,7 @@ import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import type { Instance } from '~wire/instance.ts';
 import { instanceEditsQuery } from '#web/core/api/history-queries.ts';
+import { useValueAfterLoad } from '#web/core/api/loading.ts';
 import { clusterInstancesQuery } from '#web/core/api/member-queries.ts';
 import { InstanceShape } from '#web/core/components/instances/InstanceStatus.tsx';
 import { useZone } from '#web/core/url/display.tsx';
@@ -42,8 +43,9 @@ const TITLES: Readonly<Record<InstanceChangeKind, string>> = {
 /** Names the instances that differ, grouped by what happened to them. */
 export function InstanceChanges(sides: ComparedSides) {
   const { cluster, before, after } = sides;
-  const lastEditId =
-    after.view.events?.find((event) => isEdit(event) && event.edit !== undefined)?.id ?? null;
+  const lastEditId = useValueAfterLoad(
+    after.view.events?.find((event) => isEdit(event) && event.edit !== undefined)?.id ?? null,
+  );
   const earlier = useQuery(clusterInstancesQuery(cluster, before.at));
   const later = useQuery(clusterInstancesQuery(cluster, after.at));
   const events = useQuery(

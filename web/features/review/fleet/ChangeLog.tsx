@@ -5,6 +5,7 @@ import { MINUTE_MS } from '~domain/time.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { ClusterChange } from '~wire/history.ts';
 import { Level } from '~wire/verdict.ts';
+import { useValueAfterLoad } from '#web/core/api/loading.ts';
 import {
   ActivityLine,
   ActivityLines,
@@ -67,11 +68,8 @@ export function ChangeLog(props: ChangeLogProps) {
 function Changes({ clusters, view, bounds, isRolling, nowMs }: ChangeLogProps) {
   const [filter, setFilter] = useFleetFilter();
   const [limit, setLimit] = useState<number>(CHANGE_LIMITS.first);
-  const newest = useThrottledValue(
-    Math.max(0, ...clusters.map(({ lastChangeId = 0 }) => lastChangeId)),
-    nowMs,
-    REFETCH_THROTTLE_MS,
-  );
+  const newestId = Math.max(0, ...clusters.map(({ lastChangeId = 0 }) => lastChangeId));
+  const newest = useValueAfterLoad(useThrottledValue(newestId, nowMs, REFETCH_THROTTLE_MS));
   // Round the start of a rolling range down to the minute, so that the query key does not change every
   // second.
   const fromMs = isRolling ? Math.floor(bounds.fromMs / MINUTE_MS) * MINUTE_MS : bounds.fromMs;

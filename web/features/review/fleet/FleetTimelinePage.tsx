@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { DAY_MS } from '~domain/time.ts';
 import { worstLook } from '~domain/verdict/look.ts';
 import { useNow } from '#web/core/api/live-context.tsx';
+import { useIsLoading } from '#web/core/api/loading.ts';
 import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import { useClusters } from '#web/core/pages/fleet/useClusters.ts';
@@ -52,8 +53,9 @@ export function FleetTimelinePage() {
   const view = useTimelineView(DEFAULT_PERIOD);
   const { period } = view;
   const rolling = period.kind === 'last' && at === 'live' ? period.range : null;
-  // A range that kept moving without a connection would replace the last totals with an error.
-  const endMs = useHeldTime(nowMs, rolling !== null && proxyLost);
+  const isLoading = useIsLoading();
+  // A range that kept moving would cancel a slow request, or replace the last totals with an error without a connection.
+  const endMs = useHeldTime(nowMs, rolling !== null && (isLoading || proxyLost));
   const extent = { firstMs: endMs - MAX_RANGE_MS, nowMs: endMs };
   const bounds = boundsOf(period, extent);
   const revision = clusters

@@ -15,6 +15,7 @@ import {
 } from '#web/core/api/history-queries.ts';
 import { rangeIncidentsQuery } from '#web/core/api/incidents.ts';
 import { instanceSpansQuery } from '#web/core/api/instance-queries.ts';
+import { useValueAfterLoad } from '#web/core/api/loading.ts';
 import { isPaced } from '#web/core/api/pacing.ts';
 import { runsQuery } from '#web/features/maintenance/api/maintenance.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
@@ -64,7 +65,7 @@ export function useTimelineHistory(
   view: ClusterView,
   nowMs: number,
 ): LoadedHistory {
-  const tailKey = useThrottledValue(tailKeyOf(view), nowMs, REFETCH_INTERVAL_MS);
+  const tailKey = useValueAfterLoad(useThrottledValue(tailKeyOf(view), nowMs, REFETCH_INTERVAL_MS));
   const { events, operations, warnings, members, listKey } = useRoutineActivity(view, tailKey, nowMs);
   const older = useHistoryPart(cluster, closed && { ...closed, tail: null });
   const newer = useHistoryPart(cluster, tail && { ...tail, toMs: null, tail: listKey });

@@ -5,6 +5,7 @@ import { SECOND_MS } from '~domain/time.ts';
 import type { Incident } from '~wire/incident.ts';
 import type { LeadUpRange, LeadUpResponse } from '~wire/lead-up.ts';
 import { get } from '#web/core/api/client.ts';
+import { useValueAfterLoad } from '#web/core/api/loading.ts';
 import { apiPaths } from '#web/core/url/paths.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
 import { cachingOf } from '../caching.ts';
@@ -17,11 +18,8 @@ type LeadUp = { bounds: Bounds; query: UseQueryResult<LeadUpResponse> };
 export function useLeadUp(incident: Incident, range: LeadUpRange, nowMs: number): LeadUp {
   const { id, cluster } = incident;
   const [openedMs] = useState(nowMs);
-  const bounds = leadUpBounds(
-    incident,
-    range,
-    openedMs + Math.floor((nowMs - openedMs) / REFETCH_MS) * REFETCH_MS,
-  );
+  const steps = useValueAfterLoad(Math.floor((nowMs - openedMs) / REFETCH_MS));
+  const bounds = leadUpBounds(incident, range, openedMs + steps * REFETCH_MS);
   const path = apiPaths.inCluster(cluster, '/lead-up', { incident: id, range });
   const query = useQuery({
     queryKey: ['lead-up', path, bounds, subjectsOf(incident).map(subjectKey)],
