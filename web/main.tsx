@@ -16,6 +16,7 @@ import { captureDisplayToken } from './core/api/display-token.ts';
 import { discardDraftsOfOthers } from './core/api/drafts.ts';
 import { leaveRemovedCluster } from './core/api/leave-removed-cluster.ts';
 import { createLive } from './core/api/live.ts';
+import { subscribeToOverdue } from './core/api/overdue.ts';
 import { openPolledStream } from './core/api/polled-stream.ts';
 import { reloadWhenReachable } from './core/api/reload.ts';
 import { leaveIfLoggedOut } from './core/api/session.ts';
@@ -94,6 +95,8 @@ async function startApp(container: HTMLElement, page: FirstPage | null): Promise
     ...(hydrationData && { hydrationData }),
   });
   preloadPagesOnIntent(routes, live);
+  // A page opens the stream after its loader has finished, but a slow loader needs the heartbeats.
+  subscribeToOverdue(() => router.state.initialized || live.start());
   let isReady = false;
   const app = (): ReactNode => (
     <App

@@ -12,6 +12,7 @@ import { SlotsContext } from '../core/components/slots.tsx';
 import { parseAt } from '../core/url/at.tsx';
 import { type Appearance, DisplayOverride } from '../core/url/display.tsx';
 import { setLocalZone } from '../lib/time/instant.ts';
+import { WaitingNotice } from './frame/WaitingNotice.tsx';
 import { SLOTS } from './slots.tsx';
 
 type AppProps = {
@@ -38,6 +39,7 @@ export function App({ queryClient, sources, display, router, onReady }: AppProps
           <SlotsContext value={SLOTS}>
             <RouterProvider flushSync={flushSync} router={router} />
           </SlotsContext>
+          <WaitingNotice />
         </DisplayOverride>
       </LiveContext>
     </QueryClientProvider>

@@ -99,6 +99,9 @@ export type ClusterResponse = z.infer<typeof ClusterResponse>;
 export const ApiError = z.object({ code: z.string(), message: z.string(), remedy: z.nullable(z.string()) });
 export type ApiError = z.infer<typeof ApiError>;
 
+/** The IDs of the requests that Rollcall is working on, from their `X-Rollcall-Request` header. Omitted if there are none. */
+const Working = z.optional(z.array(z.string()));
+
 /**
  * The server-sent events of `GET /api/stream?cluster=KEY`. All payloads are JSON.
  * - `hello` is the first event.
@@ -121,6 +124,7 @@ export const STREAM_EVENTS = {
     viewer: z.optional(SessionViewer),
     /** Set while the configuration on disk is not in use. `/api/settings` has the reason. */
     reloadProblemAtMs: z.optional(z.number()),
+    working: Working,
   }),
   clusters: ClustersResponse,
   view: z.object({ nowMs: z.number(), cluster: z.string(), view: ClusterView, assessment: Assessment }),
@@ -131,7 +135,7 @@ export const STREAM_EVENTS = {
     /** Omitted if unchanged. */
     assessment: z.exactOptional(Assessment),
   }),
-  beat: z.object({ nowMs: z.number(), reloadProblemAtMs: z.optional(z.number()) }),
+  beat: z.object({ nowMs: z.number(), reloadProblemAtMs: z.optional(z.number()), working: Working }),
 } as const;
 export type StreamEventName = keyof typeof STREAM_EVENTS;
 export type StreamEvents = { [Name in StreamEventName]: z.infer<(typeof STREAM_EVENTS)[Name]> };

@@ -4,13 +4,14 @@
  */
 
 import type { ApiError } from '~wire/api.ts';
-
-const DEFAULT_TIMEOUT_MS = 10_000;
+import { backOffMs } from './back-off.ts';
+import { trackRequest } from './overdue.ts';
+import { type FetchOptions, type Received, fetchPatiently } from './patient-fetch.ts';
 
 export const PROXY_SESSION_EXPIRED = 'Your session at the reverse proxy has probably expired.';
 
 /**
- * The ways a request can fail: a network error or timeout (`unreachable`), an error response from the proxy
+ * The ways a request can fail: a network error or silence (`unreachable`), an error response from the proxy
  * (`refused`), a response that is not JSON (`garbled`), or a reverse proxy that demands a login
  * (`login`).
  */
@@ -40,58 +41,47 @@ export class ProxyFailure extends Error {
   }
 }
 
-type RequestOptions = Omit<RequestInit, 'headers'> & {
-  headers?: Record<string, string>;
-  signal: AbortSignal;
-  /** Defaults to `DEFAULT_TIMEOUT_MS`. */
-  timeoutMs?: number;
-};
-
 export const get = <T>(path: string, signal: AbortSignal): Promise<T> => request(path, { signal });
 
-export async function request<T>(path: string, options: RequestOptions): Promise<T> {
-  const { signal } = options;
-  const response = await fetchWithTimeout(path, options);
-  if (!response.ok) throw toProxyFailure(response, await bodyOf<Partial<ApiError>>(response, signal));
-  const body = await bodyOf<T>(response, signal);
+export async function request<T>(path: string, options: FetchOptions): Promise<T> {
+  const body = parseJson<T>(await trackRequest(requestText(path, options)));
   if (body !== null) return body;
   throw new ProxyFailure('garbled', "This page cannot read Rollcall's response.", {
     remedy: 'Reload the page. Rollcall may have been upgraded.',
   });
 }
 
-/** For a report, which can take much longer than other responses. */
-export async function getText(path: string, signal: AbortSignal): Promise<string> {
-  const response = await fetchWithTimeout(path, { signal, timeoutMs: 6 * DEFAULT_TIMEOUT_MS });
-  if (!response.ok) throw toProxyFailure(response, await bodyOf<Partial<ApiError>>(response, signal));
-  return response.text();
+export const getText = (path: string, signal: AbortSignal): Promise<string> =>
+  trackRequest(requestText(path, { signal }));
+
+/** A read that Rollcall is too busy for is repeated until it gets its turn. */
+async function requestText(path: string, options: FetchOptions): Promise<string> {
+  for (let refusals = 1; ; refusals += 1) {
+    const { response, text } = await receive(path, options);
+    if (response.ok) return text;
+    const failure = toProxyFailure(response, parseJson<Partial<ApiError>>(text));
+    if (failure.code !== 'busy' || response.status !== 503 || options.method !== undefined) throw failure;
+    await new Promise((resolve) => setTimeout(resolve, backOffMs(refusals, Math.random())));
+  }
 }
 
-const unreachable = (): ProxyFailure => new ProxyFailure('unreachable', 'This page cannot reach Rollcall.');
-
-async function fetchWithTimeout(
-  path: string,
-  { timeoutMs = DEFAULT_TIMEOUT_MS, ...options }: RequestOptions,
-): Promise<Response> {
-  const signal = AbortSignal.any([options.signal, AbortSignal.timeout(timeoutMs)]);
+async function receive(path: string, options: FetchOptions): Promise<Received> {
   try {
     // Authenticating proxies respond to requests for JSON with 401 instead of their login page.
     const headers = { accept: 'application/json', ...options.headers };
-    return await fetch(path, { ...options, headers, redirect: 'manual', signal });
+    return await fetchPatiently(path, { ...options, headers, redirect: 'manual' });
   } catch (error) {
     if (options.signal.aborted) throw error;
-    throw unreachable();
+    throw new ProxyFailure('unreachable', 'This page cannot reach Rollcall.');
   }
 }
 
 /** Returns null if the body is not JSON, such as an error page from a reverse proxy. */
-async function bodyOf<T>(response: Response, signal: AbortSignal): Promise<T | null> {
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- The caller knows the type of its route.
+function parseJson<T>(text: string): T | null {
   try {
-    return await response.json();
-  } catch (error) {
-    if (signal.aborted) throw error;
-    // The connection closed before the body was complete.
-    if (!(error instanceof SyntaxError)) throw unreachable();
+    return JSON.parse(text);
+  } catch {
     return null;
   }
 }

@@ -3,12 +3,10 @@ import type { ClusterThresholds, MemberConfigResponse } from '~wire/cluster-deta
 import { timeParam } from '#web/lib/url.ts';
 import type { At } from '../url/at.tsx';
 import { apiPaths } from '../url/paths.ts';
-import { get, request } from './client.ts';
+import { get } from './client.ts';
 import { keyOf } from './queries.ts';
 
 const THRESHOLDS_INTERVAL_MS = 10_000;
-/** The proxy waits up to 10 s for the cluster, and its reason is more useful than a timeout in the browser. */
-const MEMBER_CONFIG_TIMEOUT_MS = 20_000;
 
 /** Nothing is kept once the details close, so that they never open with old values. */
 const WHILE_OPEN = { staleTime: Infinity, gcTime: 0, retry: false } as const;
@@ -25,10 +23,6 @@ export const thresholdsQuery = (cluster: string, at: At) =>
 export const memberConfigQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['cluster-details', cluster, 'member-config'],
-    queryFn: ({ signal }) =>
-      request<MemberConfigResponse>(`${apiPaths.cluster(cluster)}/member-config`, {
-        signal,
-        timeoutMs: MEMBER_CONFIG_TIMEOUT_MS,
-      }),
+    queryFn: ({ signal }) => get<MemberConfigResponse>(`${apiPaths.cluster(cluster)}/member-config`, signal),
     ...WHILE_OPEN,
   });

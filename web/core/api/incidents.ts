@@ -4,13 +4,11 @@ import type { IncidentResponse, IncidentsResponse, IncidentSummary, Severity } f
 import { urlOf, rangeParams, type Query } from '#web/lib/url.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { send } from './actions.ts';
-import { get, request } from './client.ts';
+import { get } from './client.ts';
 import { INCIDENTS_KEY, incidentKey } from './queries.ts';
 
 const PAGE_SIZE = 25;
 const MAX_FOLLOWED = 100;
-/** The first search after a restart reads what each incident affected from the history. */
-const SEARCH_TIMEOUT_MS = 60_000;
 
 /** The stream does not carry these responses, so they are polled and never reused by a later visit. */
 const POLLED = {
@@ -50,11 +48,7 @@ function listPath({ state, q, cluster, severity, ...range }: IncidentSelection, 
 export const incidentsQuery = (selection: IncidentSelection) =>
   infiniteQueryOptions({
     queryKey: [...INCIDENTS_KEY, 'list', selection],
-    queryFn: ({ pageParam, signal }) =>
-      request<IncidentsResponse>(listPath(selection, pageParam), {
-        signal,
-        ...(selection.q && { timeoutMs: SEARCH_TIMEOUT_MS }),
-      }),
+    queryFn: ({ pageParam, signal }) => get<IncidentsResponse>(listPath(selection, pageParam), signal),
     initialPageParam: null as string | null,
     getNextPageParam: ({ next }) => next,
     ...POLLED,

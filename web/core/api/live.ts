@@ -10,6 +10,7 @@ import type { ProxyClock } from '#web/lib/time/clock.ts';
 import { apiPaths } from '../url/paths.ts';
 import { backOffMs } from './back-off.ts';
 import { type FrameSinks, applyClustersFrame, applyDeltaFrame, applyViewFrame } from './frames.ts';
+import { reportHeartbeat } from './patient-fetch.ts';
 import { NO_LAG, afterBeat, afterReconnect, expiresData, shouldReconnect } from './stream-lag.ts';
 
 /**
@@ -227,6 +228,7 @@ export function createLive(deps: LiveDeps): Live {
       beatMs = frame.beatMs;
       viewer = frame.viewer ?? null;
       reloadProblemAtMs = frame.reloadProblemAtMs ?? null;
+      reportHeartbeat(frame.working);
       setClock(frame.nowMs);
       endRoundTrip(frame.nowMs);
       // After a proxy upgrade, this page may not be able to parse the proxy's messages.
@@ -251,6 +253,7 @@ export function createLive(deps: LiveDeps): Live {
     on('delta', (frame) => applyDeltaFrame({ queryClient, clock }, frame));
     on('beat', (frame) => {
       clock.sync(frame.nowMs);
+      reportHeartbeat(frame.working);
       reloadProblemAtMs = frame.reloadProblemAtMs ?? null;
       return true;
     });

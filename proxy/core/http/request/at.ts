@@ -49,9 +49,12 @@ export const cacheControlFor = (toMs: number, nowMs: number, gaps: readonly Data
     ? 'private, max-age=3600'
     : 'no-cache';
 
+/** Unlike other failures of a read, this one passes by itself, so it has its own code. */
+export const TOO_MANY_READS: StoreFailure = { kind: 'busy', message: 'too many other charts are being read' };
+
 export const historyUnavailable = (failure: StoreFailure): ApiError =>
   apiError(
-    'history-unavailable',
+    failure === TOO_MANY_READS ? 'busy' : 'history-unavailable',
     `The history cannot be read: ${failure.message}`,
     remedyFor(failure, 'Live data is still available.'),
   );

@@ -1,6 +1,7 @@
 /** Runs costly reads a few at a time, and once for all who ask for the same. */
 
 import type { StoreResult } from '#core/history/store.ts';
+import { TOO_MANY_READS } from '#core/http/request/at.ts';
 import { err } from '#core/util/result.ts';
 
 export type ReadQueue<T> = (
@@ -10,8 +11,6 @@ export type ReadQueue<T> = (
 ) => StoreResult<T>;
 
 type Job<T> = { result: StoreResult<T>; controller: AbortController; readers: number };
-
-const BUSY = err({ kind: 'busy', message: 'too many other charts are being read' } as const);
 
 /** A read is aborted when its last reader has left. Beyond `maxJobs`, a new one is refused at once. */
 export function createReadQueue<T>({
@@ -38,7 +37,7 @@ export function createReadQueue<T>({
   }
 
   return async (key, signal, read) => {
-    if (!jobs.has(key) && jobs.size >= maxJobs) return BUSY;
+    if (!jobs.has(key) && jobs.size >= maxJobs) return err(TOO_MANY_READS);
     const controller = new AbortController();
     const job = jobs.get(key) ?? { result: run(() => read(controller.signal)), controller, readers: 0 };
     jobs.set(key, job);

@@ -36,6 +36,8 @@ export type HubDeps = {
   build: string | null;
   beatMs: number;
   reloadProblemAtMs?: () => number | undefined;
+  /** The IDs of the requests that are being worked on. */
+  working?: () => string[] | undefined;
   now(): number;
 };
 
@@ -95,7 +97,7 @@ type DeltaFrame = { from: number; frame: Buffer; assessment: Assessment };
 type MissedDeltas = { key: string; steps: DeltaFrame[] };
 
 export function createHub(deps: HubDeps): Hub {
-  const { clusters, audience, run, version, build, beatMs, reloadProblemAtMs, now } = deps;
+  const { clusters, audience, run, version, build, beatMs, reloadProblemAtMs, working, now } = deps;
   const readers = new Set<Reader>();
   const steps = new Map<string, DeltaFrame[]>();
   const viewFrames = new Map<string, { seq: number; madeAtMs: number; frame: Buffer }>();
@@ -229,13 +231,18 @@ export function createHub(deps: HubDeps): Hub {
       beatMs,
       viewer,
       reloadProblemAtMs: reloadProblemAtMs?.(),
+      working: working?.(),
     });
 
   const stopListening = clusters.listen(onView, onRemoved);
   const beatTimer = setInterval(
     () => {
       if (readers.size === 0) return;
-      const frame = sseFrame('beat', { nowMs: now(), reloadProblemAtMs: reloadProblemAtMs?.() });
+      const frame = sseFrame('beat', {
+        nowMs: now(),
+        reloadProblemAtMs: reloadProblemAtMs?.(),
+        working: working?.(),
+      });
       for (const reader of readers) {
         if (reader.fullSinceMs !== null && now() - reader.fullSinceMs > STUCK_MS) drop(reader);
         else send(reader, frame);

@@ -3,7 +3,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 import type { IncidentTotals, RepeatedSubjects } from '~wire/incident-totals.ts';
-import { request } from '#web/core/api/client.ts';
+import { get } from '#web/core/api/client.ts';
 import { INCIDENTS_KEY } from '#web/core/api/queries.ts';
 import { withBasePath } from '#web/core/url/base-path.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
@@ -20,8 +20,6 @@ export type TotalsScope = {
 };
 
 const REFETCH_MS = 30 * SECOND_MS;
-/** The first request after an upgrade reads what each incident affected from the history. */
-const TIMEOUT_MS = MINUTE_MS;
 
 function totalsQuery<T extends Bounds>(
   path: string,
@@ -38,7 +36,7 @@ function totalsQuery<T extends Bounds>(
   const isIncomplete = (data: T): boolean => data.toMs < bounds.toMs || hasOpenIncident(data);
   return queryOptions({
     queryKey: [...INCIDENTS_KEY, series, range.fromMs, revision],
-    queryFn: ({ signal }) => request<T>(url, { signal, timeoutMs: TIMEOUT_MS }),
+    queryFn: ({ signal }) => get<T>(url, signal),
     // The totals of another range must not appear under this one's heading.
     placeholderData: (previous, query) =>
       previous !== undefined &&

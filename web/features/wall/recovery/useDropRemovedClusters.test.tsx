@@ -30,7 +30,7 @@ async function listAfterFailure(current: ClustersResponse): Promise<ClustersResp
   const root = createRoot(document.createElement('div'));
   onTestFinished(() => void vi.unstubAllGlobals());
   await act(async () => root.render(withContexts(<Wall />, { client, connection: 'lost' })));
-  await vi.waitFor(() => expect(response.bodyUsed).toBe(true));
+  await vi.waitFor(() => expect(response.body?.locked).toBe(true));
   await act(async () => root.unmount());
   return client.getQueryData(clustersQuery().queryKey);
 }
