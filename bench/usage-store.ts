@@ -1,11 +1,13 @@
 /** Measures the rows that the usage of a large cluster takes in history, in every tier. */
 
 import { join } from 'node:path';
+import type { DatabaseSync } from 'node:sqlite';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import { historyFile } from '#core/history/location/location.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { connectToRead } from '#core/history/sql/connect.ts';
 import { USAGE_TIERS } from '#core/history/sql/samples/usage-format.ts';
+import { SUMMARY_LEVELS } from '#core/history/sql/summaries/stored-summaries.ts';
 import type { openSqlite } from '#core/history/sqlite.ts';
 import type { UsageSample } from '#core/history/store.ts';
 import { DAY_0, batch } from '#core/history/testing/batches.ts';
@@ -20,40 +22,52 @@ import type { BenchmarkResults } from './harness/report.ts';
 
 /** Measured: 1.05 times the space of the previous release, which kept no peaks of CPU or processes. */
 const MAX_RATIO = 1.2;
+const MAX_SUMMARY_KB = 140;
 
 type SamplesOf = (fromMs: number) => UsageSample[];
 
-/** Returns the bytes of the rows of each tier, for the same `days` of readings. */
+function measureSummaries(database: DatabaseSync): number[] {
+  const ofLevel = database.prepare(
+    'select sum(length(data)) as bytes from usage_summaries where step_ms = ? and to_ms - from_ms = ?',
+  );
+  return SUMMARY_LEVELS.map(({ stepMs, periodMs }) => Number(ofLevel.get(stepMs, periodMs)?.['bytes']));
+}
+
+/** Returns the bytes of the rows of each tier, and of the summaries of each level, for the same `days` of readings. */
 async function measureTiers(
   checkout: string,
   directory: string,
   days: number,
   hourOf: SamplesOf,
-): Promise<number[]> {
+  hasSummaries: boolean,
+): Promise<{ tiers: number[]; summaries: number[] }> {
   // Each version writes and summarizes with its own code.
   const own: { openSqlite: typeof openSqlite } = await import(join(checkout, 'proxy/core/history/sqlite.ts'));
   const store = await unwrap(own.openSqlite(historyFile(directory)));
   const endMs = DAY_0 + days * DAY_MS;
-  for (let hour = 0; hour < days * 24; hour += 1)
-    await unwrap(store.write(batch(hour + 1, endMs, { usage: hourOf(DAY_0 + hour * HOUR_MS) })));
+  const hours = days * 24;
+  for (let hour = 0, atMs = DAY_0; hour < hours; hour += 1, atMs += HOUR_MS)
+    await unwrap(store.write(batch(hour + 1, atMs, { usage: hourOf(atMs) })));
+  await unwrap(store.write(batch(hours + 1, endMs + HOUR_MS)));
   // Two copies of SQLite in one process would not see each other's locks.
   const reader: { connectToRead: typeof connectToRead } = await import(
     join(checkout, 'proxy/core/history/sql/connect.ts')
   );
   const { database } = reader.connectToRead(historyFile(directory));
   const rowBytes = database.prepare('select sum(length(data)) as bytes from samples where step_ms = ?');
-  const bytes: number[] = [];
+  const [tiers, summaries]: [number[], number[]] = [[], []];
   for (const [index, { chunkMs }] of USAGE_TIERS.entries()) {
     const finer = USAGE_TIERS[index - 1];
     if (finer !== undefined) {
       const expiredAtMs = endMs + finer.retentionMs(DEFAULT_RETENTION);
       while (await unwrap(store.upkeep(DEFAULT_RETENTION, expiredAtMs)));
     }
-    bytes.push(Number(rowBytes.get(chunkMs)?.['bytes']));
+    tiers.push(Number(rowBytes.get(chunkMs)?.['bytes']));
+    if (index === 1 && hasSummaries) summaries.push(...measureSummaries(database));
   }
   database.close();
   await store.close();
-  return bytes;
+  return { tiers, summaries };
 }
 
 /** Each time is stored in only one tier. */
@@ -85,10 +99,16 @@ await runBenchmark({
         })),
       );
     const dailyBytes: Record<Version, number[]> = { baseline: [], current: [] };
+    let summaryKb = 0;
     for (const version of VERSIONS) {
       progress(version);
-      const bytes = await measureTiers(checkouts[version], await scope.directory(), days, hourOf);
-      dailyBytes[version] = bytes.map((each) => each / days / instances.length);
+      const directory = await scope.directory();
+      const bytes = await measureTiers(checkouts[version], directory, days, hourOf, version === 'current');
+      dailyBytes[version] = bytes.tiers.map((each) => each / days / instances.length);
+      for (const [index, level] of SUMMARY_LEVELS.entries()) {
+        const keptDays = level.keptMs(DEFAULT_RETENTION) / DAY_MS;
+        summaryKb += ((bytes.summaries[index] ?? 0) * keptDays) / days / instances.length / 1000;
+      }
     }
     const keptKbOf = (version: Version): number =>
       dailyBytes[version].reduce((sum, bytes, index) => sum + bytes * keptDaysOf(index), 0) / 1000;
@@ -100,6 +120,12 @@ await runBenchmark({
           budget: `at most ${MAX_RATIO} x ${figure(keptKbOf('baseline'))} kB`,
           measured: `${ratio.toFixed(2)} x, ${figure(keptKbOf('current'))} kB`,
           met: ratio <= MAX_RATIO,
+        },
+        {
+          metric: 'its summaries',
+          budget: `at most ${MAX_SUMMARY_KB} kB`,
+          measured: `${figure(summaryKb)} kB`,
+          met: summaryKb <= MAX_SUMMARY_KB,
         },
       ],
       notes: USAGE_TIERS.map(({ stepMs }, index) => {

@@ -125,7 +125,7 @@ export const MIGRATIONS: readonly string[] = [
   CREATE TABLE IF NOT EXISTS usage_summaries (
     id INTEGER PRIMARY KEY, cluster TEXT NOT NULL, from_ms INTEGER NOT NULL, to_ms INTEGER NOT NULL,
     step_ms INTEGER NOT NULL, builder TEXT, data BLOB NOT NULL,
-    UNIQUE (cluster, to_ms, step_ms)
+    UNIQUE (cluster, to_ms, from_ms, step_ms)
   ) STRICT;
   `,
 ];

@@ -13,9 +13,10 @@ import {
   type SummaryTrack,
   type UsageSummary,
   VOLUME,
+  isRunning,
   parseSummary,
 } from '#core/history/usage-summary.ts';
-import { mapInTurns } from '#core/util/take-turns.ts';
+import { inTurn, mapInTurns } from '#core/util/take-turns.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { readMemberNames, readRenames } from '../member-names.ts';
 import { stopIfAborted, unwrap } from '../store-reads.ts';
@@ -58,6 +59,9 @@ export const isInPool =
   ({ name, remote }: { name: string; remote: boolean | null }, member: string) =>
   (placement: Placement): boolean =>
     placement.settings.rootPool === name && (remote === true || placement.member === member);
+
+export const listRunning = ({ byKey }: InstanceHistories): Placement[] =>
+  [...byKey.values()].flatMap(({ placements }) => placements.filter(isRunning));
 
 /** Whether the instance is known to have been in none of these placements of its own at `atMs`. */
 export function wasAbsent(
@@ -178,10 +182,9 @@ export async function readInstanceHistories(
   const successors = atEnd
     .filter((fact) => hasFormerName(fact) || left.has(fact.name))
     .flatMap((fact) => readRow(InstanceIdentity, fact, []) ?? []);
-  const identify = followNames([
-    ...recorded,
-    ...successors.map((identity) => ({ fromMs: toMs, toMs, identity })),
-  ]);
+  const identify = await inTurn(() =>
+    followNames([...recorded, ...successors.map((identity) => ({ fromMs: toMs, toMs, identity }))]),
+  );
 
   const byKey = new Map<string, InstanceHistory>();
   const existing = new Set(atEnd.map(({ name }) => name));

@@ -10,7 +10,7 @@ import { inTurn } from '#core/util/take-turns.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { ChartRange } from '#core/wire/series.ts';
 import { type Column, forEachStep, startOfStep, valueAt } from './axis.ts';
-import type { InstanceHistory } from './instance-histories.ts';
+import { type InstanceHistory, listRunning } from './instance-histories.ts';
 import { type BreakdownDeps, type BreakdownSources, readSources } from './sources.ts';
 import { type ReachedLimit, findReachedLimits, meansBySteps, measuredMsBySteps } from './tracks.ts';
 
@@ -85,12 +85,9 @@ function findMeasuredSteps({ steps, histories }: BreakdownSources): Set<number> 
   return measured;
 }
 
-const listRunning = ({ histories }: BreakdownSources) =>
-  [...histories.byKey.values()].flatMap(({ placements }) => placements.filter(isRunning));
-
 function findUnmeasuredMs(sources: BreakdownSources): number {
   const { steps, watchedMs } = sources;
-  const [measured, running] = [findMeasuredSteps(sources), listRunning(sources)];
+  const [measured, running] = [findMeasuredSteps(sources), listRunning(sources.histories)];
   const ranThrough = (fromMs: number): boolean =>
     running.some((each) => each.fromMs <= fromMs && fromMs + steps.stepMs <= each.toMs);
   return watchedMs
@@ -108,7 +105,7 @@ export async function readSaturation(
   const recent = await read(RECENT.range, MINUTE_MS, []);
   return {
     recordedMs: day.watchedMs.reduce((sum, ms) => sum + ms, 0),
-    lacksUsage: findMeasuredSteps(recent).size === 0 && listRunning(recent).length > 0,
+    lacksUsage: findMeasuredSteps(recent).size === 0 && listRunning(recent.histories).length > 0,
     unmeasuredMs: findUnmeasuredMs(day),
     atLimit: [...day.histories.byKey.values()].flatMap((history) =>
       findLimits(history, recent.histories.byKey.get(history.key), atMs),

@@ -63,6 +63,14 @@ export function meansBySteps(steps: Steps, tracks: readonly Track[], series: Sto
   return { firstStep, values: sums };
 }
 
+/** Sets each step of `isRead` in which the track has a value of the series. */
+export function markReadSteps(steps: Steps, track: Track, series: StoredSeriesName, isRead: boolean[]): void {
+  const { summary, fromMs, toMs, offset } = track;
+  const means = summary.means[series] ?? [];
+  for (let atMs = fromMs, index = offset; atMs < toMs; atMs += summary.stepMs, index += 1)
+    if ((means[index] ?? MISSING) !== MISSING) isRead[stepAt(steps, atMs)] = true;
+}
+
 /** `atMs` is the start of the stored step. It is known only for CPU and memory. */
 export type Peak = { value: number; atMs: number };
 

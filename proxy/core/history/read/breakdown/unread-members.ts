@@ -1,12 +1,11 @@
 /** Finds the steps in which a cluster's sums lack the instances of a member, which would look like a dip. */
 
-import { isRunning } from '#core/history/usage-summary.ts';
 import type { UsageBreakdown } from '#core/wire/breakdown.ts';
 import type { StoredSeriesName } from '#core/wire/usage-series.ts';
-import { durationsIn, forEachStep, valueAt } from './axis.ts';
-import type { Placement, Track } from './instance-histories.ts';
+import { durationsIn, filled, valueAt } from './axis.ts';
+import { type Placement, listRunning } from './instance-histories.ts';
 import type { BreakdownSources } from './sources.ts';
-import { meansBySteps } from './tracks.ts';
+import { markReadSteps } from './tracks.ts';
 
 /** The members whose instances a step lacks, by its index. */
 export type UnreadSteps = Map<number, string[]>;
@@ -19,22 +18,24 @@ export function findUnreadSteps(
   { steps, histories }: BreakdownSources,
   series: StoredSeriesName,
 ): UnreadSteps {
-  const [tracks, running] = [new Map<string, Track[]>(), new Map<string, Placement[]>()];
-  for (const history of histories.byKey.values()) {
-    for (const track of history.tracks) tracks.getOrInsert(track.member, []).push(track);
-    for (const each of history.placements)
-      if (isRunning(each)) running.getOrInsert(each.member, []).push(each);
-  }
-  const read = new Map<string, Set<number>>();
-  for (const [member, own] of tracks)
-    forEachStep(meansBySteps(steps, own, series), (mean, step) => {
-      if (!Number.isNaN(mean)) read.getOrInsertComputed(member, () => new Set()).add(step);
-    });
-  const readAnywhere = new Set([...read.values()].flatMap((own) => [...own]));
+  const read = new Map<string, boolean[]>();
+  for (const { tracks } of histories.byKey.values())
+    for (const track of tracks)
+      markReadSteps(
+        steps,
+        track,
+        series,
+        read.getOrInsertComputed(track.member, () => filled(steps, false)),
+      );
+  const columns = [...read.values()];
   const unread: UnreadSteps = new Map();
+  let running: Map<string, Placement[]> | undefined;
   for (const member of [...read.keys()].toSorted()) {
-    const missing = readAnywhere.difference(read.get(member) ?? new Set());
-    const runningMs = durationsIn(steps, missing.size === 0 ? [] : (running.get(member) ?? []));
+    const own = read.get(member) ?? [];
+    const missing = [...own.keys()].filter((step) => !own[step] && columns.some((column) => column[step]));
+    if (missing.length === 0 || !own.includes(true)) continue;
+    running ??= Map.groupBy(listRunning(histories), (placement) => placement.member);
+    const runningMs = durationsIn(steps, running.get(member) ?? []);
     for (const step of missing)
       if (valueAt(runningMs, step) >= steps.stepMs) unread.getOrInsert(step, []).push(member);
   }

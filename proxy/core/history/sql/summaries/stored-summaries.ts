@@ -6,6 +6,7 @@
 import { randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
 import { deflate, inflateSync } from 'node:zlib';
+import { type SqlBool, sql } from 'kysely';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
 import { memberOfInstanceKind } from '#core/history/facts.ts';
 import type { Batch, Retention, UsageSummaryQuery } from '#core/history/store.ts';
@@ -18,15 +19,27 @@ import { summarize } from './summarize.ts';
 
 type Level = { stepMs: number; periodMs: number; keptMs(retention: Retention): number };
 
-/** For the charts of a month, a week and a day. None outlasts the stored usage that has its resolution. */
-const LEVELS: readonly Level[] = [
+const keptUpTo =
+  (maxMs: number) =>
+  ({ minuteMs }: Retention): number =>
+    Math.min(minuteMs, maxMs);
+
+/**
+ * For the charts of a month, a week and a day. The shorter periods also fill the ends of a range. None outlasts the
+ * stored usage that has its resolution.
+ */
+export const SUMMARY_LEVELS: readonly Level[] = [
   { stepMs: 2 * HOUR_MS, periodMs: DAY_MS, keptMs: ({ quarterMs }) => quarterMs },
-  { stepMs: 30 * MINUTE_MS, periodMs: DAY_MS, keptMs: ({ minuteMs }) => Math.min(minuteMs, 30 * DAY_MS) },
-  { stepMs: 10 * MINUTE_MS, periodMs: HOUR_MS, keptMs: ({ minuteMs }) => Math.min(minuteMs, 3 * DAY_MS) },
+  { stepMs: 30 * MINUTE_MS, periodMs: DAY_MS, keptMs: keptUpTo(30 * DAY_MS) },
+  { stepMs: 10 * MINUTE_MS, periodMs: 6 * HOUR_MS, keptMs: keptUpTo(30 * DAY_MS) },
+  { stepMs: 10 * MINUTE_MS, periodMs: HOUR_MS, keptMs: keptUpTo(2 * DAY_MS) },
 ];
 
 /** The final reading of an instance arrives after its minute, so an earlier summary would often be built twice. */
 const GRACE_MS = 3 * MINUTE_MS;
+
+const isOfLevel = ({ stepMs, periodMs }: Level) =>
+  sql<SqlBool>`step_ms = ${stepMs} and to_ms - from_ms = ${periodMs}`;
 
 const summariesOf = (db: Sql, cluster: string) =>
   db.selectFrom('usage_summaries').where('cluster', '=', cluster).where('builder', 'is', null);
@@ -35,7 +48,7 @@ const summariesOf = (db: Sql, cluster: string) =>
 export async function readSummary(db: Sql, query: UsageSummaryQuery): Promise<string> {
   const { cluster, fromMs, stepMs } = query;
   const toMs = Math.min(query.toMs, floorTo(fromMs, DAY_MS) + DAY_MS);
-  const stepsMs = LEVELS.flatMap((level) => (stepMs % level.stepMs === 0 ? level.stepMs : []));
+  const stepsMs = SUMMARY_LEVELS.flatMap((level) => (stepMs % level.stepMs === 0 ? level.stepMs : []));
   const next =
     stepsMs.length === 0
       ? undefined
@@ -46,6 +59,7 @@ export async function readSummary(db: Sql, query: UsageSummaryQuery): Promise<st
           .where('to_ms', '>', fromMs)
           .where('to_ms', '<=', toMs)
           .orderBy('from_ms')
+          .orderBy('to_ms', 'desc')
           .orderBy('step_ms', 'desc')
           .limit(1)
           .executeTakeFirst();
@@ -97,11 +111,11 @@ const keptFromMs = (level: Level, firstMs: number, retention: Retention, nowMs: 
 
 export async function expireSummaries(db: Sql, retention: Retention, nowMs: number): Promise<void> {
   for (const { cluster, first_ms: firstMs } of await readRecorded(db))
-    for (const level of LEVELS)
+    for (const level of SUMMARY_LEVELS)
       await db
         .deleteFrom('usage_summaries')
         .where('cluster', '=', cluster)
-        .where('step_ms', '=', level.stepMs)
+        .where(isOfLevel(level))
         .where('from_ms', '<', keptFromMs(level, firstMs, retention, nowMs))
         .execute();
 }
@@ -113,10 +127,10 @@ async function findMissing(db: Sql, retention: Retention, nowMs: number): Promis
   const usageFromMs = await oldestSampleMs(db, USAGE_CHUNKS_MS);
   let newest: Period | undefined;
   for (const { cluster, first_ms: firstMs, at_ms: lastMs } of await readRecorded(db)) {
-    const rows = await summariesOf(db, cluster).select(['step_ms', 'from_ms']).execute();
-    for (const level of LEVELS) {
+    for (const level of SUMMARY_LEVELS) {
       const { stepMs, periodMs } = level;
-      const built = new Set(rows.flatMap((row) => (row.step_ms === stepMs ? row.from_ms : [])));
+      const rows = await summariesOf(db, cluster).select('from_ms').where(isOfLevel(level)).execute();
+      const built = new Set(rows.map((row) => row.from_ms));
       let fromMs = floorTo(Math.min(lastMs, nowMs) - GRACE_MS, periodMs) - periodMs;
       while (built.has(fromMs)) fromMs -= periodMs;
       const toMs = fromMs + periodMs;
@@ -138,7 +152,7 @@ export async function buildMissingSummary(db: Sql, retention: Retention, nowMs: 
     trx
       .insertInto('usage_summaries')
       .values({ cluster, from_ms: fromMs, to_ms: toMs, step_ms: stepMs, ...claim })
-      .onConflict((on) => on.columns(['cluster', 'to_ms', 'step_ms']).doUpdateSet(claim))
+      .onConflict((on) => on.columns(['cluster', 'to_ms', 'from_ms', 'step_ms']).doUpdateSet(claim))
       .returning('id')
       .executeTakeFirstOrThrow(),
   );
