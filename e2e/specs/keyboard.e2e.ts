@@ -65,6 +65,7 @@ test.describe('with access to operations', () => {
         ...[
           'Overview',
           'Instances',
+          'Usage',
           'Timeline',
           'Resilience',
           'Maintenance',

@@ -4,6 +4,7 @@ import { type Dashboard, expect, expectNoOverlap, test } from '../fixtures.ts';
 /** Menu labels and the headings of their pages. */
 const NAV_ITEMS = [
   ['Instances', 'Instances'],
+  ['Usage', 'Usage'],
   ['Timeline', 'Timeline'],
   ['Resilience', 'Resilience'],
   ['Maintenance', 'Maintenance'],
@@ -14,7 +15,7 @@ const NAV_ITEMS = [
 ] as const;
 
 const UNDER_MORE = new Set(['Add cluster', 'Settings', 'Help']);
-const UNDER_MORE_ON_PHONES = new Set(['Resilience', 'Maintenance', 'Wall', ...UNDER_MORE]);
+const UNDER_MORE_ON_PHONES = new Set(['Usage', 'Resilience', 'Maintenance', 'Wall', ...UNDER_MORE]);
 
 const PHONE = { width: 390, height: 844 };
 
@@ -22,6 +23,7 @@ const PHONE = { width: 390, height: 844 };
 const HELP_LINKS = {
   Overview: 'All 3 members are online',
   Instances: 'Instances',
+  Usage: 'Usage',
   Timeline: 'Timeline',
   Resilience: 'Resilience',
   Maintenance: 'Maintenance',
@@ -56,7 +58,7 @@ test(
 
     for (const size of [{ width: 1440, height: 900 }, PHONE]) {
       await page.setViewportSize(size);
-      await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 8);
+      await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 9);
       const reveal = async (label: string): Promise<Locator> => {
         if ((size === PHONE ? UNDER_MORE_ON_PHONES : UNDER_MORE).has(label))
           await menu.getByRole('button', { name: 'More' }).click();
@@ -113,6 +115,7 @@ async function expectAtTheBottom(page: Page): Promise<void> {
 const NAV_HREFS = {
   Overview: '/clusters/prod',
   Instances: '/clusters/prod/instances',
+  Usage: '/clusters/prod/usage',
   Timeline: '/clusters/prod/timeline',
   Resilience: '/clusters/prod/resilience',
   Maintenance: '/clusters/prod/maintenance',
@@ -161,6 +164,7 @@ test.describe('direct page loads', () => {
         // Pages that cover all clusters offer only pages that do so too.
         const {
           Instances: _instances,
+          Usage: _usage,
           Resilience: _resilience,
           Maintenance: _maintenance,
           ...others

@@ -50,6 +50,7 @@ test('a past overview links to its incident, and all links keep a time', async (
   for (const name of [
     'Maintenance',
     'Instances',
+    'Usage',
     'Timeline',
     'Resilience',
     'Settings',

@@ -16,6 +16,7 @@ export type ShortcutAction =
   | 'clusters'
   | 'timeline'
   | 'instances'
+  | 'usage'
   | 'resilience'
   | 'wall'
   | 'full-screen'
@@ -53,6 +54,7 @@ export const SHORTCUTS: readonly { title: string; shortcuts: readonly Shortcut[]
       { keys: 'g o', description: 'Overview', action: 'overview' },
       { keys: 'g t', description: 'Timeline', action: 'timeline' },
       { keys: 'g i', description: 'Instances', action: 'instances' },
+      { keys: 'g u', description: 'Usage', action: 'usage' },
       { keys: 'g r', description: 'Resilience', action: 'resilience' },
       { keys: 'g w', description: 'Wall display', action: 'wall' },
       { keys: 'g h', description: 'All clusters', action: 'clusters' },

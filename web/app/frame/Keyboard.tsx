@@ -118,6 +118,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
       case 'overview':
       case 'timeline':
       case 'instances':
+      case 'usage':
       case 'resilience':
       case 'wall': {
         const place = clusterItems.find(({ name }) => name === action);

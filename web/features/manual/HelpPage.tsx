@@ -12,6 +12,7 @@ import { ManualIndex } from './components/ManualIndex.tsx';
 const PAGE_DESCRIPTIONS: Readonly<Partial<Record<NavItemName, string>>> = {
   overview: 'Current health of the cluster and all its members.',
   instances: 'Which instance runs on which member.',
+  usage: 'Which instances used the CPU, memory, network and disks, now or at a past time.',
   timeline:
     'Outages, changes, events and notes over time, with a summary, availability and incident report export.',
   resilience: 'What the failure of a member would cost, and memory capacity.',

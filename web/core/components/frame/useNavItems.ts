@@ -27,6 +27,7 @@ const item = <Name extends string>(
 const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined, coversAll: boolean) => [
   item('overview', 'Overview', 'overview', coversAll ? paths.home : paths.cluster(key)),
   item('instances', 'Instances', 'instances', paths.instances(key)),
+  item('usage', 'Usage', 'usage', paths.usage(key)),
   item('timeline', 'Timeline', 'timeline', paths.timeline(scope), /^\/clusters\/[^/]+\/compare$/),
   item('resilience', 'Resilience', 'resilience', paths.resilience(key)),
   item('maintenance', 'Maintenance', 'maintenance', paths.maintenance(key)),
@@ -43,7 +44,7 @@ const globalItemsOf = (paths: PagePaths) => [
 export type NavItem = ReturnType<typeof clusterItemsOf | typeof globalItemsOf>[number];
 export type NavItemName = NavItem['name'];
 
-const FOR_ONE_CLUSTER: ReadonlySet<NavItemName> = new Set(['instances', 'resilience', 'maintenance']);
+const FOR_ONE_CLUSTER: ReadonlySet<NavItemName> = new Set(['instances', 'usage', 'resilience', 'maintenance']);
 const FOR_SEVERAL_MEMBERS: ReadonlySet<NavItemName> = new Set(['resilience', 'maintenance']);
 
 /** Whether the page is about several clusters at once. */
