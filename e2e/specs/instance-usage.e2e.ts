@@ -62,6 +62,9 @@ usageTest('the charts share one cursor, name an edit and explain a missing figur
 
   await panel.getByRole('slider', { name: 'CPU over time' }).press('Home');
   await expect(network.getByRole('slider')).toHaveValue('0');
+  await expect(page).toHaveURL(/time=/);
+  await page.keyboard.press('Escape');
+  await expect(page).not.toHaveURL(/time=/);
 
   await sim.control.configureInstance({ ...DB, config: { 'limits.processes': '900' } });
   await expect(page.getByRole('region', { name: 'Details' })).toContainText('499 of 900');

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoHorizontalScroll, fingersOn, test } from '../fixtures.ts';
 
 const TAB = '/clusters/prod/members/node-2/usage';
 const STEP_MS = 600_000;
@@ -56,6 +56,11 @@ async function serveHistory(page: Page, changes: object = {}): Promise<string> {
 
 const paramOf = (page: Page, name: string): string | null => new URL(page.url()).searchParams.get(name);
 
+function rangeOf(page: Page): { fromMs: number; lengthMs: number } {
+  const [fromMs = Number.NaN, toMs = Number.NaN] = (paramOf(page, 'range') ?? '').split('..').map(Date.parse);
+  return { fromMs, lengthMs: toMs - fromMs };
+}
+
 test('a tile leads to the table, which names the cause of a past burst', async ({ page }) => {
   await serveHistory(page);
   await page.goto('/clusters/prod/members/node-2');
@@ -101,8 +106,39 @@ test('a drag zooms in, and Back zooms out', async ({ page }) => {
   await page.mouse.up();
   await request;
   expect([paramOf(page, 'range'), paramOf(page, 'time')]).toEqual([expect.stringMatching(/Z\.\..*Z$/), null]);
+  await expect(page.getByRole('link', { name: /\d:\d\d to .*\d:\d\d$/ })).toHaveAttribute('aria-current');
+  await page.mouse.move(0, 0);
+  await expect(page.getByRole('heading', { name: /^Means from .* to / })).toBeVisible();
   await page.goBack();
   await expect.poll(() => paramOf(page, 'range')).toBeNull();
+});
+
+test('the focus stays when the range changes', async ({ page }) => {
+  await serveHistory(page);
+  await page.goto(TAB);
+  const slider = page.getByRole('slider', { name: 'Memory over time' });
+  await slider.press('Home');
+  await expect.poll(() => paramOf(page, 'time')).not.toBeNull();
+  await page.getByRole('link', { name: '1 h' }).press('Enter');
+  await expect(page.getByRole('link', { name: /\d:\d\d to / })).toBeFocused();
+
+  await slider.focus();
+  await page.goBack();
+  await expect(page.getByRole('link', { name: '24 h' })).toHaveAttribute('aria-current');
+  await expect(page.locator('[aria-busy]')).toHaveCount(0);
+  await expect(slider).toBeFocused();
+});
+
+test('selecting the first step of a preset keeps the range', async ({ page }) => {
+  await serveHistory(page);
+  await page.goto(`${TAB}?range=1h`);
+  const slider = page.getByRole('slider', { name: 'CPU over time' });
+  await slider.press('Home');
+  await expect.poll(() => paramOf(page, 'time')).not.toBeNull();
+  expect(rangeOf(page).fromMs).toBe(Date.parse(paramOf(page, 'time') ?? ''));
+  await page.keyboard.press('ArrowRight');
+  await expect(slider).toHaveValue('1');
+  await expect(slider).toBeFocused();
 });
 
 test("the cluster's usage lists all instances with their members", async ({ page }) => {
@@ -200,5 +236,28 @@ test.describe('on a phone', () => {
     await page.locator('.u-over').first().tap();
     await expect.poll(() => paramOf(page, 'time')).not.toBeNull();
     await expectNoHorizontalScroll(page, 'the usage of a member');
+  });
+
+  test('a pinch zooms in, and so does a drag after a long press', async ({ page }) => {
+    await serveHistory(page);
+    await page.goto(TAB);
+    const chart = page.locator('.u-over').first();
+    const fingers = await fingersOn(page);
+    await chart.scrollIntoViewIfNeeded();
+    const { x = 0, y = 0, width = 0 } = (await chart.boundingBox()) ?? {};
+    const place = (share: number) => ({ x: x + share * width, y: y + 40 });
+    const axisMs = (STEPS - 1) * STEP_MS;
+
+    await fingers.down(place(0.3), place(0.7));
+    await fingers.move(place(0.1), place(0.9));
+    await fingers.up();
+    await expect.poll(() => rangeOf(page).lengthMs / axisMs).toBeCloseTo(0.5, 1);
+    await expectNoHorizontalScroll(page, 'a zoomed range');
+
+    await fingers.down(place(0.5));
+    await expect(page.locator('.chart + div')).toBeVisible();
+    await fingers.move(place(0.75));
+    await fingers.up();
+    await expect.poll(() => rangeOf(page).lengthMs / axisMs).toBeCloseTo(0.25, 1);
   });
 });

@@ -192,6 +192,10 @@ test('charts offer a table and follow the range and theme', { tag: '@slow' }, as
     await slider.focus();
     await page.keyboard.press('Home');
     await expect(slider).toHaveAttribute('aria-valuetext', /^\S+ UTC, mean .*, max /);
+    await expect(page).toHaveURL(/time=/);
+    await expect(slider).toBeFocused();
+    await page.getByRole('button', { name: 'Show latest' }).click();
+    await expect(page).toHaveURL(/\?chart=latency$/);
 
     await page.getByRole('button', { name: 'Show as table: Response time' }).click();
     const rows = chartOf(page, 'Response time').getByRole('row');

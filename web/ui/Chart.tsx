@@ -2,8 +2,10 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 import uPlot from 'uplot';
 import { stack } from '../lib/stack.ts';
 import { type Zone, formatClock, formatDay, zoneName } from '../lib/time/instant.ts';
-import type { Bounds } from '../lib/time/intervals.ts';
+import { type Bounds, toMs as timeAtPx } from '../lib/time/intervals.ts';
 import { timeTicks } from '../lib/time/time-ticks.ts';
+import { useGestures } from './useGestures.ts';
+import { useSize } from './useSize.ts';
 
 export type ChartValue = number | null | undefined;
 
@@ -43,18 +45,21 @@ type ChartProps = {
   at: number | null;
   onMove(at: number | null): void;
   /** Called for a click or a tap. */
-  onSelect?(at: number): void;
-  /** Called after a drag across the chart. */
-  onZoom?(range: Bounds): void;
+  onSelect(at: number): void;
+  /** Called after a drag or a pinch. Without it, the range is fixed. */
+  onZoom?: ((range: Bounds) => void) | undefined;
+  /** A gesture cannot move the range beyond this time. */
+  nowMs: number;
 };
 
 const HEIGHT_PX = 168;
 const AXIS_PX = 74;
+const RIGHT_PADDING_PX = 18;
 const MARK_RADIUS_PX = 4;
 /** The minimum distance between time labels. */
 const TICK_PX = 80;
-/** A shorter drag is a click. */
-const MIN_DRAG_PX = 8;
+/** A gesture that moves neither end by this share of the range has no effect, such as a swipe into the future. */
+const MIN_MOVE_SHARE = 0.05;
 const FILL = '14%';
 const DIMMED = '22%';
 const NO_AREAS: readonly ChartArea[] = [];
@@ -77,9 +82,11 @@ export function Chart({
   onMove,
   onSelect,
   onZoom,
+  nowMs,
 }: ChartProps) {
   const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(null);
+  const { ref: measure, size } = useSize();
   const shape = [...areas.map(({ key, color }) => key + color), ...lines.map(({ label }) => label)].join(
     '\n',
   );
@@ -92,13 +99,6 @@ export function Chart({
   });
   const topOf = useEffectEvent((max: number | null) => Math.max(max ?? 0, atLeast) * 1.04);
   const move = useEffectEvent(onMove);
-  const select = useEffectEvent((index: number) => onSelect?.(index));
-  const zoom = useEffectEvent((instance: uPlot) => {
-    const { left, width } = instance.select;
-    instance.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
-    if (width > 0)
-      onZoom?.({ fromMs: instance.posToVal(left, 'x'), toMs: instance.posToVal(left + width, 'x') });
-  });
   // Each area is filled down to the axis and covered by those below it, so its color must be opaque.
   const fillOf = useEffectEvent((root: HTMLElement, { key, color }: ChartArea) => {
     const isDimmed = highlighted !== null && highlighted !== key;
@@ -127,11 +127,12 @@ export function Chart({
         width: Math.max(root.clientWidth, 1),
         height: HEIGHT_PX,
         ms: 1,
-        padding: [8, 18, 0, 0],
+        padding: [8, RIGHT_PADDING_PX, 0, 0],
         legend: { show: false },
         cursor: {
           y: false,
-          drag: { setScale: false, x: onZoom !== undefined, y: false, dist: MIN_DRAG_PX },
+          // uPlot's own drag works only with a mouse.
+          bind: { mousedown: () => null },
           points:
             areas.length > 0
               ? { show: false }
@@ -178,7 +179,6 @@ export function Chart({
         ],
         hooks: {
           setCursor: [followMouse],
-          setSelect: [(instance) => zoom(instance)],
           // The scales are only known once uPlot has drawn, which it does after the effects have run.
           draw: [(instance) => drawCurrentMarks(instance), (instance) => placeCrosshair(instance)],
         },
@@ -193,14 +193,6 @@ export function Chart({
     if (root === null) return undefined;
     const instance = createPlot(root);
     plot.current = instance;
-    const { over } = instance;
-    over.addEventListener('click', ({ clientX }) =>
-      select(instance.posToIdx(clientX - over.getBoundingClientRect().left)),
-    );
-    const resized = new ResizeObserver(() =>
-      instance.setSize({ width: root.clientWidth, height: HEIGHT_PX }),
-    );
-    resized.observe(root);
     const redraw = (): void => instance.redraw(false);
     // Printing always uses the light theme.
     const themes = [matchMedia('(prefers-color-scheme: dark)'), matchMedia('print')];
@@ -208,13 +200,16 @@ export function Chart({
     const themed = new MutationObserver(redraw);
     themed.observe(document.documentElement, { attributeFilter: ['data-theme'] });
     return () => {
-      resized.disconnect();
       themed.disconnect();
       for (const theme of themes) theme.removeEventListener('change', redraw);
       instance.destroy();
       plot.current = null;
     };
   }, [shape, zone]);
+
+  useEffect(() => {
+    if (size !== null) plot.current?.setSize({ width: size.widthPx, height: HEIGHT_PX });
+  }, [size]);
 
   useEffect(() => {
     plot.current?.setData(dataOf(timesMs, areas, lines));
@@ -229,8 +224,56 @@ export function Chart({
     if (plot.current !== null) placeCrosshair(plot.current);
   }, [at, timesMs]);
 
-  return <div ref={container} aria-hidden="true" className="chart min-w-0" style={{ height: HEIGHT_PX }} />;
+  const widthPx = Math.max((size?.widthPx ?? 0) - AXIS_PX - RIGHT_PADDING_PX, 1);
+  const axisRange = { fromMs: timesMs[0] ?? nowMs, toMs: timesMs.at(-1) ?? nowMs };
+  const withinPlot = (px: number): number => Math.min(Math.max(px, 0), widthPx);
+  /** The range that a pan or a pinch in progress shows. */
+  const movedRange = useRef<Bounds | null>(null);
+  const preview = (range: Bounds | null): void => {
+    movedRange.current = range;
+    const { fromMs, toMs } = range ?? axisRange;
+    plot.current?.setScale('x', { min: fromMs, max: toMs });
+  };
+  const { brush, handlers } = useGestures(container, {
+    visible: () => movedRange.current ?? axisRange,
+    widthPx,
+    leftPx: AXIS_PX,
+    extent: { firstMs: 0, nowMs },
+    dragMode: 'mark',
+    usesWheel: false,
+    onMove: (range) => onZoom && preview(range),
+    onMoveEnd() {
+      const range = movedRange.current;
+      preview(null);
+      if (range !== null && isNotableMove(axisRange, range)) onZoom?.(range);
+    },
+    onSelect({ startPx, endPx }) {
+      const [aMs, bMs] = [startPx, endPx].map((px) => timeAtPx(withinPlot(px), axisRange, widthPx));
+      if (aMs !== undefined && bMs !== undefined && aMs !== bMs)
+        onZoom?.({ fromMs: Math.min(aMs, bMs), toMs: Math.max(aMs, bMs) });
+    },
+    onClick: (px) => plot.current && onSelect(plot.current.posToIdx(withinPlot(px))),
+  });
+
+  return (
+    <div ref={measure} aria-hidden="true" className={`relative min-w-0 ${onZoom ? 'touch-pan-y' : ''}`}>
+      <div ref={container} className="chart" style={{ height: HEIGHT_PX }} {...handlers} />
+      {onZoom && brush !== null && (
+        <div
+          className="pointer-events-none absolute top-2 bottom-6.5 bg-accent/22"
+          style={{
+            left: AXIS_PX + withinPlot(Math.min(brush.startPx, brush.endPx)),
+            width: Math.max(Math.abs(withinPlot(brush.endPx) - withinPlot(brush.startPx)), 2),
+          }}
+        />
+      )}
+    </div>
+  );
 }
+
+const isNotableMove = (from: Bounds, to: Bounds): boolean =>
+  Math.max(Math.abs(to.fromMs - from.fromMs), Math.abs(to.toMs - from.toMs)) >
+  MIN_MOVE_SHARE * (from.toMs - from.fromMs);
 
 const dataOf = (
   timesMs: readonly number[],

@@ -1,4 +1,5 @@
-import { Link, useLocation, useSearchParams } from 'react-router';
+import { useLayoutEffect, useRef } from 'react';
+import { Link, NavigationType, useLocation, useNavigationType, useSearchParams } from 'react-router';
 import { type Param, withParam } from '../url/param.ts';
 
 type ParamLinksProps<T> = {
@@ -14,11 +15,19 @@ type ParamLinksProps<T> = {
  */
 export function ParamLinks<T>({ label, param, choices, className = '' }: ParamLinksProps<T>) {
   const [params] = useSearchParams();
-  const { pathname } = useLocation();
+  const { pathname, state } = useLocation();
+  const nav = useRef<HTMLElement>(null);
+  const wasChosen = useNavigationType() !== NavigationType.Pop && state === label;
   const searchOf = (value: T): string => withParam(params, param, value).toString();
   const selected = searchOf(param.read(params));
+  useLayoutEffect(() => {
+    // A choice can replace its own link or move the switch, which loses the focus.
+    if (wasChosen && document.activeElement === document.body)
+      nav.current?.querySelector<HTMLElement>('[aria-current]')?.focus({ preventScroll: true });
+  }, [wasChosen, selected]);
   return (
     <nav
+      ref={nav}
       aria-label={label}
       className={`flex h-7 shrink-0 rounded-sm border border-line text-sm ${className}`}
     >
@@ -27,6 +36,7 @@ export function ParamLinks<T>({ label, param, choices, className = '' }: ParamLi
           key={text}
           to={{ pathname, search: searchOf(value) }}
           replace={!isZoom}
+          state={label}
           preventScrollReset
           title={title}
           aria-current={searchOf(value) === selected || undefined}

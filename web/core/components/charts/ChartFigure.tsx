@@ -2,22 +2,17 @@ import { type ReactNode, useState } from 'react';
 import { useZone } from '#web/core/url/display.tsx';
 import { formatInstant } from '#web/lib/time/instant.ts';
 import { Button } from '#web/ui/Button.tsx';
-import { Input } from '#web/ui/Field.tsx';
-import { Suspense } from '#web/ui/Suspense.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { type ChartData, type LabeledMark, describeMarks, hasValues, readingOf } from './chart-data.ts';
 import { ChartTable } from './ChartTable.tsx';
-import { LazyChart } from './LazyChart.ts';
+import { StackedChart } from './StackedChart.tsx';
 import type { TimeCursor } from './useTimeCursor.ts';
 
 type ChartFigureProps = {
   chart: ChartData;
   timesMs: readonly number[];
   marks?: readonly LabeledMark[];
-  at: number | null;
-  onMove(at: number | null): void;
-  /** Lets a click select a time, and a drag zoom in. */
-  controls?: Pick<TimeCursor, 'onSelect' | 'onZoom'>;
+  cursor: TimeCursor;
   nowMs: number;
   /** Shown instead of a chart that has no data. */
   empty?: ReactNode;
@@ -32,16 +27,14 @@ export function ChartFigure({
   chart,
   timesMs,
   marks = NO_MARKS,
-  at,
-  onMove,
-  controls,
+  cursor,
   nowMs,
   empty,
   link,
 }: ChartFigureProps) {
   const zone = useZone();
   const [asTable, setAsTable] = useState(false);
-  const last = Math.max(timesMs.length - 1, 0);
+  const { at } = cursor;
   const timeMs = at === null ? undefined : timesMs[at];
   const when = timeMs === undefined ? 'latest' : formatInstant(timeMs, zone, nowMs);
   const readings = readingOf(chart, at);
@@ -83,32 +76,16 @@ export function ChartFigure({
               </span>
             ))}
           </p>
-          <div className="relative mt-auto rounded-sm outline-offset-2 outline-accent has-focus-visible:outline-2">
-            {/* This slider lets keyboard and screen reader users move the chart's crosshair. */}
-            <Input
-              type="range"
-              aria-label={`${chart.title} over time`}
-              max={last}
-              value={at ?? last}
-              aria-valuetext={spoken.join(', ')}
-              onChange={({ target }) => onMove(Number(target.value))}
-              onBlur={() => onMove(null)}
-              className="sr-only size-px! p-0!"
+          <div className="mt-auto">
+            <StackedChart
+              title={chart.title}
+              lines={chart.lines}
+              atLeast={chart.atLeast}
+              format={chart.format}
+              valueText={spoken.join(', ')}
+              {...{ timesMs, marks, cursor, nowMs }}
+              {...(chart.increments !== undefined && { increments: chart.increments })}
             />
-            <Suspense fallback={<div className="h-42" />}>
-              <LazyChart
-                timesMs={timesMs}
-                lines={chart.lines}
-                marks={marks}
-                zone={zone}
-                atLeast={chart.atLeast}
-                format={chart.format}
-                at={at}
-                onMove={onMove}
-                {...(controls && { onSelect: controls.onSelect, onZoom: controls.onZoom })}
-                {...(chart.increments !== undefined && { increments: chart.increments })}
-              />
-            </Suspense>
           </div>
         </>
       )}

@@ -6,7 +6,7 @@ import { CHART_TIME, RANGE_CHOICES } from '#web/core/url/chart-range.ts';
 import { CHART_RANGE, type ChosenRange, rangeAround, shownRange } from '#web/core/url/chart-window.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { ParamLinks } from '../ParamLinks.tsx';
-import { formatStepTime } from './step-time.ts';
+import { formatStepRange } from './step-time.ts';
 
 /** Chooses the range of usage charts. With a selected time, a range that would not show it lies around it. */
 export function RangeLinks({ nowMs, className = '' }: { nowMs: number; className?: string }) {
@@ -32,8 +32,8 @@ export function RangeLinks({ nowMs, className = '' }: { nowMs: number; className
   const own = typeof shown === 'string' ? [] : [shown];
   const fixed = own.map((value) => ({
     value,
-    text: `${formatDuration(value.toMs - value.fromMs)} ${formatStepTime(value.fromMs, zone, nowMs).replace(/^(?:at\s)?/, 'from ')}`,
-    title: 'The shown range',
+    text: formatStepRange(value, zone, nowMs),
+    title: `The shown range of ${formatDuration(value.toMs - value.fromMs)}`,
   }));
   const others = presets.filter(({ value }) => JSON.stringify(value) !== JSON.stringify(own[0]));
   return (

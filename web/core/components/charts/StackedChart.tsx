@@ -14,7 +14,7 @@ type StackedChartProps = {
   title: string;
   timesMs: readonly number[];
   /** From the bottom up. A new array redraws the chart, as it does for `lines`. */
-  areas: readonly ChartArea[];
+  areas?: readonly ChartArea[];
   lines?: readonly ChartLine[];
   marks?: readonly ChartMark[];
   /** The key of the area that stands out. */
@@ -24,22 +24,27 @@ type StackedChartProps = {
   increments?: readonly number[];
   format(value: number): string;
   cursor: TimeCursor;
+  /** Replaces the time and the values that a screen reader announces. */
+  valueText?: string;
   nowMs: number;
 };
 
+const NO_AREAS: readonly ChartArea[] = [];
 const NO_LINES: readonly ChartLine[] = [];
 const NO_MARKS: readonly ChartMark[] = [];
 
 /** Stacked areas, lines or both, in which a time can be selected. The caller adds the caption and the legend. */
 export function StackedChart({
   title,
+  areas = NO_AREAS,
   lines = NO_LINES,
   marks = NO_MARKS,
   cursor,
+  valueText,
   nowMs,
   ...chart
 }: StackedChartProps) {
-  const { timesMs, areas, format } = chart;
+  const { timesMs, format } = chart;
   const zone = useZone();
   // Browsers limit how often the URL may change, so a held key selects only when it is released.
   const isKeyHeld = useRef(false);
@@ -59,11 +64,13 @@ export function StackedChart({
         aria-label={`${title} over time`}
         max={last}
         value={position}
-        aria-valuetext={spoken.join(', ')}
+        aria-valuetext={valueText ?? spoken.join(', ')}
         onChange={({ target }) => (isKeyHeld.current ? cursor.onMove : cursor.onSelect)(Number(target.value))}
         onKeyDown={({ key, repeat }) => {
           isKeyHeld.current = repeat;
           if (key === 'Escape') cursor.onSelect(null);
+          // The slider starts at its end, where no arrow key would change it.
+          if (key === 'Enter') cursor.onSelect(position);
         }}
         onKeyUp={() => {
           if (isKeyHeld.current) cursor.onSelect(cursor.at);
@@ -75,6 +82,7 @@ export function StackedChart({
       <Suspense fallback={<div className="h-42" />}>
         <LazyChart
           {...chart}
+          areas={areas}
           lines={lines}
           marks={marks}
           zone={zone}
@@ -82,6 +90,7 @@ export function StackedChart({
           onMove={cursor.onMove}
           onSelect={cursor.onSelect}
           onZoom={cursor.onZoom}
+          nowMs={nowMs}
         />
       </Suspense>
     </div>

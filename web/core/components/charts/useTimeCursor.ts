@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { RANGE_MS } from '~domain/chart-range.ts';
 import { useAt } from '#web/core/url/at.tsx';
 import { CHART_TIME } from '#web/core/url/chart-range.ts';
 import { CHART_RANGE, useChartWindow, useZoom } from '#web/core/url/chart-window.ts';
@@ -14,14 +15,12 @@ export type TimeCursor = {
   onMove(at: number | null): void;
   /** `timeMs` is a more exact time within that step. */
   onSelect(at: number | null, timeMs?: number): void;
-  onZoom(range: Bounds): void;
+  /** Omitted if the charts have only preset ranges. */
+  onZoom?: (range: Bounds) => void;
 };
 
 /** The cursor that the charts of a page share. Each of `timesMs` starts a step. The selected time is in the URL. */
-export function useTimeCursor(timesMs: readonly number[], stepMs: number, nowMs: number): TimeCursor {
-  const { fixed } = useChartWindow(useAt(), nowMs);
-  const [, setRange] = useParam(CHART_RANGE);
-  const onZoom = useZoom(nowMs);
+export function useSelectedTime(timesMs: readonly number[], stepMs: number): TimeCursor {
   const [selectedMs, setSelectedMs] = useParam(CHART_TIME);
   const [pointedMs, setPointedMs] = useState<number | null>(null);
   const timeOf = (at: number | null): number | null => (at === null ? null : (timesMs[at] ?? null));
@@ -34,13 +33,32 @@ export function useTimeCursor(timesMs: readonly number[], stepMs: number, nowMs:
   return {
     at: indexOf(pointedMs) ?? selected,
     selected,
-    onZoom,
     onMove: (at) => setPointedMs(timeOf(at)),
     onSelect(at, timeMs) {
-      // A range that followed from the selected time would otherwise move with it.
-      if (fixed !== null) setRange(fixed);
       setSelectedMs(timeMs ?? timeOf(at));
       setPointedMs(null);
+    },
+  };
+}
+
+/** Like `useSelectedTime`, for charts that can be zoomed. Selecting a time does not move their range. */
+export function useTimeCursor(timesMs: readonly number[], stepMs: number, nowMs: number): TimeCursor {
+  const viewedAt = useAt();
+  const { fixed } = useChartWindow(viewedAt, nowMs);
+  const [range, setRange] = useParam(CHART_RANGE);
+  const cursor = useSelectedTime(timesMs, stepMs);
+  return {
+    ...cursor,
+    onZoom: useZoom(nowMs),
+    onSelect(at, timeMs) {
+      const stepStartMs = at === null ? undefined : timesMs[at];
+      const endMs = viewedAt === 'live' ? nowMs : viewedAt;
+      // A range that followed from the selected time would otherwise move with it.
+      if (fixed !== null) setRange(fixed);
+      // A preset is about to pass its first step, and would then be centered on it.
+      else if (typeof range === 'string' && stepStartMs !== undefined && stepStartMs < endMs - RANGE_MS[range] + stepMs)
+        setRange({ fromMs: stepStartMs, toMs: Math.min(stepStartMs + RANGE_MS[range], endMs) });
+      cursor.onSelect(at, timeMs);
     },
   };
 }

@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
@@ -8,6 +8,7 @@ import { describeMarks, hasValues } from '#web/core/components/charts/chart-data
 import { ChartFigure } from '#web/core/components/charts/ChartFigure.tsx';
 import { MissingUsage } from '#web/core/components/charts/MissingUsage.tsx';
 import { RangeLinks } from '#web/core/components/charts/RangeLinks.tsx';
+import { RangeLoading } from '#web/core/components/charts/RangeLoading.tsx';
 import { useTimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { UnsizedPoolsNote } from '#web/core/components/instances/UnsizedPoolsNote.tsx';
 import { CHART_TIME } from '#web/core/url/chart-range.ts';
@@ -38,7 +39,10 @@ const GLYPHS = { diamond: '◆', cross: '✕' } as const;
 
 /** Shows the usage charts, which share one crosshair. */
 export function UsagePanel({ cluster, instance, charts, ...rest }: UsagePanelProps) {
-  const { data, error } = useQuery(instanceSeriesQuery(cluster, instance, charts.range, charts.at));
+  const { data, error, isPlaceholderData } = useQuery({
+    ...instanceSeriesQuery(cluster, instance, charts.range, charts.at),
+    placeholderData: keepPreviousData,
+  });
   const [paths, withRange] = [usePaths(), useChartLink()];
   const thenMs = useParam(CHART_TIME)[0] ?? charts.fixed?.toMs ?? Infinity;
   const member = rest.history.spans.findLast((span) => span.member !== null && span.fromMs <= thenMs)?.member;
@@ -60,7 +64,7 @@ export function UsagePanel({ cluster, instance, charts, ...rest }: UsagePanelPro
           {error === null ? 'Loading…' : `Failed to load: ${error.message}`}
         </p>
       ) : (
-        <UsageCharts series={data} {...rest} />
+<RangeLoading isLoading={isPlaceholderData}><UsageCharts series={data} {...rest} /></RangeLoading>
       )}
     </Panel>
   );
@@ -119,9 +123,7 @@ function UsageCharts({ series, history, unmeasured, unavailable, isDenied, nowMs
             chart={chart}
             timesMs={timesMs}
             marks={marks}
-            at={crosshair}
-            onMove={cursor.onMove}
-            controls={cursor}
+            cursor={cursor}
             link={<RateLimits instance={history.value} figure={chart.figure} />}
             nowMs={nowMs}
           />

@@ -1,4 +1,7 @@
 import { UsageView } from '../usage/UsageView.tsx';
 import { useMember } from './member-context.tsx';
 
-export const UsageTab = () => <UsageView scope={useMember()} />;
+export function UsageTab() {
+  const scope = useMember();
+  return <UsageView key={`${scope.cluster} ${scope.at}`} scope={scope} />;
+}

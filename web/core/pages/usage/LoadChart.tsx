@@ -13,7 +13,6 @@ import { useUsageScope } from './usage-scope.ts';
 
 type LoadChartProps = { load: UsageBreakdown['load']; timesMs: readonly number[]; cursor: TimeCursor };
 
-const NO_AREAS = [] as const;
 const format = (load: number): string => String(Number(load.toFixed(2)));
 
 /** Unlike the CPU time of the instances, the load includes the host's own work. */
@@ -49,7 +48,6 @@ export function LoadChart({ load, timesMs, cursor }: LoadChartProps) {
       </p>
       <StackedChart
         title="Load"
-        areas={NO_AREAS}
         atLeast={member?.vitals.cpuThreads ?? 1}
         {...{ timesMs, lines, format, cursor, nowMs }}
       />

@@ -1,10 +1,12 @@
+import { capitalize } from '~domain/text/clause.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { CHART_TIME } from '#web/core/url/chart-range.ts';
+import { useChartWindow } from '#web/core/url/chart-window.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { useParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
-import { formatInstant } from '#web/lib/time/instant.ts';
+import { formatEnd, formatInstant } from '#web/lib/time/instant.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { Choice } from '#web/ui/Choice.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
@@ -15,7 +17,8 @@ type UsageHeadingProps = { usage: UsageRows; stepMs: number; cursor: TimeCursor 
 
 /** Says which time the table's values are the means of. Its height does not depend on the pointer. */
 export function UsageHeading({ usage: { timesMs, recorded }, stepMs, cursor }: UsageHeadingProps) {
-  const { cluster, nowMs } = useUsageScope();
+  const { cluster, at, nowMs } = useUsageScope();
+  const { fixed } = useChartWindow(at, nowMs);
   const zone = useZone();
   const paths = usePaths();
   const [requestedMs] = useParam(CHART_TIME);
@@ -23,12 +26,14 @@ export function UsageHeading({ usage: { timesMs, recorded }, stepMs, cursor }: U
   const selectedMs = cursor.selected === null ? undefined : timesMs[cursor.selected];
   const step = formatDuration(stepMs);
   const [listed, setListed] = useParam(SHOWN);
-  const since = format(timesMs[recorded.indexOf(true)]);
+  const firstMs = timesMs[recorded.indexOf(true)] ?? nowMs;
+  const period =
+    fixed === null ? `since ${format(firstMs)}` : `from ${format(firstMs)} to ${formatEnd(firstMs, fixed.toMs, zone, nowMs)}`;
   const [title, note] =
     listed === 'all'
-      ? [`Since ${since}`, 'a mean covers the time in which the instance ran']
+      ? [capitalize(period), 'a mean covers the time in which the instance ran']
       : cursor.at === null
-        ? [`Means since ${since}`, `each point is a mean of ${step}`]
+        ? [`Means ${period}`, `each point is a mean of ${step}`]
         : [`At ${format(timesMs[cursor.at])}`, recorded[cursor.at] ? `mean of ${step}` : 'no data'];
   return (
     <header className="flex flex-wrap items-baseline gap-x-3 gap-y-1 border-b border-line px-5 py-2.5">

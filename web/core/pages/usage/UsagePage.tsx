@@ -9,6 +9,7 @@ import { UsageView } from './UsageView.tsx';
 export function UsagePage() {
   const { cluster = '' } = useParams();
   const { view, look, nowMs } = useDashboard(cluster);
+  const at = useAt();
   const [only = null, other] = view.snapshot.members;
   useLevelTitle(look, 'Usage', view.snapshot.cluster.name);
   return (
@@ -17,7 +18,7 @@ export function UsagePage() {
         <h1 className="text-xl font-medium">Usage</h1>
         <RangeLinks nowMs={nowMs} />
       </header>
-      <UsageView scope={{ cluster, member: other ? null : only, at: useAt(), view, nowMs }} />
+      <UsageView key={`${cluster} ${at}`} scope={{ cluster, member: other ? null : only, at, view, nowMs }} />
     </main>
   );
 }

@@ -6,6 +6,7 @@ import { BREAKDOWN_CHARTS } from '~wire/usage-series.ts';
 import { usageQuery } from '#web/core/api/instance-queries.ts';
 import { usageBreakdownQuery } from '#web/core/api/member-queries.ts';
 import { MissingUsage } from '#web/core/components/charts/MissingUsage.tsx';
+import { RangeLoading } from '#web/core/components/charts/RangeLoading.tsx';
 import { Swatch } from '#web/core/components/charts/Swatch.tsx';
 import { useTimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { whyNoUsage } from '#web/core/components/instances/UsageNote.tsx';
@@ -26,7 +27,7 @@ import { UsageTable } from './UsageTable.tsx';
 
 const PANEL = 'panel min-w-0 rounded-md border border-line bg-surface';
 
-/** Shows which instances used the CPU, memory, network and disks of a member or a cluster. */
+/** Shows which instances used the CPU, memory, network and disks of a member or a cluster. Give it a `key` for its scope. */
 export function UsageView({ scope }: { scope: UsageScope }) {
   const { cluster, member, at, view, nowMs } = scope;
   const name = member?.server_name ?? null;
@@ -34,13 +35,15 @@ export function UsageView({ scope }: { scope: UsageScope }) {
   const [shown] = useParam(SHOWN);
   const otherList = usageBreakdownQuery(cluster, name, range, end, shown !== 'all');
   const client = useQueryClient();
+  const withOtherList = client.getQueryData(otherList.queryKey);
   const query = useQuery({
     ...usageBreakdownQuery(cluster, name, range, end, shown === 'all'),
     // The charts are the same with either list, so they stay while the other one loads.
-    placeholderData: () => client.getQueryData(otherList.queryKey),
+    placeholderData: (previous) => withOtherList ?? previous,
   });
   const readings = useQuery(usageQuery(cluster, name, at));
   const { data } = query;
+  const isPreviousRange = query.isPlaceholderData && withOtherList === undefined;
   const status = readings.data?.part.status;
   // A failed reading of another member says nothing about this one.
   const reason = status === 'ok' ? null : whyNoUsage(readings, at === 'live');
@@ -54,8 +57,9 @@ export function UsageView({ scope }: { scope: UsageScope }) {
       nowMs={nowMs}
     />
   );
-  if (data === undefined) return <div className={PANEL}>{note}</div>;
-  if (data.instances.length + data.others.count === 0)
+  const isEmpty = data?.instances.length === 0 && data.others.count === 0;
+  if (data === undefined || (isEmpty && isPreviousRange)) return <div className={PANEL}>{note}</div>;
+  if (isEmpty)
     return (
       <div className={PANEL}>
         <EmptyState title="No usage by instance in this time range">
@@ -67,19 +71,23 @@ export function UsageView({ scope }: { scope: UsageScope }) {
     <UsageScopeContext value={scope}>
       {query.error !== null && note}
       {missing && status !== 'pending' && <p className="px-5 text-soft">{missing}</p>}
-      <Breakdown key={`${range} ${end}`} latest={data} />
+      <RangeLoading isLoading={isPreviousRange}>
+        <Breakdown latest={data} range={isPreviousRange ? null : `${range} ${end}`} />
+      </RangeLoading>
     </UsageScopeContext>
   );
 }
 
-function Breakdown({ latest }: { latest: UsageBreakdown }) {
+/** `range` identifies the range of `latest`. It is null while another one loads. */
+function Breakdown({ latest, range }: { latest: UsageBreakdown; range: string | null }) {
   const section = useRef<HTMLElement>(null);
   const isInUse = usePanelInUse(section);
-  const [shown, setShown] = useState({ breakdown: latest, slots: assignSlots(instanceKeys(latest), []) });
+  const [shown, setShown] = useState({ breakdown: latest, range, slots: assignSlots(instanceKeys(latest), []) });
   // New data can reorder the rows, change their height and shift the axis, so it waits for the pointer.
   const hasNewList = latest.all !== undefined && shown.breakdown.all === undefined;
-  if (shown.breakdown !== latest && (!isInUse || hasNewList))
-    setShown({ breakdown: latest, slots: assignSlots(instanceKeys(latest), shown.slots) });
+  const hasNewRange = range !== null && range !== shown.range;
+  if (hasNewRange || (shown.breakdown !== latest && (!isInUse || hasNewList)))
+    setShown({ breakdown: latest, range, slots: assignSlots(instanceKeys(latest), shown.slots) });
   const { stepMs } = shown.breakdown;
   const usage = useMemo(() => usageRows(shown.breakdown, shown.slots), [shown]);
   const cursor = useTimeCursor(usage.timesMs, stepMs, useUsageScope().nowMs);

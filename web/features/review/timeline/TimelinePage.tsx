@@ -30,7 +30,7 @@ import { Lanes } from './lanes/Lanes.tsx';
 import { Legend } from './lanes/Legend.tsx';
 import { NoLanes } from './lanes/NoLanes.tsx';
 import { useLanes } from './lanes/useLanes.ts';
-import type { DragMode } from './navigation/gesture.ts';
+import type { DragMode } from '#web/lib/time/gesture.ts';
 import { useFollowAt } from './navigation/useFollowAt.ts';
 import { NotesRow } from './notes/NotesRow.tsx';
 import { countIncidents, describeImpact, headlineTimesOf } from './range-headline.ts';

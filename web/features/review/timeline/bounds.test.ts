@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DAY_MS } from '~domain/time.ts';
+import { panBounds, zoomBounds } from '#web/lib/time/pan-zoom.ts';
 import type { Period } from '../url/period.ts';
 import {
   type HistoryExtent,
@@ -9,9 +10,7 @@ import {
   presetAt,
   zoomIn,
   shiftPeriod,
-  panBounds,
   zoomOut,
-  zoomBounds,
 } from './bounds.ts';
 
 const MINUTE = 60_000;

@@ -4,7 +4,10 @@ import { DAY_MS, HOUR_MS, MAX_RANGE_MS, MINUTE_MS } from '~domain/time.ts';
 import type { SnapshotFrame } from '~wire/snapshot.ts';
 import type { At } from '#web/core/url/at.tsx';
 import type { Bounds } from '#web/lib/time/intervals.ts';
+import { type HistoryExtent, MIN_PRESET_MS, MIN_RANGE_MS, clampRange, panBounds } from '#web/lib/time/pan-zoom.ts';
 import type { Period, Range } from '../url/period.ts';
+
+export type { HistoryExtent };
 
 const RANGE_MS: Readonly<Record<Exclude<Range, 'all'>, number>> = {
   '15m': 15 * MINUTE_MS,
@@ -18,13 +21,6 @@ const RANGE_MS: Readonly<Record<Exclude<Range, 'all'>, number>> = {
 /** Returns the shortest preset, up to 7 days, that reaches back further than `ageMs`. */
 export const presetIncluding = (ageMs: number): Range =>
   (['15m', '1h', '6h', '24h'] as const).find((range) => RANGE_MS[range] > ageMs) ?? '7d';
-
-const MIN_PRESET_MS = MINUTE_MS;
-/** Zoom limit. Members are polled every two seconds, so a shorter range would add no detail. */
-const MIN_RANGE_MS = 10_000;
-
-/** The time range that can have data, from the first record to now. */
-export type HistoryExtent = { firstMs: number; nowMs: number };
 
 export const extentOf = ({ recording, watchedSinceMs }: SnapshotFrame, nowMs: number): HistoryExtent => ({
   firstMs: recording.firstMs ?? watchedSinceMs,
@@ -70,33 +66,6 @@ export function periodIncluding(period: Period, at: At, extent: HistoryExtent): 
   const { fromMs, toMs } = boundsOf(period, extent);
   if (fromMs <= atMs && atMs <= toMs) return null;
   return asPeriod(clampRange(atMs - (toMs - fromMs) / 2, toMs - fromMs, extent));
-}
-
-/** Returns the range of `lengthMs` within the history that starts closest to `fromMs`. */
-function clampRange(fromMs: number, lengthMs: number, { firstMs, nowMs }: HistoryExtent): Bounds {
-  const latestMs = Math.max(firstMs, nowMs - lengthMs);
-  const startMs = Math.round(Math.min(Math.max(fromMs, firstMs), latestMs));
-  return { fromMs: startMs, toMs: Math.round(startMs + lengthMs) };
-}
-
-/** Shifts the range by `byMs`, stopping at either end of the history. */
-export const panBounds = ({ fromMs, toMs }: Bounds, byMs: number, extent: HistoryExtent): Bounds =>
-  clampRange(fromMs + byMs, toMs - fromMs, extent);
-
-/**
- * Scales the range by `factor` around `aroundMs`. The length is clamped between `MIN_RANGE_MS` and the whole
- * history.
- */
-export function zoomBounds(
-  { fromMs, toMs }: Bounds,
-  aroundMs: number,
-  factor: number,
-  extent: HistoryExtent,
-): Bounds {
-  const maxLengthMs = Math.max(extent.nowMs - extent.firstMs, MIN_PRESET_MS);
-  const lengthMs = Math.min(Math.max((toMs - fromMs) * factor, MIN_RANGE_MS), maxLengthMs);
-  const share = (aroundMs - fromMs) / (toMs - fromMs);
-  return clampRange(aroundMs - share * lengthMs, lengthMs, extent);
 }
 
 /** Shifts the range earlier (-1) or later (1) by half its length. Returns null at the end of the history. */

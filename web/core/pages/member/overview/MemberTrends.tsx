@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { Link, useLocation, useSearchParams } from 'react-router';
 import { probeStatusOf } from '~domain/members/member-status.ts';
 import { type Freshness, readingsOf } from '~domain/members/readings.ts';
@@ -10,12 +10,14 @@ import { seriesQuery, sysinfoQuery } from '#web/core/api/member-queries.ts';
 import { ChartFigure } from '#web/core/components/charts/ChartFigure.tsx';
 import { Sparkline } from '#web/core/components/charts/Sparkline.tsx';
 import { TrendCard } from '#web/core/components/charts/TrendCard.tsx';
+import { useSelectedTime } from '#web/core/components/charts/useTimeCursor.ts';
 import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
 import { ReadingAge } from '#web/core/components/time/ReadingAge.tsx';
-import { MEMBER_RANGE, chosenRange, coveringRange } from '#web/core/url/chart-range.ts';
+import { CHART_TIME, MEMBER_RANGE, chosenRange, coveringRange } from '#web/core/url/chart-range.ts';
 import { enumParam, useParam, withParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '#web/lib/text/units.ts';
+import { Button } from '#web/ui/Button.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useStableValue } from '#web/ui/useStableValue.ts';
@@ -78,7 +80,6 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
   const [opened] = useParam(CHART);
   const range = coveringRange(MEMBER_RANGE.read(params), recording.firstMs, nowMs);
   const query = useQuery(seriesQuery(cluster, member.server_name, range, at));
-  const [crosshair, setCrosshair] = useState<number | null>(null);
   const figures = useFigures();
   const scale = useStableValue({
     cpuThreads: member.vitals.cpuThreads,
@@ -94,6 +95,7 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
     () => (query.data === undefined ? { timesMs: [], charts: [] } : chartsOf(query.data, scale)),
     [query.data, scale],
   );
+  const cursor = useSelectedTime(timesMs, query.data?.stepMs ?? 0);
   const full = charts.find(({ key }) => key === opened);
   return (
     <section aria-label="Trends" className="flex flex-col gap-3">
@@ -140,10 +142,10 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
             key={full.key}
             chart={full}
             timesMs={timesMs}
-            at={crosshair}
-            onMove={setCrosshair}
+            cursor={cursor}
             nowMs={nowMs}
-            link={full.key !== 'latency' && <BreakdownLink chart={full.key} />}
+            link={<>{full.key !== 'latency' && <BreakdownLink chart={full.key} />}
+{cursor.selected !== null && (<Button look="link" onClick={() => cursor.onSelect(null)} className="text-sm">Show latest</Button>)}</>}
             empty={<EmptyChart chart={full.key} />}
           />
         </div>
@@ -156,11 +158,11 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
 function BreakdownLink({ chart }: { chart: Exclude<ChartKey, 'latency'> }) {
   const { cluster, member } = useMember();
   const paths = usePaths();
-  const { search } = useLocation();
+  const [{ search }, [timeMs]] = [useLocation(), useParam(CHART_TIME)];
   const tab = chart === 'storage' ? 'storage' : 'usage';
   return (
     <TextLink
-      to={paths.member(cluster, member.server_name, tab, chosenRange(search))}
+      to={paths.member(cluster, member.server_name, tab, chosenRange(search), timeMs)}
       aria-label={`${chart === 'storage' ? 'Storage' : LABELS[chart]} by instance`}
       className="relative z-2 -my-1 inline-block py-1 text-sm"
     >

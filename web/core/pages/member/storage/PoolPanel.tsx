@@ -9,6 +9,7 @@ import type { MemberDetail, MemberPool } from '~wire/detail.ts';
 import type { PoolTotal } from '~wire/snapshot.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
 import { usageQuery } from '#web/core/api/instance-queries.ts';
+import { RangeLoading } from '#web/core/components/charts/RangeLoading.tsx';
 import { useTimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { Unknown } from '#web/core/components/FactList.tsx';
 import { UnsizedPoolsNote } from '#web/core/components/instances/UnsizedPoolsNote.tsx';
@@ -31,7 +32,7 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
   const { observedAtMs } = part ?? { observedAtMs: null };
   const { isCurrent } = useFreshness('pools', observedAtMs);
   const totals = new Map(view.snapshot.pools.map((pool) => [pool.name, pool]));
-  const { timesMs, stepMs, pools, range, error, isPending } = useStorageHistory();
+  const { timesMs, stepMs, pools, range, error, isPending, isPreviousRange } = useStorageHistory();
   const cursor = useTimeCursor(timesMs, stepMs, nowMs);
   const unsizedPools = useQuery(usageQuery(cluster, member.server_name, at)).data?.unsizedPools;
   // The note names all such pools, so only the first one shows it.
@@ -42,7 +43,7 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
       <MemberQueryNote query={query} part={part} topic="pools" />
       {value !== null && value.length === 0 && <p className="px-5 py-3 text-soft">No storage pools.</p>}
       {value !== null && value.length > 0 && (
-        <ul>
+<RangeLoading isLoading={isPreviousRange}><ul>
           {value.map((pool) => {
             const history = pools.find(({ name }) => name === pool.name);
             const note = pool === firstUnsized && (
@@ -60,7 +61,7 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
               </li>
             );
           })}
-        </ul>
+</ul></RangeLoading>
       )}
       {error !== null && value !== null && (
         <p className="border-t border-line px-5 py-2 text-sm text-soft">

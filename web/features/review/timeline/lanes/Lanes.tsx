@@ -16,11 +16,11 @@ import { type HistoryExtent, periodBetween, boundsOf } from '../bounds.ts';
 import { EventLinks } from '../events/EventLinks.tsx';
 import { eventsWithin } from '../events/timeline-event.ts';
 import { type Cursor, cursorMs } from '../navigation/cursor.ts';
-import type { DragMode } from '../navigation/gesture.ts';
+import type { DragMode } from '#web/lib/time/gesture.ts';
 import { type LanePosition, actionForKey } from '../navigation/lane-keys.ts';
 import type { TimelineScale } from '../navigation/slide.ts';
 import { SlideLayer } from '../navigation/SlideLayer.tsx';
-import { useGestures } from '../navigation/useGestures.ts';
+import { useGestures } from '#web/ui/useGestures.ts';
 import { useSlide } from '../navigation/useSlide.ts';
 import type { TimelineData } from '../timeline-data.ts';
 import { CursorValue } from './CursorValue.tsx';
@@ -103,6 +103,7 @@ export function Lanes({
     leftPx: labelPx,
     extent,
     dragMode,
+    usesWheel: true,
     onMove: sliding.move,
     onMoveEnd: sliding.commit,
     onSelect: ({ startPx, endPx }) => selectRange(timeAtPx(startPx), timeAtPx(endPx)),

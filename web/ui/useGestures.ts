@@ -1,6 +1,6 @@
 import { type PointerEvent, type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { Bounds } from '#web/lib/time/intervals.ts';
-import type { HistoryExtent } from '../bounds.ts';
+import type { Bounds } from '../lib/time/intervals.ts';
+import type { HistoryExtent } from '../lib/time/pan-zoom.ts';
 import {
   DRAG_PX,
   type TouchPair,
@@ -12,7 +12,7 @@ import {
   applyDrag,
   normalizeWheel,
   applyWheel,
-} from './gesture.ts';
+} from '../lib/time/gesture.ts';
 
 /** A selection in progress, in pixels from the left edge of the plot area. */
 export type Brush = { startPx: number; endPx: number };
@@ -27,6 +27,8 @@ type GestureOptions = {
   leftPx: number;
   extent: HistoryExtent;
   dragMode: DragMode;
+  /** If false, the wheel scrolls the page. */
+  usesWheel: boolean;
   /** Called with the new bounds during a pan or zoom, before the URL is updated. */
   onMove(bounds: Bounds): void;
   /** Called when the pan or zoom ends. */
@@ -53,7 +55,7 @@ type ActiveGesture = {
  * Shift. On a touch screen, one finger pans, two fingers zoom and a long press starts a selection.
  */
 export function useGestures(element: RefObject<HTMLElement | null>, options: GestureOptions) {
-  const { visible, widthPx, leftPx, extent, dragMode } = options;
+  const { visible, widthPx, leftPx, extent, dragMode, usesWheel } = options;
   const [brush, setBrush] = useState<Brush | null>(null);
   const gestureRef = useRef<ActiveGesture | null>(null);
 
@@ -77,7 +79,7 @@ export function useGestures(element: RefObject<HTMLElement | null>, options: Ges
   const settle = useEffectEvent(() => options.onMoveEnd());
   useEffect(() => {
     const line = element.current;
-    if (line === null) return undefined;
+    if (line === null || !usesWheel) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const onWheel = (event: WheelEvent): void => {
       if (!handleWheel(event)) return;
@@ -91,7 +93,7 @@ export function useGestures(element: RefObject<HTMLElement | null>, options: Ges
       clearTimeout(timer);
       line.removeEventListener('wheel', onWheel);
     };
-  }, [element]);
+  }, [element, usesWheel]);
 
   const startSelection = (from: ActiveGesture): void => {
     from.mode = 'mark';

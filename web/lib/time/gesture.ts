@@ -1,7 +1,7 @@
 /** Converts wheel, drag and pinch input to time ranges. */
 
-import type { Bounds } from '#web/lib/time/intervals.ts';
-import { type HistoryExtent, panBounds, zoomBounds } from '../bounds.ts';
+import type { Bounds } from './intervals.ts';
+import { type HistoryExtent, panBounds, zoomBounds } from './pan-zoom.ts';
 
 /** Movement of at least this distance turns a click into a drag. */
 export const DRAG_PX = 6;
@@ -16,7 +16,7 @@ export type GestureMode = 'mark' | 'move' | 'wait';
 
 type Press = { pointerType: string; button: number; shiftKey: boolean };
 
-/** Returns null for a button that the timeline does not handle. */
+/** Returns null for a button that starts no gesture. */
 export function gestureModeOf(
   { pointerType, button, shiftKey }: Press,
   dragMode: DragMode,
