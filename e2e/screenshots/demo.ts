@@ -58,7 +58,7 @@ export const captureDemo = (): Promise<void> =>
       .first()
       .waitFor();
     await capture(page, 'member-page.png', false);
-    await page.getByRole('link', { name: 'Usage', exact: true }).click();
+    await page.getByRole('main').getByRole('link', { name: 'Usage', exact: true }).click();
     await page.locator('canvas').nth(3).waitFor();
     await capture(page, 'member-usage.png', false);
     await captureReview(page, proxy.url);

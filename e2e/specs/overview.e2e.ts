@@ -95,7 +95,7 @@ test.describe('metrics', () => {
         await expect(
           board.totals.getByRole('definition').filter({ hasNot: page.getByRole('img') }),
         ).toHaveText([
-          /^\d+% of \d+ threads$/,
+          /^\d+% of \d+ CPUs$/,
           /^\d+% [\d.]+\sGiB available$/,
           '83% local on node-2',
           /^\d+ of 30$/,

@@ -1,6 +1,4 @@
 import { type PointerEvent, type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { Bounds } from '../lib/time/intervals.ts';
-import type { HistoryExtent } from '../lib/time/pan-zoom.ts';
 import {
   DRAG_PX,
   type TouchPair,
@@ -13,6 +11,8 @@ import {
   normalizeWheel,
   applyWheel,
 } from '../lib/time/gesture.ts';
+import type { Bounds } from '../lib/time/intervals.ts';
+import type { HistoryExtent } from '../lib/time/pan-zoom.ts';
 
 /** A selection in progress, in pixels from the left edge of the plot area. */
 export type Brush = { startPx: number; endPx: number };

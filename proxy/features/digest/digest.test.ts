@@ -222,7 +222,7 @@ describe('an instance at a limit', () => {
 
   it('is named after an hour', async () => {
     expect(await look(withUsage(busy))).toEqual([
-      'db was at its limit of 2 cores for 3 of the last 24 hours.',
+      'db was at its limit of 200% CPU for 3 of the last 24 hours.',
     ]);
     expect(await look(withUsage(busy.slice(0, 50)))).toEqual([QUIET]);
   });

@@ -3,9 +3,8 @@
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { isStandalone } from '#core/domain/members/standalone.ts';
 import { openWithCode } from '#core/domain/problems/record.ts';
-import { counted } from '#core/domain/summary/phrases.ts';
 import { formatDuration } from '#core/domain/text/duration.ts';
-import { formatBytes, formatCount } from '#core/domain/text/quantities.ts';
+import { formatBytes, formatCount, formatCpu } from '#core/domain/text/quantities.ts';
 import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
 import type { Overload, InstanceAtLimit } from '#core/history/read/breakdown/saturation.ts';
 import type { DigestFinding } from '#core/wire/digest.ts';
@@ -21,7 +20,7 @@ export type FindingCandidate = DigestFinding & { others: { noun: string; path: s
 const MIN_RECORDED_MS = DAY_MS - HOUR_MS;
 
 const LIMITS = {
-  cpu: { topic: 'CPU', format: (cores: number) => counted(Number(cores.toFixed(2)), 'core') },
+  cpu: { topic: 'CPU', format: (cores: number) => `${formatCpu(cores)} CPU` },
   memory: { topic: 'Memory', format: formatBytes },
   processes: { topic: 'Processes', format: (count: number) => `${formatCount(count)} processes` },
 } as const;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   formatBytes,
   formatCount,
-  formatLoad,
+  formatMemberLoad,
   formatMegabits,
   formatMegahertz,
   formatShare,
@@ -126,6 +126,7 @@ it('formatUptime formats seconds as a duration', () => {
   expect([3, 3535, 41 * 86_400 + 3 * 3600].map(formatUptime)).toEqual(['3 s', '58 min', '41 d 3 h']);
 });
 
-it('formatLoad uses two decimals', () => {
-  expect([0, 0.01, 12.345].map(formatLoad)).toEqual(['0.00', '0.01', '12.35']);
+it('formatMemberLoad is a share of the CPUs, or has two decimals if they are unknown', () => {
+  expect([0, 2, 52].map((load) => formatMemberLoad(load, 8))).toEqual(['0%', '25%', '650%']);
+  expect([0, 0.01, 12.345].map((load) => formatMemberLoad(load, null))).toEqual(['0.00', '0.01', '12.35']);
 });

@@ -25,13 +25,11 @@ export const RANK_LABELS: Readonly<Record<TopInstance['rank'], string>> = {
   'rose-most': 'Rose most',
 };
 
-/** Beside a load in percent of all CPUs, a percentage of one core would mislead. */
-const formatCores = (cores: number): string => `${cores.toFixed(cores < 0.995 ? 2 : 1)}\u00a0cores`;
-
 /** Returns the text after the instance's name, such as `3.10 to 14.0 GiB`. */
 export function formatTopFigures({ rank, first, last, basis }: TopInstance): string {
   const suffix = basisSuffix(basis, first !== undefined);
-  if (rank === 'busiest') return `${formatCores(last)}${suffix}`;
+  // The load beside it is a percentage of all CPUs.
+  if (rank === 'busiest') return `${formatCpu(last)} of one CPU${suffix}`;
   if (rank === 'rose-most') return `to ${FORMATS.bytesPerSecond(last)}${suffix}`;
   const to = formatBytes(last);
   if (first === undefined) return `${rank === 'grew-most' ? 'to ' : ''}${to}${suffix}`;

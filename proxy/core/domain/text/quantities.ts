@@ -47,7 +47,11 @@ export function formatShare(share: number): string {
 /** Two decimals, like the `uptime` command. */
 export const formatLoad = (load: number): string => load.toFixed(2);
 
-/** Formats a number of busy CPU cores as `top` does: 100% is one core. */
+/** Formats a load average as a share of the member's CPUs. Only if their number is unknown, it stays an average. */
+export const formatMemberLoad = (load: number, cpus: number | null): string =>
+  cpus ? formatShare(load / cpus) : formatLoad(load);
+
+/** Formats the CPU usage or limit of an instance as `top` does: 100% is one CPU. */
 export const formatCpu = (cores: number): string =>
   cores < 0.0995 && cores !== 0
     ? `${(cores * 100).toFixed(1)}%`

@@ -257,7 +257,7 @@ it.each([
   [{ rank: 'grew-most', first: 3174 * MIB, last: 14_336 * MIB }, '3.10 to 14.0 GiB'],
   [{ rank: 'grew-most', first: 300 * MIB, last: 1900 * MIB, basis: 'peak' }, '300 MiB to 1.86 GiB (peaks)'],
   [{ rank: 'grew-most', last: 820 * MIB }, 'to 820 MiB'],
-  [{ rank: 'busiest', last: 6.1, basis: 'mean' }, '6.1 cores (mean)'],
+  [{ rank: 'busiest', last: 6.1, basis: 'mean' }, '610% of one CPU (mean)'],
 ] as const)('formats %o', (top, text) => {
   expect(formatTopFigures({ project: 'default', name: 'a', atMs: 0, ...top }).replaceAll('\u00a0', ' ')).toBe(
     text,

@@ -56,7 +56,11 @@ export function useTimeCursor(timesMs: readonly number[], stepMs: number, nowMs:
       // A range that followed from the selected time would otherwise move with it.
       if (fixed !== null) setRange(fixed);
       // A preset is about to pass its first step, and would then be centered on it.
-      else if (typeof range === 'string' && stepStartMs !== undefined && stepStartMs < endMs - RANGE_MS[range] + stepMs)
+      else if (
+        typeof range === 'string' &&
+        stepStartMs !== undefined &&
+        stepStartMs < endMs - RANGE_MS[range] + stepMs
+      )
         setRange({ fromMs: stepStartMs, toMs: Math.min(stepStartMs + RANGE_MS[range], endMs) });
       cursor.onSelect(at, timeMs);
     },

@@ -44,7 +44,12 @@ const globalItemsOf = (paths: PagePaths) => [
 export type NavItem = ReturnType<typeof clusterItemsOf | typeof globalItemsOf>[number];
 export type NavItemName = NavItem['name'];
 
-const FOR_ONE_CLUSTER: ReadonlySet<NavItemName> = new Set(['instances', 'usage', 'resilience', 'maintenance']);
+const FOR_ONE_CLUSTER: ReadonlySet<NavItemName> = new Set([
+  'instances',
+  'usage',
+  'resilience',
+  'maintenance',
+]);
 const FOR_SEVERAL_MEMBERS: ReadonlySet<NavItemName> = new Set(['resilience', 'maintenance']);
 
 /** Whether the page is about several clusters at once. */

@@ -96,7 +96,9 @@ export function InstanceFacts({ instance, usage, stopped, unavailable, history, 
           {hasConfig ? (
             <>
               {limit(cpu.text)}
-              {cpu.note && <span className="block text-sm text-faint">{cpu.note}</span>}
+              {cpu.note && (
+                <UntrustedText text={cpu.note} full className="block text-sm wrap-anywhere text-faint" />
+              )}
             </>
           ) : null}
         </Fact>

@@ -64,7 +64,9 @@ export function UsagePanel({ cluster, instance, charts, ...rest }: UsagePanelPro
           {error === null ? 'Loading…' : `Failed to load: ${error.message}`}
         </p>
       ) : (
-<RangeLoading isLoading={isPlaceholderData}><UsageCharts series={data} {...rest} /></RangeLoading>
+        <RangeLoading isLoading={isPlaceholderData}>
+          <UsageCharts series={data} {...rest} />
+        </RangeLoading>
       )}
     </Panel>
   );

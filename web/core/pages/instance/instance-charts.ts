@@ -15,7 +15,7 @@ import {
 } from '~wire/usage-series.ts';
 import { type ChartData, LIMIT, LINE_STYLES, timeAxisOf } from '#web/core/components/charts/chart-data.ts';
 import { axisOf } from '#web/core/components/charts/usage-axis.ts';
-import { formatBytes } from '#web/lib/text/units.ts';
+import { CPU_UNIT_NOTE, formatBytes } from '#web/lib/text/units.ts';
 import type { ChartLine } from '#web/ui/Chart.tsx';
 
 /** `figure` is omitted for CPU and memory. */
@@ -129,7 +129,7 @@ export function instanceCharts(
           ...limit(cpuLimitCores),
         ],
         ...axisOf('cores'),
-        note: '100% is one core',
+        note: CPU_UNIT_NOTE,
       },
       {
         title: 'Memory',

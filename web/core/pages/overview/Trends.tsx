@@ -5,7 +5,7 @@ import { TrendCard } from '#web/core/components/charts/TrendCard.tsx';
 import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { isInAccessNotice } from '#web/lib/access/access-topics.ts';
-import { formatBytes, formatCount, formatShare } from '#web/lib/text/units.ts';
+import { formatBytes, formatCount, formatCpuCount, formatShare } from '#web/lib/text/units.ts';
 import { Suspense } from '#web/ui/Suspense.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -66,7 +66,7 @@ export function Trends({ board }: { board: ClusterDashboard }) {
   return (
     <section aria-label="Totals and trends">
       <dl className="grid grid-cols-2 gap-3 md:grid-cols-4">
-        {card('Load', 'load', load && shareFigure(load, `of ${formatCount(load.total)} threads`))}
+        {card('Load', 'load', load && shareFigure(load, `of ${formatCpuCount(load.total)}`))}
         {card(
           'Memory',
           'memory',

@@ -6,24 +6,38 @@ import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useChartLink } from '#web/core/url/chart-window.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
+import { describeLoadUnit, formatMemberLoad } from '#web/lib/text/units.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
-import { peakOf } from './usage-rows.ts';
+import { useStableValue } from '#web/ui/useStableValue.ts';
+import { loadShares, peakOf } from './usage-rows.ts';
 import { useUsageScope } from './usage-scope.ts';
 
 type LoadChartProps = { load: UsageBreakdown['load']; timesMs: readonly number[]; cursor: TimeCursor };
 
-const format = (load: number): string => String(Number(load.toFixed(2)));
-
 /** Unlike the CPU time of the instances, the load includes the host's own work. */
 export function LoadChart({ load, timesMs, cursor }: LoadChartProps) {
-  const { cluster, member, nowMs } = useUsageScope();
+  const { cluster, member, view, nowMs } = useUsageScope();
   const [zone, paths, withRange] = [useZone(), usePaths(), useChartLink()];
+  const cpus = useStableValue(
+    view.snapshot.members.map(({ server_name, vitals }) => [server_name, vitals.cpuThreads] as const),
+  );
+  const ownCpus = member?.vitals.cpuThreads ?? null;
+  const shares = useMemo(() => {
+    const byName = new Map(cpus);
+    // A member's own history can be under an earlier name.
+    return loadShares(load, (name) => ownCpus ?? byName.get(name) ?? null);
+  }, [load, cpus, ownCpus]);
   // The axis starts at the first step with data.
   const lines = useMemo(
-    () => [{ label: 'load', values: load.values.slice(-timesMs.length), color: '--color-soft' }] as const,
-    [load, timesMs],
+    () =>
+      [
+        { label: 'load', values: (shares ?? load.values).slice(-timesMs.length), color: '--color-soft' },
+      ] as const,
+    [shares, load, timesMs],
   );
+  const format = (value: number): string => formatMemberLoad(value, shares && 1);
+  const unit = shares !== null && member === null ? '100% is all its CPUs' : describeLoadUnit(ownCpus);
   const [{ values }] = lines;
   const at = cursor.at ?? peakOf(values).at;
   const [value = null, host = null] = [values[at], load.members.slice(-timesMs.length)[at]];
@@ -33,7 +47,7 @@ export function LoadChart({ load, timesMs, cursor }: LoadChartProps) {
       <figcaption className="flex flex-wrap items-baseline gap-x-2">
         <h2 className="font-semibold">Load</h2>
         <span className="text-faint">
-          {member === null ? 'of the busiest member, with' : 'with'} the host's own work
+          {member === null ? 'busiest member' : 'whole host'}; {unit}
         </span>
       </figcaption>
       <p className="flex h-5 items-center gap-1.5 text-sm whitespace-nowrap">
@@ -46,11 +60,7 @@ export function LoadChart({ load, timesMs, cursor }: LoadChartProps) {
         )}
         <span className="text-faint">{formatStepTime(timesMs[at] ?? nowMs, zone, nowMs)}</span>
       </p>
-      <StackedChart
-        title="Load"
-        atLeast={member?.vitals.cpuThreads ?? 1}
-        {...{ timesMs, lines, format, cursor, nowMs }}
-      />
+      <StackedChart title="Load" atLeast={1} {...{ timesMs, lines, format, cursor, nowMs }} />
     </figure>
   );
 }

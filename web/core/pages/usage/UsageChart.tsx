@@ -9,7 +9,7 @@ import { axisOf } from '#web/core/components/charts/usage-axis.ts';
 import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { sumColumns } from '#web/lib/stack.ts';
-import { formatBytes, formatCount } from '#web/lib/text/units.ts';
+import { CPU_UNIT_NOTE, formatBytes } from '#web/lib/text/units.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import {
   type Peak,
@@ -31,11 +31,8 @@ const MIN_MEMORY_SHARE = 0.25;
 const UNREAD_MARK = { shape: 'cross', color: '--color-soft' } as const;
 
 function noteOf(chart: BreakdownChart, member: Member | null): string {
-  const { cpuThreads, memory } = member?.vitals ?? {};
-  if (chart === 'cpu')
-    return cpuThreads && cpuThreads > 1
-      ? `instances only; 100% is one of ${formatCount(cpuThreads)} threads`
-      : 'instances only; 100% is one thread';
+  const { memory } = member?.vitals ?? {};
+  if (chart === 'cpu') return `instances only; ${CPU_UNIT_NOTE}`;
   if (chart === 'memory') return memory ? formatBytes(memory.totalBytes) : '';
   return seriesOfChart(chart)
     .map((name) => USAGE_SERIES[name].label)

@@ -28,7 +28,9 @@ export function UsageHeading({ usage: { timesMs, recorded }, stepMs, cursor }: U
   const [listed, setListed] = useParam(SHOWN);
   const firstMs = timesMs[recorded.indexOf(true)] ?? nowMs;
   const period =
-    fixed === null ? `since ${format(firstMs)}` : `from ${format(firstMs)} to ${formatEnd(firstMs, fixed.toMs, zone, nowMs)}`;
+    fixed === null
+      ? `since ${format(firstMs)}`
+      : `from ${format(firstMs)} to ${formatEnd(firstMs, fixed.toMs, zone, nowMs)}`;
   const [title, note] =
     listed === 'all'
       ? [capitalize(period), 'a mean covers the time in which the instance ran']

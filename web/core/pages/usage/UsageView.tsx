@@ -82,7 +82,11 @@ export function UsageView({ scope }: { scope: UsageScope }) {
 function Breakdown({ latest, range }: { latest: UsageBreakdown; range: string | null }) {
   const section = useRef<HTMLElement>(null);
   const isInUse = usePanelInUse(section);
-  const [shown, setShown] = useState({ breakdown: latest, range, slots: assignSlots(instanceKeys(latest), []) });
+  const [shown, setShown] = useState({
+    breakdown: latest,
+    range,
+    slots: assignSlots(instanceKeys(latest), []),
+  });
   // New data can reorder the rows, change their height and shift the axis, so it waits for the pointer.
   const hasNewList = latest.all !== undefined && shown.breakdown.all === undefined;
   const hasNewRange = range !== null && range !== shown.range;

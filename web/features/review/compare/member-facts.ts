@@ -16,7 +16,7 @@ import { share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import { LxdMember, type Member, type SnapshotFrame } from '~wire/snapshot.ts';
 import { versionOf } from '#web/lib/status/member-version.ts';
-import { formatLoad, formatShare } from '#web/lib/text/units.ts';
+import { formatMemberLoad } from '#web/lib/text/units.ts';
 import { type Zone, formatFull } from '#web/lib/time/instant.ts';
 import { type Fact, type FactValue, measured, measuredShare, yesNo } from './difference.ts';
 
@@ -107,7 +107,7 @@ export function memberFacts(
       ...measured(
         // As in the member table, an unreachable member has no load, and the unit is the share of its CPUs.
         unreachableSinceMs(member) === null ? (load?.[0] ?? null) : null,
-        (value) => (cpuThreads ? formatShare(value / cpuThreads) : formatLoad(value)),
+        (value) => formatMemberLoad(value, cpuThreads),
         (previous, next) => Math.abs(next - previous) >= loadThreshold,
       ),
       kind: 'number',

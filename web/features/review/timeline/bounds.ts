@@ -4,7 +4,13 @@ import { DAY_MS, HOUR_MS, MAX_RANGE_MS, MINUTE_MS } from '~domain/time.ts';
 import type { SnapshotFrame } from '~wire/snapshot.ts';
 import type { At } from '#web/core/url/at.tsx';
 import type { Bounds } from '#web/lib/time/intervals.ts';
-import { type HistoryExtent, MIN_PRESET_MS, MIN_RANGE_MS, clampRange, panBounds } from '#web/lib/time/pan-zoom.ts';
+import {
+  type HistoryExtent,
+  MIN_PRESET_MS,
+  MIN_RANGE_MS,
+  clampRange,
+  panBounds,
+} from '#web/lib/time/pan-zoom.ts';
 import type { Period, Range } from '../url/period.ts';
 
 export type { HistoryExtent };

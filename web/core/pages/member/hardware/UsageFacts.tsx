@@ -7,7 +7,14 @@ import { detailQuery } from '#web/core/api/member-queries.ts';
 import { Fact, FactList, Unknown } from '#web/core/components/FactList.tsx';
 import { ReadingAge } from '#web/core/components/time/ReadingAge.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
-import { formatBytes, formatCount, formatLoad, formatShare, formatUptime } from '#web/lib/text/units.ts';
+import {
+  describeLoadAverages,
+  formatBytes,
+  formatCount,
+  formatMemberLoad,
+  formatShare,
+  formatUptime,
+} from '#web/lib/text/units.ts';
 import { Panel } from '#web/ui/Panel.tsx';
 import { LastKnownNote, useFreshness } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
@@ -115,11 +122,11 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
             )}
       </Fact>
       <Fact label="Load">
-        {datedOrUnknown(load && load.value, ([one, five, fifteen]) => (
-          <>
-            {formatLoad(one)} · {formatLoad(five)} · {formatLoad(fifteen)}{' '}
+        {datedOrUnknown(load && load.value, (loads) => (
+          <span title={describeLoadAverages(loads, member.vitals.cpuThreads)}>
+            {loads.map((each) => formatMemberLoad(each, member.vitals.cpuThreads)).join(' · ')}{' '}
             <span className="text-faint">over 1, 5 and 15 min</span>
-          </>
+          </span>
         ))}
       </Fact>
       <Fact label="Processes">

@@ -16,7 +16,7 @@ import { ReadingAge } from '#web/core/components/time/ReadingAge.tsx';
 import { CHART_TIME, MEMBER_RANGE, chosenRange, coveringRange } from '#web/core/url/chart-range.ts';
 import { enumParam, useParam, withParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
-import { formatBytes, formatCount, formatLoad, formatShare } from '#web/lib/text/units.ts';
+import { formatBytes, formatCpuCount, formatMemberLoad, formatShare } from '#web/lib/text/units.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -53,11 +53,11 @@ function useFigures(): Record<ChartKey, Figure | null> {
     isStandalone(snapshot) &&
     `${formatBytes(memory.value.totalBytes - memory.value.usedBytes)} available`;
   return {
-    load:
-      load &&
-      (cpuThreads
-        ? [formatShare(load.value[0] / cpuThreads), `of ${formatCount(cpuThreads)} threads`, load]
-        : [formatLoad(load.value[0]), '', load]),
+    load: load && [
+      formatMemberLoad(load.value[0], cpuThreads),
+      cpuThreads ? `of ${formatCpuCount(cpuThreads)}` : '',
+      load,
+    ],
     memory: memory && [
       formatUsage(memory.value),
       [`of ${formatBytes(memory.value.totalBytes)}`, available, swap].filter(Boolean).join(', '),
@@ -144,8 +144,16 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
             timesMs={timesMs}
             cursor={cursor}
             nowMs={nowMs}
-            link={<>{full.key !== 'latency' && <BreakdownLink chart={full.key} />}
-{cursor.selected !== null && (<Button look="link" onClick={() => cursor.onSelect(null)} className="text-sm">Show latest</Button>)}</>}
+            link={
+              <>
+                {full.key !== 'latency' && <BreakdownLink chart={full.key} />}
+                {cursor.selected !== null && (
+                  <Button look="link" onClick={() => cursor.onSelect(null)} className="text-sm">
+                    Show latest
+                  </Button>
+                )}
+              </>
+            }
             empty={<EmptyChart chart={full.key} />}
           />
         </div>

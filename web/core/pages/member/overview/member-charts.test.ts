@@ -63,8 +63,8 @@ describe('a chart line', () => {
 describe('readingOf', () => {
   it('returns the values of the hovered step, including gaps', () => {
     expect(readingOf(chart('load'), 1)).toEqual([
-      { label: '1 min average', text: '0.75' },
-      { label: 'logical CPUs', text: '8' },
+      { label: '1 min average', text: '9%' },
+      { label: 'all CPUs', text: '100%' },
     ]);
     expect(readingOf(chart('latency'), 1)[0]).toEqual({ label: 'mean', text: '–' });
   });

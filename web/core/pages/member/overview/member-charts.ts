@@ -10,7 +10,7 @@ import {
   timeAxisOf,
   valueAt,
 } from '#web/core/components/charts/chart-data.ts';
-import { formatBytes, formatCount, formatLoad, formatShare } from '#web/lib/text/units.ts';
+import { describeLoadUnit, formatBytes, formatMemberLoad, formatShare } from '#web/lib/text/units.ts';
 import type { ChartLine, ChartValue } from '#web/ui/Chart.tsx';
 
 export const CHART_KEYS = ['load', 'memory', 'storage', 'latency'] as const;
@@ -19,7 +19,7 @@ export type ChartKey = (typeof CHART_KEYS)[number];
 export type MemberChart = ChartData & { key: ChartKey };
 
 export type MemberChartScale = {
-  /** The CPU count, drawn as a reference line. Null if it is unknown. */
+  /** The CPU count, of which the load is a share. Null if it is unknown. */
   cpuThreads: number | null;
   /** The total memory, drawn as a reference line. Null if it is unknown. */
   memoryTotalBytes: number | null;
@@ -52,15 +52,18 @@ export function chartsOf(
       lines: [
         {
           label: '1 min average',
-          values: lineOf(series.load, everyMs.state),
+          values: lineOf(
+            series.load.map((load) => load && load / (cpuThreads || 1)),
+            everyMs.state,
+          ),
           color: '--color-chart-1',
           filled: true,
         },
-        ...limit('logical CPUs', cpuThreads),
+        ...limit('all CPUs', cpuThreads ? 1 : null),
       ],
-      atLeast: 0.1,
-      format: (value) => (Number.isInteger(value) ? formatCount(value) : formatLoad(value)),
-      note: null,
+      atLeast: 0.1 / (cpuThreads || 1),
+      format: (value) => formatMemberLoad(value, cpuThreads ? 1 : null),
+      note: describeLoadUnit(cpuThreads),
     },
     {
       key: 'memory',

@@ -43,25 +43,27 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
       <MemberQueryNote query={query} part={part} topic="pools" />
       {value !== null && value.length === 0 && <p className="px-5 py-3 text-soft">No storage pools.</p>}
       {value !== null && value.length > 0 && (
-<RangeLoading isLoading={isPreviousRange}><ul>
-          {value.map((pool) => {
-            const history = pools.find(({ name }) => name === pool.name);
-            const note = pool === firstUnsized && (
-              <UnsizedPoolsNote pools={unsizedPools} className={POOL_NOTE} />
-            );
-            return (
-              <li key={pool.name} className="border-t border-line first:border-t-0">
-                <Pool pool={pool} total={totals.get(pool.name)} isStale={!isCurrent} />
-                {isPending && (
-                  <p data-awaited className={`${POOL_NOTE} h-53`}>
-                    Loading…
-                  </p>
-                )}
-                {history && <PoolSpace pool={history} {...{ timesMs, range, cursor }} unsizedNote={note} />}
-              </li>
-            );
-          })}
-</ul></RangeLoading>
+        <RangeLoading isLoading={isPreviousRange}>
+          <ul>
+            {value.map((pool) => {
+              const history = pools.find(({ name }) => name === pool.name);
+              const note = pool === firstUnsized && (
+                <UnsizedPoolsNote pools={unsizedPools} className={POOL_NOTE} />
+              );
+              return (
+                <li key={pool.name} className="border-t border-line first:border-t-0">
+                  <Pool pool={pool} total={totals.get(pool.name)} isStale={!isCurrent} />
+                  {isPending && (
+                    <p data-awaited className={`${POOL_NOTE} h-53`}>
+                      Loading…
+                    </p>
+                  )}
+                  {history && <PoolSpace pool={history} {...{ timesMs, range, cursor }} unsizedNote={note} />}
+                </li>
+              );
+            })}
+          </ul>
+        </RangeLoading>
       )}
       {error !== null && value !== null && (
         <p className="border-t border-line px-5 py-2 text-sm text-soft">

@@ -6,7 +6,12 @@ import { useChartWindow } from '#web/core/url/chart-window.ts';
 import { useMember } from '../member-context.tsx';
 import { type StorageHistory, storageHistoryOf } from './pool-history.ts';
 
-type LoadedHistory = StorageHistory & { range: ChartRange; error: Error | null; isPending: boolean; isPreviousRange: boolean };
+type LoadedHistory = StorageHistory & {
+  range: ChartRange;
+  error: Error | null;
+  isPending: boolean;
+  isPreviousRange: boolean;
+};
 
 const EMPTY: StorageHistory = { timesMs: [], stepMs: 0, pools: [] };
 

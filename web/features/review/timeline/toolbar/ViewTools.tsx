@@ -1,6 +1,6 @@
 import { FORMS, type TimelineView } from '#web/features/review/url/period.ts';
-import { Choice } from '#web/ui/Choice.tsx';
 import type { DragMode } from '#web/lib/time/gesture.ts';
+import { Choice } from '#web/ui/Choice.tsx';
 
 const DRAG_MODES = ['mark', 'move'] as const satisfies readonly DragMode[];
 const DRAG_MODE_LABELS = { mark: 'Select', move: 'Pan' } as const;
