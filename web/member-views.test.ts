@@ -89,7 +89,9 @@ function readPanels(): Views {
   const views: Views = {};
   for (const panel of all('main section.panel, main [aria-label^="USB"], main [aria-label^="PCI"]')) {
     const label = panel.getAttribute('aria-label') ?? '';
-    const text = all(':scope > header > h2, :scope > p, :scope > ul', panel).map(textOf).join(' | ');
+    const text = all(':scope > header > h2, :scope > p, :scope > ul, :scope > div > ul', panel)
+      .map(textOf)
+      .join(' | ');
     views[label] = { text, ...factsOf(panel) };
     for (const table of all('table', panel)) Object.assign(views, prefixed(label, rowsOf(table)));
   }

@@ -45,6 +45,7 @@ async function serveHistory(page: Page, changes: object = {}): Promise<string> {
     load: { values: [], members: [] },
     unnamedLeaders: [],
     unread: [],
+    atLimit: { count: 0, instances: [] },
     withProxy: { count: 0, instances: [] },
     ...changes,
   };
@@ -125,7 +126,7 @@ test('the focus stays when the range changes', async ({ page }) => {
   await slider.focus();
   await page.goBack();
   await expect(page.getByRole('link', { name: '24 h' })).toHaveAttribute('aria-current');
-  await expect(page.locator('[aria-busy]')).toHaveCount(0);
+  await expect(page.locator('main [aria-busy=true]')).toHaveCount(0);
   await expect(slider).toBeFocused();
 });
 
@@ -159,6 +160,41 @@ test("the cluster's usage lists all instances with their members", async ({ page
     /php on node-1Reached its process limit.*39 of 40/,
   );
   await expectAccessible(page, 'the usage of a cluster');
+});
+
+test('the instances that reached a limit are named, and the rest are in the list', async ({ page }) => {
+  const lastAtMs = Math.floor(Date.now() / STEP_MS) * STEP_MS - STEP_MS;
+  const db = { project: 'shop', name: 'db', figures: ['cpu', 'memory'], lastAtMs };
+  await serveHistory(page, { atLimit: { count: 3, instances: [db] }, all: [] });
+  await page.goto(TAB);
+  const line = page.getByRole('paragraph').filter({ hasText: 'Reached a limit:' });
+  await expect(line).toHaveText('Reached a limit: shop/db (CPU and memory) and 2 more');
+  const href = await line.getByRole('link').getAttribute('href');
+  expect(Date.parse(new URL(href ?? '', page.url()).searchParams.get('time') ?? '')).toBe(lastAtMs);
+  await expectAccessible(page, 'the limits that were reached');
+  await line.getByRole('button', { name: '2 more' }).click();
+  await expect.poll(() => paramOf(page, 'list')).toBe('all');
+  await expect(line).toHaveCount(1);
+});
+
+test("a moved instance's load belongs to the member that it was on", async ({ page }) => {
+  const members = [
+    { name: 'node-1', fromMs: 0 },
+    { name: 'node-2', fromMs: Date.now() - 3 * STEP_MS },
+  ];
+  const usage = { usage: { cpuCores: column(0, 3.3) }, means: { cpuCores: 0.3 } };
+  await serveHistory(page, {
+    instances: [{ project: 'default', name: 'job', member: 'node-2', members, ...usage }],
+  });
+  await page.goto('/clusters/prod/usage');
+  const name = page.getByRole('rowheader', { name: /^job/ });
+  await expect(name).toHaveText('job on node-1, then node-2');
+  const { height } = (await name.boundingBox()) ?? {};
+  await page.getByRole('button', { name: /^peak 330% .* on node-1$/ }).click();
+  await expect(name).toHaveText('job on node-1');
+  expect(await name.boundingBox()).toMatchObject({ height });
+  await page.getByRole('slider', { name: 'CPU over time' }).press('End');
+  await expect(name).toHaveText('job on node-2');
 });
 
 test('the keyboard selects a time in all charts, and a gap has no data', async ({ page }) => {

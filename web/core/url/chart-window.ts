@@ -9,7 +9,7 @@ import type { Bounds } from '#web/lib/time/intervals.ts';
 import { urlOf } from '#web/lib/url.ts';
 import type { At } from './at.tsx';
 import { CHART_TIME, MEMBER_RANGE, coveringRange } from './chart-range.ts';
-import { type Param, useParam } from './param.ts';
+import { type Param, useParam, withParam } from './param.ts';
 
 export type ChosenRange = SeriesRange | Bounds;
 
@@ -63,13 +63,13 @@ export function useZoom(nowMs: number): (range: Bounds) => void {
   return ({ fromMs, toMs }) => setRange(rangeAround((fromMs + toMs) / 2, toMs - fromMs, nowMs));
 }
 
-/** Returns a function that adds the range and the selected time to the path of another page with usage charts. */
-export function useChartLink(): (path: string) => string {
+/** Returns a function that adds the range and the selected time to the path of another page with usage charts. `timeMs` selects another time. */
+export function useChartLink(): (path: string, timeMs?: number) => string {
   const current = new URLSearchParams(useLocation().search);
-  return (path) => {
+  return (path, timeMs) => {
     const [pathname = '', search = ''] = path.split('?');
     const params = new URLSearchParams(search);
     for (const [name, value] of current) if (name === 'range' || name === 'time') params.set(name, value);
-    return urlOf(pathname, params);
+    return urlOf(pathname, timeMs === undefined ? params : withParam(params, CHART_TIME, timeMs));
   };
 }

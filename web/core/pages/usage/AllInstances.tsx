@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { nameList } from '~domain/problems/phrases.ts';
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceStatistics } from '~wire/breakdown.ts';
 import { USAGE_SERIES } from '~wire/usage-series.ts';
@@ -10,7 +9,6 @@ import { formatUsage } from '#web/lib/text/usage-units.ts';
 import { Choice } from '#web/ui/Choice.tsx';
 import { LongTable } from '#web/ui/LongTable.tsx';
 import type { TableColumn } from '#web/ui/TableRow.tsx';
-import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { SERIES, limitOf } from './usage-rows.ts';
 import { InstanceName } from './UsageRowName.tsx';
 
@@ -54,7 +52,6 @@ function figureColumn(name: (typeof FIGURES)[number], statistic: 'mean' | 'peak'
 }
 
 const LIMIT_NAMES = { cpu: 'CPU', memory: 'memory', processes: 'process' };
-const MAX_NAMED_AT_LIMIT = 6;
 
 const describeLimits = ({ atLimit }: InstanceStatistics): string =>
   `Reached its ${atLimit.map((figure) => LIMIT_NAMES[figure]).join(' and ')} limit`;
@@ -93,18 +90,8 @@ export function AllInstances({ all }: { all: readonly InstanceStatistics[] | und
     return sortRows(keyed, (row) => columnDefs[sort.column]?.keyOf(row) ?? null, sort.descending);
   }, [all, sort, columnDefs]);
   if (all === undefined) return <p className="px-5 py-3 text-soft">Loading…</p>;
-  const limited = all.filter(({ atLimit }) => atLimit.length > 0).map(qualifiedName);
   return (
     <>
-      {limited.length > 0 && (
-        <p className="px-5 pt-2 wrap-anywhere text-soft">
-          <UntrustedText
-            prefix="Reached a limit: "
-            text={nameList(limited, { max: MAX_NAMED_AT_LIMIT })}
-            full
-          />
-        </p>
-      )}
       <Choice
         label="Sort by"
         options={['peak', 'mean'] as const}

@@ -47,7 +47,7 @@ export function LoadChart({ load, timesMs, cursor }: LoadChartProps) {
       <figcaption className="flex flex-wrap items-baseline gap-x-2">
         <h2 className="font-semibold">Load</h2>
         <span className="text-faint">
-          {member === null ? 'busiest member' : 'whole host'}; {unit}
+          {member === null && 'busiest member, '}whole host; {unit}
         </span>
       </figcaption>
       <p className="flex h-5 items-center gap-1.5 text-sm whitespace-nowrap">

@@ -21,6 +21,7 @@ import {
   withGaps,
 } from './usage-rows.ts';
 import { useUsageScope } from './usage-scope.ts';
+import { PeakMember } from './UsageRowName.tsx';
 
 const titleOf = (chart: BreakdownChart): string =>
   chart === 'cpu' ? 'CPU' : chart === 'memory' ? 'Memory' : USAGE_FIGURES[chart].label;
@@ -55,7 +56,7 @@ type UsageChartProps = {
 
 export function UsageChart({
   chart,
-  usage: { timesMs, recorded, rows },
+  usage,
   lacking,
   hasSingleReadings,
   unnamed,
@@ -64,6 +65,7 @@ export function UsageChart({
   cursor,
 }: UsageChartProps) {
   const { member, nowMs } = useUsageScope();
+  const { timesMs, recorded, rows } = usage;
   const zone = useZone();
   const [title, [series = 'cpuCores']] = [titleOf(chart), seriesOfChart(chart)];
   const axis = axisOf(USAGE_SERIES[series].unit);
@@ -82,7 +84,7 @@ export function UsageChart({
     [unread, chart],
   );
   const capacity = chart === 'memory' ? (member?.vitals.memory?.totalBytes ?? 0) : 0;
-  const largest: (Peak & { row: Pick<UsageRow, 'label' | 'color'> }) | undefined =
+  const largest: (Peak & { row: UsageRow | Pick<UsageRow, 'label' | 'color'> }) | undefined =
     unnamed && cursor.at !== null
       ? { row: { label: unnamed.name, color: OTHERS_COLOR }, value: unnamed.value, at: cursor.at }
       : largestIn(rows, chart, cursor.at);
@@ -116,6 +118,11 @@ export function UsageChart({
                 <span className="text-faint">
                   {formatStepTime(largest.atMs ?? timesMs[largest.at] ?? nowMs, zone, nowMs)}
                 </span>
+                {'kind' in largest.row && (
+                  <span className="one-line text-faint empty:hidden">
+                    <PeakMember row={largest.row} usage={usage} peak={largest} />
+                  </span>
+                )}
               </>
             )}
           </p>

@@ -17,7 +17,7 @@ import {
   peakOf,
 } from './usage-rows.ts';
 import { useUsageScope } from './usage-scope.ts';
-import { UsageRowName } from './UsageRowName.tsx';
+import { PeakMember, UsageRowName } from './UsageRowName.tsx';
 
 const COLUMNS = SERIES.map((name) => {
   const { label } = USAGE_SERIES[name];
@@ -85,7 +85,7 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
             className="grid-cols-2 gap-x-3 gap-y-1 align-baseline hover:bg-hover max-md:grid max-md:px-5 max-md:py-3"
           >
             <th scope="row" className={`${CELL} col-span-2 font-normal`}>
-              <UsageRowName row={row} timesMs={timesMs} selected={cursor.selected} />
+              <UsageRowName row={row} usage={usage} cursor={cursor} />
             </th>
             {columns.map(({ name, head, values, bursts, highest, largest }) => {
               if (row.kind === 'rest' && name !== 'memoryBytes')
@@ -127,6 +127,7 @@ export function UsageTable({ usage, cursor, onHighlight }: UsageTableProps) {
                       <span>
                         peak {emphasize(burst.value, highest, at === null ? 'text-ink' : '')}{' '}
                         {formatStepTime(burst.atMs ?? timesMs[burst.at] ?? nowMs, zone, nowMs)}
+                        <PeakMember row={row} usage={usage} peak={burst} />
                       </span>
                     </Button>
                   )}

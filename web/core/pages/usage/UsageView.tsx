@@ -19,6 +19,7 @@ import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { AllInstances } from './AllInstances.tsx';
 import { describeLacking, describeUnread } from './describe-unmeasured.ts';
 import { LoadChart } from './LoadChart.tsx';
+import { ReachedLimits } from './ReachedLimits.tsx';
 import { assignSlots, instanceKeys, usageRows } from './usage-rows.ts';
 import { SHOWN, type UsageScope, UsageScopeContext, useUsageScope } from './usage-scope.ts';
 import { UsageChart } from './UsageChart.tsx';
@@ -95,7 +96,12 @@ function Breakdown({ latest, range }: { latest: UsageBreakdown; range: string | 
   const { stepMs } = shown.breakdown;
   const usage = useMemo(() => usageRows(shown.breakdown, shown.slots), [shown]);
   const cursor = useTimeCursor(usage.timesMs, stepMs, useUsageScope().nowMs);
-  const [listed] = useParam(SHOWN);
+  const [listed, setListed] = useParam(SHOWN);
+  const list = useRef<HTMLDivElement>(null);
+  const showAll = (): void => {
+    setListed('all');
+    list.current?.scrollIntoView();
+  };
   const { fromMs, unnamedLeaders, unread } = shown.breakdown;
   const unnamed = unnamedLeaders.filter(
     ({ step }) => fromMs + step * stepMs === usage.timesMs[cursor.at ?? -1],
@@ -104,6 +110,7 @@ function Breakdown({ latest, range }: { latest: UsageBreakdown; range: string | 
   const highlighted = usage.rows.some(({ key }) => key === pointed) ? pointed : null;
   return (
     <section ref={section} aria-label="Usage" className="flex flex-col gap-3">
+      <ReachedLimits atLimit={shown.breakdown.atLimit} onShowAll={showAll} />
       <div className={`${PANEL} grid gap-x-8 gap-y-2 px-5 py-3 md:grid-cols-2 xl:grid-cols-3`}>
         <p aria-hidden="true" className="col-span-full flex flex-wrap gap-x-4 text-sm text-soft">
           {usage.rows.map(({ key, color, label }) => (
@@ -136,7 +143,7 @@ function Breakdown({ latest, range }: { latest: UsageBreakdown; range: string | 
           </Fragment>
         ))}
       </div>
-      <div className={`${PANEL} overflow-hidden`}>
+      <div ref={list} className={`${PANEL} scroll-mt-16 overflow-hidden`}>
         <UsageHeading usage={usage} stepMs={stepMs} cursor={cursor} />
         {listed === 'all' ? (
           <AllInstances all={shown.breakdown.all} />

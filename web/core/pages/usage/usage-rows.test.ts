@@ -7,6 +7,7 @@ import {
   areasOf,
   assignSlots,
   burstsOf,
+  describeMembers,
   instanceKeys,
   largestIn,
   linkStepOf,
@@ -133,4 +134,31 @@ it('has the load as a share of the CPUs of its member, unless some are unknown',
   const load = { values: [4, null, 4], members: ['small', null, 'large'] };
   expect(loadShares(load, (member) => (member === 'small' ? 2 : 16))).toEqual([2, null, 0.25]);
   expect(loadShares(load, (member) => (member === 'small' ? 2 : null))).toBeNull();
+});
+
+describe('the members of a moved instance', () => {
+  const moved = (...names: string[]): Pick<NamedUsage, 'members'> => ({
+    members: names.map((name, index) => ({ name, fromMs: 10 + 10 * index })),
+  });
+
+  it.each([
+    [undefined, 'a, then b'],
+    [{ fromMs: 0, toMs: 10 }, 'a'],
+    [{ fromMs: 10, toMs: 20 }, 'a'],
+    [{ fromMs: 15, toMs: 25 }, 'a, then b'],
+    [{ fromMs: 20, toMs: 30 }, 'b'],
+  ])('during %j are %s', (period, text) => {
+    expect(describeMembers(moved('a', 'b'), period)).toBe(text);
+  });
+
+  it('are named once if it moved often', () => {
+    expect(describeMembers(moved('a', 'b', 'a', 'b', 'a'))).toBe('a and b (4 moves)');
+  });
+});
+
+it('shows a stored CPU peak that the means of the steps hide', () => {
+  const cpuPeak = { value: 5.81, step: 1, atMs: 12 };
+  const usage = rowsOf([{ ...named('ci', { cpuCores: [1, 1, 1, 1] }, { cpuCores: 1 }), cpuPeak }]);
+  expect(burstsOf(usage, 'cpuCores').get('default/ci')).toEqual({ value: 5.81, at: 1, atMs: 12 });
+  expect(largestIn(usage.rows, 'cpu', null)?.value).toBe(5.81);
 });

@@ -1,6 +1,7 @@
 /** Turns a member's usage into the rows that its charts stack and its table lists. */
 
 import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { nameList } from '~domain/problems/phrases.ts';
 import { MAX_NAMED, type RangeMeans, type UsageBreakdown, type UsageShare } from '~wire/breakdown.ts';
 import {
   BREAKDOWN_CHARTS,
@@ -13,18 +14,19 @@ import { OTHERS_COLOR, REST_COLOR, instanceColor } from '#web/core/components/ch
 import { axisOf } from '#web/core/components/charts/usage-axis.ts';
 import { sumColumns } from '#web/lib/stack.ts';
 import { formatCount } from '#web/lib/text/units.ts';
+import type { Bounds } from '#web/lib/time/intervals.ts';
 import type { ChartArea } from '#web/ui/Chart.tsx';
 
 export type ShareSeries = keyof UsageShare;
 export type NamedUsage = UsageBreakdown['instances'][number];
 
 export type UsageRow = { key: string; label: string; color: string; usage: UsageShare; means: RangeMeans } & (
-  | { kind: 'instance'; instance: NamedUsage; memoryPeak?: Peak }
+  | { kind: 'instance'; instance: NamedUsage; storedPeaks: Partial<Record<ShareSeries, Peak>> }
   | { kind: 'others' | 'rest' }
 );
 
 /** The columns of the rows have one value for each of `timesMs`, which is null unless it is `recorded`. */
-export type UsageRows = { timesMs: number[]; recorded: boolean[]; rows: UsageRow[] };
+export type UsageRows = { timesMs: number[]; stepMs: number; recorded: boolean[]; rows: UsageRow[] };
 
 /** `atMs` is set if the time is known more exactly than by its step. */
 export type Peak = { value: number; at: number; atMs?: number };
@@ -66,6 +68,11 @@ export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | n
     }
     return trimmed;
   };
+  const peakOnAxis = ({ value, step, atMs }: NonNullable<NamedUsage['memoryPeak']>): Peak => ({
+    value,
+    at: step - first,
+    atMs,
+  });
   const keys = instanceKeys(breakdown);
   const rows = instances.map((instance, index): UsageRow => {
     const key = keys[index] ?? '';
@@ -78,13 +85,10 @@ export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | n
       usage: onAxis(instance.usage),
       means: instance.means,
       instance,
-      ...(instance.memoryPeak && {
-        memoryPeak: {
-          value: instance.memoryPeak.value,
-          at: instance.memoryPeak.step - first,
-          atMs: instance.memoryPeak.atMs,
-        },
-      }),
+      storedPeaks: {
+        ...(instance.cpuPeak && { cpuCores: peakOnAxis(instance.cpuPeak) }),
+        ...(instance.memoryPeak && { memoryBytes: peakOnAxis(instance.memoryPeak) }),
+      },
     };
   });
   if (others.count > 0) {
@@ -105,7 +109,7 @@ export function usageRows(breakdown: UsageBreakdown, slots: readonly (string | n
       known.length === 0 ? {} : { memoryBytes: known.reduce((sum, bytes) => sum + bytes) / known.length };
     rows.push({ kind: 'rest', key: 'rest', label: 'Host and other', color: REST_COLOR, usage: rest, means });
   }
-  return { timesMs, recorded, rows };
+  return { timesMs, stepMs, recorded, rows };
 }
 
 export const areasOf = (rows: readonly UsageRow[], chart: BreakdownChart): ChartArea[] =>
@@ -146,8 +150,8 @@ export function peakOf(values: readonly (number | null)[]): Peak {
   return { value, at: values.indexOf(value) };
 }
 
-const storedPeakOf = (row: UsageRow): Peak | undefined =>
-  row.kind === 'instance' ? row.memoryPeak : undefined;
+const storedPeakOf = (row: UsageRow, name: ShareSeries | undefined): Peak | undefined =>
+  row.kind === 'instance' && name !== undefined ? row.storedPeaks[name] : undefined;
 
 export function limitOf(instance: Omit<NamedUsage, 'usage' | 'means'>, name: SeriesName): number | undefined {
   if (name === 'processes') return instance.processLimit;
@@ -167,7 +171,7 @@ export function largestIn(
       areasOf([row], chart).map(({ values }) => ({
         row,
         ...(at === null
-          ? (chart === 'memory' && storedPeakOf(row)) || peakOf(values)
+          ? (storedPeakOf(row, seriesOfChart(chart)[0]) ?? peakOf(values))
           : { at, value: values[at] ?? 0 }),
       })),
     );
@@ -180,7 +184,7 @@ export function burstsOf({ rows }: UsageRows, name: ShareSeries): Map<string, Pe
     .filter(({ kind }) => kind !== 'rest')
     .map((row) => ({
       row,
-      peak: (name === 'memoryBytes' && storedPeakOf(row)) || peakOf(row.usage[name] ?? []),
+      peak: storedPeakOf(row, name) ?? peakOf(row.usage[name] ?? []),
     }));
   const highest = Math.max(...peaks.map(({ peak }) => peak.value));
   const floor = Math.max(highest * MIN_BURST_SHARE, axisOf(USAGE_SERIES[name].unit).atLeast);
@@ -210,4 +214,29 @@ export function loadShares(
     load === null ? null : load / (countCpus(members[step] ?? '') || Number.NaN),
   );
   return shares.some(Number.isNaN) ? null : shares;
+}
+
+/** Returns the time that a step covers, or the instant of a peak that has one. */
+export function periodOfStep({ timesMs, stepMs }: UsageRows, { at, atMs }: Omit<Peak, 'value'>): Bounds {
+  const fromMs = atMs ?? timesMs[at] ?? 0;
+  return { fromMs, toMs: fromMs + (atMs === undefined ? stepMs : 1) };
+}
+
+const MAX_MEMBERS_IN_ORDER = 3;
+
+/** Names the members that an instance was on during a period, or else the whole range, such as `node-1, then node-2`. */
+export function describeMembers(
+  { member, members }: Pick<NamedUsage, 'member' | 'members'>,
+  { fromMs, toMs }: Bounds = { fromMs: -Infinity, toMs: Infinity },
+): string | null {
+  if (members === undefined) return member ?? null;
+  const names = members
+    .filter(
+      (each, index) =>
+        (index === 0 || each.fromMs < toMs) && fromMs < (members[index + 1]?.fromMs ?? Infinity),
+    )
+    .map(({ name }) => name);
+  return names.length <= MAX_MEMBERS_IN_ORDER
+    ? names.join(', then ')
+    : `${nameList([...new Set(names)], { max: MAX_MEMBERS_IN_ORDER })} (${names.length - 1} moves)`;
 }
