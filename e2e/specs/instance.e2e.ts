@@ -32,7 +32,7 @@ instanceTest(
     await expect(page).toHaveURL('/clusters/prod/instances/shop/db-1');
     await expect(state).toContainText(/shop\/db-1 is running.*on node-2/);
     await expect(page.getByRole('region', { name: 'Details' })).toContainText(
-      /At most 25% of one CPU\.Memory limit4GiB.*WatchedYes/,
+      /CPU limit25%100% is one CPU\..*allowance=25ms\/100ms\.Memory limit4GiB.*WatchedYes/,
     );
     await expect(page.getByRole('region', { name: 'Where it ran' })).toContainText('node-2');
     const runningAt = new Date((await rollcall.cluster('prod')).snapshot.observedAtMs).toISOString();

@@ -7,7 +7,6 @@ export {
   formatBytes,
   formatCount,
   formatCpu,
-  formatLoad,
   formatMemberLoad,
   formatShare,
 } from '~domain/text/quantities.ts';

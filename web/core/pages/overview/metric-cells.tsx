@@ -13,7 +13,13 @@ import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { ReadingAge } from '#web/core/components/time/ReadingAge.tsx';
 import { useDashboard } from '#web/core/components/useDashboard.ts';
 import type { Column } from '#web/core/url/overview.ts';
-import { formatBytes, formatLoad, formatShare, formatUptime } from '#web/lib/text/units.ts';
+import {
+  describeLoadAverages,
+  formatBytes,
+  formatMemberLoad,
+  formatShare,
+  formatUptime,
+} from '#web/lib/text/units.ts';
 import { Meter } from '#web/ui/Meter.tsx';
 import { Suspense } from '#web/ui/Suspense.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
@@ -78,8 +84,7 @@ export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   const { load } = row.readings;
   if (load === null) return unknown;
   const perThread = loadPerThread(vitals);
-  const threads = cpuThreads === null ? '' : `, on ${cpuThreads} logical CPUs`;
-  const title = `${load.value.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
+  const title = describeLoadAverages(load.value, cpuThreads);
   return (
     <MetricCell reading={load} nowMs={nowMs} title={title} bar={perThread ?? undefined}>
       <span
@@ -87,7 +92,7 @@ export function loadCell(row: MemberRow, nowMs: number): ReactNode {
           load.isCurrent && perThread !== null && perThread > 1 ? 'font-semibold text-attention' : undefined
         }
       >
-        {perThread === null ? formatLoad(load.value[0]) : formatShare(perThread)}
+        {formatMemberLoad(load.value[0], cpuThreads)}
       </span>
     </MetricCell>
   );
