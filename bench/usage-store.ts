@@ -22,7 +22,8 @@ import type { BenchmarkResults } from './harness/report.ts';
 
 /** Measured: 1.05 times the space of the previous release, which kept no peaks of CPU or processes. */
 const MAX_RATIO = 1.2;
-const MAX_SUMMARY_KB = 140;
+/** Measured: 74 kB. */
+const MAX_SUMMARY_KB = 85;
 
 type SamplesOf = (fromMs: number) => UsageSample[];
 

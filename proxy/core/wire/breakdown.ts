@@ -89,7 +89,7 @@ export const UsageBreakdown = z.object({
   unnamedLeaders: z.array(
     z.object({ chart: z.enum(BREAKDOWN_CHARTS), step: z.number(), name: z.string(), value: z.number() }),
   ),
-  /** The highest load of any member in each step, and that member. It includes the host's own work. */
+  /** The load of the member with the most per CPU in each step, and that member. It includes the host's own work. */
   load: z.object({ values: Column, members: z.array(z.nullable(z.string())) }),
   /** The sum of all other instances that ran on the member during the range. */
   others: z.object({ count: z.number(), usage: UsageShare, means: RangeMeans }),

@@ -324,11 +324,10 @@ export function createHistoryReader({
     usageBreakdown: (query) =>
       read(async (unreadable) => {
         const { member, atMs } = query;
-        const { facts } = await factsAtTime(atMs, ['member', 'pools'], unreadable);
+        const { facts } = await factsAtTime(atMs, ['member', 'pools', 'host'], unreadable);
         const own = facts.filter(({ name }) => (member ?? name) === name);
         if (member !== null && !own.some(({ kind }) => kind === 'member')) return undefined;
-        const pools = [...decodeFacts(own).pools.values()].flatMap(({ value }) => value ?? []);
-        return readUsageBreakdown({ store, cluster, trailingGap, unreadable }, query, pools);
+        return readUsageBreakdown({ store, cluster, trailingGap, unreadable }, query, decodeFacts(own));
       }),
     storageBreakdown: (query) =>
       readMember(query.member, query.atMs, ['pools'], async ({ pools }, past, unreadable) => {

@@ -668,3 +668,23 @@ describe('on a new installation, the rest of a pool does not change', () => {
     expect((await history.pool())?.rest?.growthBytes).toBe(0);
   });
 });
+
+it('names the member with the highest load per CPU', async () => {
+  const part = { status: 'ok', failure: null, observed: 'fresh', failingSinceMs: null };
+  const host = (name: string, cpuThreads: number) =>
+    fact(
+      name,
+      START_MS,
+      { state: part, resources: part, sysinfo: null, memoryBytes: null, cpuThreads },
+      'host',
+    );
+  const { reader } = await historyWith({
+    facts: [host('node-1', 64), host('node-2', 2)],
+    samples: [
+      ...measured('load1', 16),
+      ...measured('load1', 4).map((each) => ({ ...each, member: 'node-2' })),
+    ],
+  });
+  const found = await unwrap(reader.usageBreakdown({ member: null, range: 'hour', atMs: END_MS }));
+  expect([found?.load.members.at(-1), found?.load.values.at(-1)]).toEqual(['node-2', 4]);
+});

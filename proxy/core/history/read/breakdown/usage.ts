@@ -4,10 +4,10 @@ import { stepOfRange } from '#core/domain/chart-range.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { compareInstances } from '#core/domain/instances/instance.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
-import type { PoolsFact } from '#core/history/stored/member.ts';
 import { inTurn, mapInTurns } from '#core/util/take-turns.ts';
 import { MAX_NAMED, type RangeMeans, type UsageBreakdown, type UsageShare } from '#core/wire/breakdown.ts';
 import { digitsOf } from '#core/wire/usage-series.ts';
+import type { DecodedFacts } from '../decode.ts';
 import { type Column, addAt, filled, forEachStep, roundTo, rounded, stepAt } from './axis.ts';
 import { computeStatistics, describeInstance, hasProxy, isOnZfs } from './describe-instance.ts';
 import { describeDeparture } from './instance-histories.ts';
@@ -90,12 +90,21 @@ function listAtLimit(
   return { count: all.length, instances: all.slice(0, MAX_NAMED) };
 }
 
-/** Returns the highest load of any member in each step, and whose it was. */
-function findHighestLoad({ steps, metricByMember }: BreakdownSources): UsageBreakdown['load'] {
+/** Returns the load of the busiest member in each step. Loads are compared per CPU if all members' CPUs are known. */
+function findHighestLoad(
+  { steps, metricByMember }: BreakdownSources,
+  hosts: DecodedFacts['hosts'],
+): UsageBreakdown['load'] {
+  const loads = metricByMember('load1');
+  const hasCpus = [...loads.keys()].every((member) => hosts.get(member)?.cpuThreads);
   const [values, members] = [filled<number | null>(steps, null), filled<string | null>(steps, null)];
-  for (const [member, column] of metricByMember('load1'))
+  const highest = filled(steps, -1);
+  for (const [member, column] of loads) {
+    const cpus = (hasCpus && hosts.get(member)?.cpuThreads) || 1;
     for (const [step, load] of column.entries())
-      if (load !== null && load > (values[step] ?? -1)) [values[step], members[step]] = [load, member];
+      if (load !== null && load / cpus > (highest[step] ?? -1))
+        [highest[step], values[step], members[step]] = [load / cpus, load, member];
+  }
   return { values: rounded(values, 2), members };
 }
 
@@ -128,7 +137,7 @@ function listUnmeasured(
 export async function readUsageBreakdown(
   deps: BreakdownDeps,
   query: UsageBreakdownQuery,
-  pools: NonNullable<PoolsFact['value']>,
+  { pools, hosts }: Pick<DecodedFacts, 'pools' | 'hosts'>,
 ): Promise<UsageBreakdown> {
   const sources = await readSources(deps, query, {
     stepMs: stepOfRange(query.range, STEPS_MS),
@@ -142,7 +151,8 @@ export async function readUsageBreakdown(
   );
   const { charts, named } = await rankInstances(steps, instances);
   const others = instances.filter((instance) => !named.includes(instance));
-  const zfsPools = new Set(pools.flatMap(({ name, pool }) => (pool?.driver === 'zfs' ? name : [])));
+  const allPools = [...pools.values()].flatMap(({ value }) => value ?? []);
+  const zfsPools = new Set(allPools.flatMap(({ name, pool }) => (pool?.driver === 'zfs' ? name : [])));
   const lackingMemory = await inTurn(() => findUnreadSteps(sources, 'memoryBytes'));
   const lackingRates = await inTurn(() => findUnreadSteps(sources, 'cpuCores'));
   const all = await mapInTurns(query.all ? instances : [], (instance) => ({
@@ -170,7 +180,7 @@ export async function readUsageBreakdown(
           : { chart, step, name: qualifiedName(leader.instance.history.ref), value: leader.value },
       ),
     ),
-    load: findHighestLoad(sources),
+    load: findHighestLoad(sources, hosts),
     unaccountedMemoryBytes: findUnaccountedMemory(sources, { instances, recordedMs }, lackingMemory),
     unread: unreadPeriods(sources, lackingMemory, lackingRates),
     withProxy: countAndName(instances.filter(({ history }) => hasProxy(history))),
