@@ -66,7 +66,7 @@ export const MemberMetrics = z.object({
   fullestPool: z.nullable(PoolSpace),
   /** The member's other pools. Omitted if there are none. Use `poolSpacesOf` to get all of them. */
   otherPools: z.exactOptional(z.array(PoolSpace)),
-  /** The pools with the root disks of the member's instances, the most used first. Set only in live snapshots. */
+  /** The pools with the root disks of the member's instances, the most used first. */
   rootPools: z.exactOptional(z.array(z.string())),
   instances: z.nullable(InstanceCounts),
   /**

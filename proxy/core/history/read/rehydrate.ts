@@ -20,7 +20,7 @@ import type {
   SlowPolls,
 } from '#core/wire/snapshot.ts';
 import type { FrameFact } from '../stored/cluster.ts';
-import type { HostFact, MemberFact, PoolsFact } from '../stored/member.ts';
+import type { CountsFact, HostFact, MemberFact, PoolsFact } from '../stored/member.ts';
 import type { ObservedTime, StoredPart, StoredSlowPoll } from '../stored/part.ts';
 import type { DecodedFacts } from './decode.ts';
 import { type Readings, roundToStored, roundOrNull } from './readings.ts';
@@ -149,8 +149,14 @@ export function vitalsAt(
           : [{ name: pool, usedBytes: space.used, totalBytes: space.total }],
       ),
     ),
-    instances: facts.counts.get(name) ?? null,
+    ...splitCounts(facts.counts.get(name)),
   };
+}
+
+function splitCounts(fact: CountsFact | undefined): Pick<MemberMetrics, 'instances' | 'rootPools'> {
+  if (fact === undefined) return { instances: null };
+  const { rootPools, ...instances } = fact;
+  return { instances, ...(rootPools && { rootPools }) };
 }
 
 /** The uptime when the member state was last fetched. */

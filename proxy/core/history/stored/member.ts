@@ -62,8 +62,8 @@ export const PoolsFact = z.object({
 });
 export type PoolsFact = z.infer<typeof PoolsFact>;
 
-/** The number of instances on the member by status and type, stored with kind `counts`. */
-export const CountsFact = InstanceCounts;
+/** The number of instances on the member by status and type, and their pools. Stored with kind `counts`. */
+export const CountsFact = z.extend(InstanceCounts, { rootPools: z.exactOptional(z.array(z.string())) });
 export type CountsFact = z.infer<typeof CountsFact>;
 
 /** The server information that the member reports, stored with kind `server`. */

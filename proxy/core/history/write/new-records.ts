@@ -188,7 +188,8 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
         previous.isWaiting !== lane.isWaiting;
       if (hasChanged || changedNames.has(name))
         members.put(name, nowMs, memberFact(member, members.get(name), snapshot, nowMs));
-      if (vitals.instances !== null) counts.put(name, nowMs, vitals.instances);
+      const { instances, rootPools } = vitals;
+      if (instances !== null) counts.put(name, nowMs, rootPools ? { ...instances, rootPools } : instances);
       if (!hasChanged) continue;
       lanes.put(memberLane(name), nowMs, lane);
       lastSeen.set(name, { ...lane, isFresh: fresh });
