@@ -293,6 +293,7 @@ export function registerFieldDescriptions(): void {
     cpuLimitCores:
       "The lowest limit of each step, from `limits.cpu` and a container's hard `limits.cpu.allowance`. Null " +
       'without a limit or a reading, and for a container whose limits were not recorded.',
+    latestLimits: 'The limits at the end of the range. Each is null if there is none, or if it is unknown.',
     cpuMaxCores: 'The highest known value of each step. It can be a mean where no peak was kept.',
     processesMax: 'The same for `processes`.',
     memoryBytes: 'The mean of each step.',

@@ -13,6 +13,8 @@ export type ChartLine = {
   label: string;
   /** Null draws a gap. Undefined means that there is no new sample, and the line continues. */
   values: readonly ChartValue[];
+  /** Set if the current value can differ from that of the last step. */
+  latest?: number | null | undefined;
   /** A color token, such as `--color-accent`. */
   color: string;
   /** Dash and gap lengths in pixels. The default is a solid line. */

@@ -78,6 +78,10 @@ export const InstanceSeries = z.object({
   memoryLimitBytes: Column,
   processesMax: z.exactOptional(Column),
   processLimit: z.exactOptional(Column),
+  /** The limits at the end of the range. A step has its lowest one. */
+  latestLimits: z.exactOptional(
+    z.record(z.enum(['cpuCores', 'memoryBytes', 'processes']), z.nullable(z.number())),
+  ),
   ...figureSeriesSchema(Column).shape,
   sizeMeasure: z.exactOptional(z.number()),
   totals: Figures,

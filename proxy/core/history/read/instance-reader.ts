@@ -32,7 +32,7 @@ import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
 import { stopIfAborted, unwrap } from './store-reads.ts';
 import { type Interruption, interruptionsOf, transitionsOf } from './transitions.ts';
-import { type LimitedUsagePoint, withLimits } from './usage-limits.ts';
+import { type LimitedUsagePoint, findLatestLimits, withLimits } from './usage-limits.ts';
 import { weeklyFacts } from './weekly-facts.ts';
 
 /** Instances of other projects can have the same name, so one page may not be enough. */
@@ -160,7 +160,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     instance: InstanceRef,
     range: { fromMs: number; toMs: number },
     unreadable: UnreadableRow[],
-  ): Promise<LimitedUsagePoint[]> => {
+  ): Promise<{ points: LimitedUsagePoint[]; latestFacts: Fact[] }> => {
     const names = await readInstanceNames(store, { cluster, ...range }, [instance]);
     const points = await Promise.all(
       names
@@ -169,7 +169,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
           withLimits(await readUsage({ instance: ref, fromMs, toMs }, unreadable), facts),
         ),
     );
-    return points.flat();
+    return { points: points.flat(), latestFacts: names[0]?.facts ?? [] };
   };
 
   /**
@@ -317,13 +317,16 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         return usageResponseOf(isPending ? await at(atMs - MINUTE_MS) : points);
       }),
     instanceUsage: (instance, fromMs, toMs) =>
-      read(async (unreadable) => (await usageOf(instance, { fromMs, toMs }, unreadable)).filter(wasRunning)),
+      read(async (unreadable) =>
+        (await usageOf(instance, { fromMs, toMs }, unreadable)).points.filter(wasRunning),
+      ),
     usageOnMember: (member, fromMs, toMs) =>
       read(async (unreadable) => (await readUsage({ member, fromMs, toMs }, unreadable)).filter(wasRunning)),
     instanceSeries: (instance, range, atMs) =>
       read(async (unreadable) => {
         const whole = { fromMs: atMs - lengthOfRange(range), toMs: atMs + 1 };
-        return instanceSeriesOf(range, atMs, await usageOf(instance, whole, unreadable));
+        const { points, latestFacts } = await usageOf(instance, whole, unreadable);
+        return { ...instanceSeriesOf(range, atMs, points), ...findLatestLimits(points, latestFacts) };
       }),
   };
 }

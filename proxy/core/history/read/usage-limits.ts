@@ -1,6 +1,7 @@
 /** Adds an instance's CPU, memory and process limits to its stored usage. */
 
 import { cpuLimitOf, memoryLimitOf, processLimitOf } from '#core/domain/resources/instance-limits.ts';
+import type { InstanceSeries } from '#core/wire/instance-usage.ts';
 import type { LimitPeriod } from '#core/wire/lead-up.ts';
 import type { Fact, UsagePoint } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';
@@ -40,6 +41,27 @@ export function withLimits(points: readonly UsagePoint[], facts: readonly Fact[]
       ...(processLimits.length > 0 && { processLimit: Math.min(...processLimits) }),
     };
   });
+}
+
+/** Returns the limits at the end of the range, which can be higher than the lowest of its last step. */
+export function findLatestLimits(
+  points: readonly UsagePoint[],
+  facts: readonly Fact[],
+): Pick<InstanceSeries, 'latestLimits'> {
+  const newest = facts
+    .filter(({ value }) => value !== null)
+    .toSorted((a, b) => a.fromMs - b.fromMs)
+    .at(-1);
+  const instance = newest && readRow(InstanceFact, newest, []);
+  if (instance === undefined) return {};
+  const totalBytes = points.toSorted((a, b) => a.atMs - b.atMs).at(-1)?.memoryTotalBytes ?? null;
+  return {
+    latestLimits: {
+      cpuCores: cpuLimitOf(instance),
+      memoryBytes: memoryLimitOf(instance, totalBytes),
+      processes: processLimitOf(instance),
+    },
+  };
 }
 
 /** Returns the memory limits of all points, oldest first, with equal neighbors joined. */

@@ -96,8 +96,8 @@ export function readingOf(
   { lines, format }: Pick<ChartData, 'lines' | 'format'>,
   at: number | null,
 ): { label: string; text: string }[] {
-  return lines.map(({ label, values }) => {
-    const value = valueAt(values, at);
+  return lines.map(({ label, values, latest }) => {
+    const value = at === null && latest !== undefined ? latest : valueAt(values, at);
     return { label, text: value === null ? '–' : format(value) };
   });
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
-import { hasValues } from '#web/core/components/charts/chart-data.ts';
+import { hasValues, readingOf } from '#web/core/components/charts/chart-data.ts';
 import { instanceCharts } from './instance-charts.ts';
 
 const SERIES: InstanceSeries = {
@@ -88,4 +88,10 @@ it('draws the peaks of CPU and processes that a mean hides', () => {
     lines.find(({ label }) => label === 'peak')?.values[0],
   ]);
   expect(Object.fromEntries(peaks)).toMatchObject({ CPU: 2, Processes: 59 });
+});
+
+it('the legend shows a raised limit at once, and the old one at its step', () => {
+  const latestLimits = { cpuCores: 4, memoryBytes: null, processes: null };
+  const [cpu] = instanceCharts({ ...SERIES, cpuLimitCores: [0.5], latestLimits }, []).charts;
+  expect([null, 0].map((at) => cpu && readingOf(cpu, at).at(-1)?.text)).toEqual(['400%', '50%']);
 });

@@ -86,8 +86,8 @@ export function instanceCharts(
     ...optional(filled('peak', memoryMaxBytes)),
     { label: 'mean', values: lineOf(memoryBytes, MINUTE_MS), color: '--color-chart-2', dash: [3, 2] },
   ];
-  const limit = (values: readonly (number | null)[]): ChartLine[] =>
-    optional({ label: 'limit', values: lineOf(values, MINUTE_MS), ...LIMIT });
+  const limit = (values: readonly (number | null)[], latest: number | null | undefined): ChartLine[] =>
+    optional({ label: 'limit', values: lineOf(values, MINUTE_MS), latest, ...LIMIT });
   const peak = (peaks: readonly (number | null)[], means: readonly (number | null)[]): ChartLine[] =>
     peaks.some((value, step) => (value ?? 0) > NOTABLE_PEAK * (means[step] ?? 0))
       ? [{ label: 'peak', values: lineOf(peaks, MINUTE_MS), color: '--color-chart-2' }]
@@ -115,7 +115,7 @@ export function instanceCharts(
     lines: [
       ...optional(filled(isSummarized ? 'mean' : 'count', series.processes ?? [])),
       ...peak(series.processesMax ?? [], series.processes ?? []),
-      ...limit(series.processLimit ?? []),
+      ...limit(series.processLimit ?? [], series.latestLimits?.processes),
     ],
   };
   return {
@@ -126,14 +126,17 @@ export function instanceCharts(
         lines: [
           filled(isSummarized ? 'mean' : 'used', cpuCores),
           ...peak(series.cpuMaxCores, cpuCores),
-          ...limit(cpuLimitCores),
+          ...limit(cpuLimitCores, series.latestLimits?.cpuCores),
         ],
         ...axisOf('cores'),
         note: CPU_UNIT_NOTE,
       },
       {
         title: 'Memory',
-        lines: [...(isSummarized ? summarized : [filled('used', memoryBytes)]), ...limit(memoryLimitBytes)],
+        lines: [
+          ...(isSummarized ? summarized : [filled('used', memoryBytes)]),
+          ...limit(memoryLimitBytes, series.latestLimits?.memoryBytes),
+        ],
         ...axisOf('bytes'),
         note: null,
       },

@@ -630,6 +630,15 @@ describe('a limit', () => {
     });
   });
 
+  it("that was just raised is the latest one of the instance's charts", async () => {
+    const { reader } = await historyWith({
+      facts: [limited(START_MS, '1'), limited(at(59), '4')],
+      usage: ran('db', 0, 59),
+    });
+    const series = await unwrap(reader.instanceSeries({ project: 'default', name: 'db' }, 'day', END_MS));
+    expect([series?.cpuLimitCores.at(-1), series?.latestLimits?.cpuCores]).toEqual([1, 4]);
+  });
+
   it.each([
     ['ongoing', []],
     ['former', [limited(at(59), '4')]],
