@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createMemberDetails, type MemberDetails } from '#core/cluster/state/member-details.ts';
+import { NO_INSTANCES } from '#core/domain/instances/instance.ts';
 import {
   GIB,
   NOW_MS,
@@ -205,6 +206,16 @@ describe('changes detected before the first member list of a run', () => {
 });
 
 describe('member history', () => {
+  it("has the pools of a member's instances", async () => {
+    const own = { instances: { ...NO_INSTANCES, running: 2 }, rootPools: ['ceph', 'local'] };
+    const members = threeHealthy().map((member) => ({ ...member, vitals: { ...member.vitals, ...own } }));
+    clusters.publish(snapshotOf({ members, observedAtMs: Date.now() }), []);
+    await pass(2000);
+    const { view } = await of(past.view(Date.now() - 2000));
+    const { instances, rootPools } = view.snapshot.members[0]?.vitals ?? {};
+    expect({ instances, rootPools }).toEqual(own);
+  });
+
   it('is read back in the live format, with the original timestamps', async () => {
     const pools = [{ name: 'local', driver: 'zfs', description: 'fast', status: 'Created' }];
     register.setPools(pools);
