@@ -22,7 +22,7 @@ function cpuCountOf(cpus: string): number | null {
 }
 
 /** Returns the cores of a hard allowance, such as `25ms/100ms`. A percentage is only a share under contention. */
-export function allowedCoresOf(allowance: string): number | null {
+function allowedCoresOf(allowance: string): number | null {
   const [, quotaMs, periodMs] = /^([1-9]\d*)(?:ms)?\/([1-9]\d*)(?:ms)?$/.exec(allowance) ?? [];
   return quotaMs === undefined ? null : Number(quotaMs) / Number(periodMs);
 }

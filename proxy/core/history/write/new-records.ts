@@ -188,8 +188,8 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
         previous.isWaiting !== lane.isWaiting;
       if (hasChanged || changedNames.has(name))
         members.put(name, nowMs, memberFact(member, members.get(name), snapshot, nowMs));
-      const { instances, rootPools } = vitals;
-      if (instances !== null) counts.put(name, nowMs, rootPools ? { ...instances, rootPools } : instances);
+      const { instances: own, rootPools } = vitals;
+      if (own !== null) counts.put(name, nowMs, rootPools ? { ...own, rootPools } : own);
       if (!hasChanged) continue;
       lanes.put(memberLane(name), nowMs, lane);
       lastSeen.set(name, { ...lane, isFresh: fresh });
