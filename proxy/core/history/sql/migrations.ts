@@ -120,8 +120,9 @@ export const MIGRATIONS: readonly string[] = [
   `,
   // Older versions than format 12 would read a failed start as a failed stop. It also rewrites rows of format 11,
   // so that number can no longer mark a store that awaits compacting.
+  `UPDATE unconverted SET format = ${UNCOMPACTED} WHERE format = 11;`,
+  // Older versions than format 13 would leave a summary outdated when they write late data.
   `
-  UPDATE unconverted SET format = ${UNCOMPACTED} WHERE format = 11;
   CREATE TABLE IF NOT EXISTS usage_summaries (
     id INTEGER PRIMARY KEY, cluster TEXT NOT NULL, from_ms INTEGER NOT NULL, to_ms INTEGER NOT NULL,
     step_ms INTEGER NOT NULL, builder TEXT, data BLOB NOT NULL,
