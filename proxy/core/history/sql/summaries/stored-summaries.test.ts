@@ -55,6 +55,16 @@ it('does not store a summary whose period was written to meanwhile', async () =>
   expect((await history.namesOn(1)).toSorted()).toEqual(['late', 'web-1']);
 });
 
+it('stores the first result if two proxies build the same summary', async () => {
+  const history = await twoDays();
+  const first = history.buildOne();
+  await nextTurn();
+  const second = history.buildOne();
+  await first;
+  expect(await history.stored()).toHaveLength(1);
+  await second;
+});
+
 it('reads past a damaged summary, and builds it again', async () => {
   const history = await twoDays();
   await history.buildAll();

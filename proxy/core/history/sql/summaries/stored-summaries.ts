@@ -147,21 +147,23 @@ export async function buildMissingSummary(db: Sql, retention: Retention, nowMs: 
   if (period === undefined) return false;
   const { cluster, fromMs, toMs, stepMs } = period;
   // Writes continue meanwhile. One that concerns the period deletes this row, and the result is then not stored.
-  const claim = { builder: randomUUID(), data: new Uint8Array() };
-  const { id } = await db.transaction().execute((trx) =>
+  // Another proxy can be building the same summary, so an existing row keeps its `builder`, and the first result counts.
+  const row = { cluster, from_ms: fromMs, to_ms: toMs, step_ms: stepMs };
+  const { id, builder } = await db.transaction().execute((trx) =>
     trx
       .insertInto('usage_summaries')
-      .values({ cluster, from_ms: fromMs, to_ms: toMs, step_ms: stepMs, ...claim })
-      .onConflict((on) => on.columns(['cluster', 'to_ms', 'from_ms', 'step_ms']).doUpdateSet(claim))
-      .returning('id')
+      .values({ ...row, builder: randomUUID(), data: new Uint8Array() })
+      .onConflict((on) => on.columns(['cluster', 'to_ms', 'from_ms', 'step_ms']).doUpdateSet({ cluster }))
+      .returning(['id', 'builder'])
       .executeTakeFirstOrThrow(),
   );
+  if (builder === null) return true;
   const data = await promisify(deflate)(stringifySummary(await summarize(db, period)));
   await db
     .updateTable('usage_summaries')
     .set({ builder: null, data })
     .where('id', '=', id)
-    .where('builder', '=', claim.builder)
+    .where('builder', '=', builder)
     .execute();
   return true;
 }
