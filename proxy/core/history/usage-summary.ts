@@ -48,8 +48,26 @@ export const isSameInstance = (a: InstanceIdentity, b: InstanceIdentity): boolea
 /** `settings` is an index into those of the summary. `fromMs` can precede the summary's period. */
 export type SummaryRecord = [fromMs: number, toMs: number, settings: number];
 
-/** `limit` is the one that was reached last, at `lastAtMs` and with the `settings` of this index. */
-type TimeAtLimit = { ms: number; lastAtMs: number; limit: number; settings: number };
+/** For how long an instance is known to have been at a limit of the `settings` with this index. */
+export type TimeAtLimit = {
+  figure: LimitedFigure;
+  settings: number;
+  limit: number;
+  ms: number;
+  /** Set if it can have been longer, because only the peak of a step shows the limit. */
+  isLowerBound: boolean;
+  lastAtMs: number;
+};
+
+/** Both are about the same limit. */
+export const addTimes = <T extends Pick<TimeAtLimit, 'ms' | 'isLowerBound'>>(
+  earlier: T | undefined,
+  later: T,
+): T => ({
+  ...later,
+  ms: later.ms + (earlier?.ms ?? 0),
+  isLowerBound: later.isLowerBound || earlier?.isLowerBound === true,
+});
 
 /** One instance under one name on one member. Without `records`, only its usage is known. */
 export type SummaryTrack = InstanceIdentity & {
@@ -61,7 +79,7 @@ export type SummaryTrack = InstanceIdentity & {
   offset: number;
   firstSizeBytes?: number;
   lastSizeBytes?: number;
-  atLimit?: Partial<Record<LimitedFigure, TimeAtLimit>>;
+  atLimit?: TimeAtLimit[];
 };
 
 /** No chart by instance shows swap. */

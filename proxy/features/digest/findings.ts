@@ -32,8 +32,10 @@ const TOPICS: Partial<Record<ResilienceFinding['code'], string>> = {
 
 const isOngoing = ({ state }: InstanceAtLimit): boolean => state === 'ongoing';
 
-const describeHours = (ms: number): string =>
-  `${Math.min(24, Math.round(ms / HOUR_MS))} of the last 24 hours`;
+function describeHours(ms: number, isLowerBound = false): string {
+  const hours = Math.min(24, (isLowerBound ? Math.floor : Math.round)(ms / HOUR_MS));
+  return `${isLowerBound ? 'at least ' : ''}${hours} of the last 24 hours`;
+}
 
 function poolLine({ key: cluster, snapshot, atMs }: ClusterFacts, pool: FillingPool): FindingCandidate {
   const { grower, member, tabOf } = pool;
@@ -62,7 +64,7 @@ function limitLine({ key: cluster, atMs }: ClusterFacts, time: InstanceAtLimit):
   const parts =
     time.ms < HOUR_MS
       ? sentence`${name} has been ${limit} for at least 10 minutes.`
-      : sentence`${name} was ${limit} for ${describeHours(time.ms)}${isOngoing(time) ? ', and still is' : ''}.`;
+      : sentence`${name} was ${limit} for ${describeHours(time.ms, time.isLowerBound)}${isOngoing(time) ? ', and still is' : ''}.`;
   const path = pathOf(['clusters', cluster, 'usage'], { range: '24h', list: 'all', at: atMs });
   return { cluster, topic, parts, others: { noun: 'reached limit', path } };
 }

@@ -41,7 +41,9 @@ export function timeAtLimitMs(
 export function haveSameLimit(figure: LimitedFigure, a: Configured, b: Configured): boolean {
   if (figure === 'cpu') return cpuLimitOf(a) === cpuLimitOf(b);
   if (figure === 'processes') return processLimitOf(a) === processLimitOf(b);
-  return a.limits?.memory === b.limits?.memory && a.limits?.softMemory === b.limits?.softMemory;
+  // A percentage is known only from a reading.
+  const sizeOf = (each: Configured) => memoryLimitOf(each, null) ?? each.limits?.memory;
+  return sizeOf(a) === sizeOf(b) && a.limits?.softMemory === b.limits?.softMemory;
 }
 
 type Reading = Pick<InstanceUsage, 'cpuCores' | 'memoryBytes' | 'memoryTotalBytes' | 'processes'>;

@@ -228,6 +228,15 @@ describe('custom volumes', () => {
     });
   });
 
+  it('count only from their creation within a step', async () => {
+    const history = await historyWith({
+      facts: [{ ...volume('new'), fromMs: at(54) }],
+      usage: held('tank/new', 54, 60, 500),
+      samples,
+    });
+    expect((await history.pool('day'))?.volumes[0]?.sizes.at(-1)).toBe(100 * MIB);
+  });
+
   it('belong to no member in a shared pool', async () => {
     const history = await historyWith(
       { facts: [volume('iso', '')], usage: held('tank/iso', 0, 60, 9, ''), samples },
@@ -595,6 +604,17 @@ it.each(['node-1', null])('names a short peak of CPU instead of a tiny job (%s)'
   });
 });
 
+it('names a short peak of memory that stays below six steady instances', async () => {
+  const steady = ['a', 'b', 'c', 'd', 'e', 'f'];
+  const usage = [
+    ...steady.flatMap((name) => ran(name, 0, 60, { memoryBytes: 4096 * MIB })),
+    ...ran('leak', 0, 59),
+    ...ran('leak', 59, 60, { memoryBytes: 3500 * MIB }),
+  ];
+  const history = await historyWith({ facts: [...steady, 'leak'].map((name) => placed(name)), usage });
+  expect((await history.usage('day')).instances.map(({ name }) => name)).toContain('leak');
+});
+
 it('says on which members a moved instance was', async () => {
   const { reader } = await historyWith({
     facts: [placed('db'), removed('db', at(30)), placed('db', at(30), {}, 'node-2')],
@@ -626,7 +646,7 @@ describe('a limit', () => {
     ];
     expect(await read([limited(START_MS, '1')], usage, DAY)).toMatchObject({
       page: { count: 1, instances: [{ name: 'db', figures: ['cpu'], lastAtMs: at(10) }] },
-      digest: [{ name: 'db', figure: 'cpu', ms: MINUTE, state: 'past' }],
+      digest: [{ name: 'db', figure: 'cpu', ms: MINUTE, isLowerBound: true, state: 'past' }],
     });
   });
 
@@ -637,6 +657,24 @@ describe('a limit', () => {
     });
     const series = await unwrap(reader.instanceSeries({ project: 'default', name: 'db' }, 'day', END_MS));
     expect([series?.cpuLimitCores.at(-1), series?.latestLimits?.cpuCores]).toEqual([1, 4]);
+  });
+
+  it('keeps its own time when a higher one is reached later', async () => {
+    const usage = [...ran('db', 0, 40), ...ran('db', 40, 41, { cpuCores: 4 })];
+    expect(await read([limited(START_MS, '1'), limited(at(40), '4')], usage)).toMatchObject({
+      page: { instances: [{ figures: ['cpu'] }] },
+      digest: [
+        { limit: 1, ms: 40 * MINUTE, isLowerBound: false, state: 'former' },
+        { limit: 4, ms: MINUTE, state: 'past' },
+      ],
+    });
+  });
+
+  it('is the same after it was rewritten in another unit', async () => {
+    const sized = (fromMs: number, memory: string) => placed('db', fromMs, { limits: { memory } });
+    const usage = ran('db', 0, 30, { memoryBytes: 1024 * MIB });
+    const { digest } = await read([sized(START_MS, '1GiB'), sized(at(40), '1024MiB')], usage);
+    expect(digest).toMatchObject([{ figure: 'memory', state: 'past' }]);
   });
 
   it.each([

@@ -56,14 +56,25 @@ const SERIES_WITH_PEAKS: Partial<Record<BreakdownChart, ShareSeries>> = {
   memory: 'memoryBytes',
 };
 
-function rankReadings({ chart, peaks, highestTotal, noise }: RankedChart): ChartPeaks<InstanceShares>[] {
+/** A spike below this share of the chart's largest user is not worth a name. */
+const MIN_SPIKE_SHARE = 0.1;
+
+/** Ranks the instances by how far their highest reading exceeds their highest step. */
+function rankSpikes({
+  chart,
+  peaks,
+  leaders,
+  highestTotal,
+  noise,
+}: RankedChart): ChartPeaks<InstanceShares>[] {
   const series = SERIES_WITH_PEAKS[chart];
   if (series === undefined) return [];
-  const readings = Array.from(
-    peaks,
-    ([each]) => [each, findPeak(each.history.tracks, series)?.value ?? 0] as const,
-  );
-  return [{ peaks: readings, highestTotal, noise }];
+  const spikes = Array.from(peaks, ([each, peak]) => {
+    const excess = (findPeak(each.history.tracks, series)?.value ?? 0) - peak;
+    return [each, excess > peak / 2 ? excess : 0] as const;
+  });
+  const largest = Math.max(...leaders.map((leader) => leader?.value ?? 0));
+  return [{ peaks: spikes, highestTotal, noise: Math.max(noise, MIN_SPIKE_SHARE * largest) }];
 }
 
 /** A cluster and a member use the same rule. Of equal instances, the first in `instances` is named. */
@@ -73,6 +84,6 @@ export async function rankInstances(
 ): Promise<{ charts: RankedChart[]; named: InstanceShares[] }> {
   const charts: RankedChart[] = [];
   for (const chart of BREAKDOWN_CHARTS) charts.push(await inTurn(() => rankChart(steps, instances, chart)));
-  const byReadings = await inTurn(() => charts.flatMap(rankReadings));
-  return { charts, named: await inTurn(() => mostNotable([...charts, ...byReadings], MAX_NAMED)) };
+  const spikes = await inTurn(() => charts.flatMap(rankSpikes));
+  return { charts, named: await inTurn(() => mostNotable([...charts, ...spikes], MAX_NAMED)) };
 }

@@ -46,15 +46,16 @@ function findLimits(
   const last = placements.at(-1);
   if (last === undefined || last.toMs <= atMs || ignores(last.settings, 'at-limit')) return [];
   if (last.settings.ephemeral || atMs - (last.identity.createdAtMs ?? 0) <= SHORT_LIFE_MS) return [];
-  const recentLimits = findReachedLimits(recent?.tracks ?? []);
+  const ongoing = findReachedLimits(isRunning(last) ? (recent?.tracks ?? []) : []).filter(
+    ({ figure, settings, ms }) =>
+      ms >= RECENT.minutes * MINUTE_MS && haveSameLimit(figure, settings, last.settings),
+  );
   return findReachedLimits(tracks).flatMap((reached) => {
     const { figure } = reached;
     if (figure === 'memory' && ignores(last.settings, 'instance-memory-full')) return [];
     if (!haveSameLimit(figure, reached.settings, last.settings))
       return { ...ref, ...reached, state: 'former' };
-    const isOngoing =
-      isRunning(last) &&
-      recentLimits.some((each) => each.figure === figure && each.ms >= RECENT.minutes * MINUTE_MS);
+    const isOngoing = ongoing.some((each) => each.figure === figure);
     return { ...ref, ...reached, state: isOngoing ? 'ongoing' : 'past' };
   });
 }

@@ -28,7 +28,7 @@ import {
   valueAt,
 } from './axis.ts';
 import { type AmountSeries, findFirstFigure, findRise, readAllAmounts } from './growth.ts';
-import { describeDeparture, isInPool, wasAbsent } from './instance-histories.ts';
+import { describeDeparture, isInPool } from './instance-histories.ts';
 import { type BreakdownDeps, type BreakdownQuery, type BreakdownSources, readSources } from './sources.ts';
 
 /** `usedBytes` is the latest reading, which is null if there is no recent one. */
@@ -67,8 +67,9 @@ function measureDisk(sources: BreakdownSources, series: AmountSeries, firstStep:
   const isNew = first?.amount === 0;
   // Rollcall lists a disk some time after it starts. That does not make the disk smaller in its first step.
   const [oldest] = placements;
-  const wasThere = oldest && !wasAbsent(sources.histories, series.key, placements, oldest.fromMs - 1);
-  const unseenMs = wasThere ? oldest.fromMs - startOfStep(steps, series.presentMs.firstStep) : 0;
+  const hasStarted = firstStep > 0 || (watchedMs[0] ?? 0) < steps.stepMs;
+  const wasListedLate = hasStarted && !isNew && series.presentMs.firstStep === firstStep;
+  const unseenMs = oldest && wasListedLate ? oldest.fromMs - startOfStep(steps, firstStep) : 0;
   const sizes: StepValues = { firstStep: series.presentMs.firstStep, values: [] };
   let [size, next] = [Number.NaN, 0];
   forEachStep(series.presentMs, (ms, step) => {

@@ -1,9 +1,16 @@
 /** Reads the tracks of an instance in the steps of a breakdown, each of which spans whole steps of a summary. */
 
-import { LIMITED_FIGURES, type LimitedFigure } from '#core/domain/resources/at-limit.ts';
+import { LIMITED_FIGURES, type LimitedFigure, haveSameLimit } from '#core/domain/resources/at-limit.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Steps } from '#core/history/store.ts';
-import { type InstanceSettings, MISSING, isAboutSize, unitOfSeries } from '#core/history/usage-summary.ts';
+import {
+  type InstanceSettings,
+  MISSING,
+  type TimeAtLimit,
+  addTimes,
+  isAboutSize,
+  unitOfSeries,
+} from '#core/history/usage-summary.ts';
 import type { StoredSeriesName } from '#core/wire/usage-series.ts';
 import { type StepValues, startOfStep, stepAt } from './axis.ts';
 import type { Track } from './instance-histories.ts';
@@ -86,25 +93,22 @@ export function findPeak(tracks: readonly Track[], series: StoredSeriesName): Pe
   return units === MISSING ? undefined : { value: units * unitOfSeries(series), atMs };
 }
 
-/** `ms` is for how long the instance is known to have been at a limit. The other fields describe the last time. */
-export type ReachedLimit = {
-  figure: LimitedFigure;
-  ms: number;
-  lastAtMs: number;
-  limit: number;
-  settings: InstanceSettings;
-};
+export type ReachedLimit = Omit<TimeAtLimit, 'settings'> & { settings: InstanceSettings };
 
-/** The Usage pages and the digest both take their limits from here. */
+/** Returns one entry for each limit that a figure has had. The Usage pages and the digest both take them from here. */
 export function findReachedLimits(tracks: readonly Track[]): ReachedLimit[] {
-  if (tracks.every(({ stored }) => stored.atLimit === undefined)) return [];
-  return LIMITED_FIGURES.flatMap((figure) => {
-    const times = tracks.flatMap(({ stored, summary }) => {
-      const time = stored.atLimit?.[figure];
-      const settings = time && summary.settings[time.settings];
-      return time && settings ? { ...time, settings } : [];
-    });
-    const last = times.toSorted((a, b) => a.lastAtMs - b.lastAtMs).at(-1);
-    return last ? { ...last, figure, ms: times.reduce((sum, { ms }) => sum + ms, 0) } : [];
-  });
+  const reached: ReachedLimit[] = [];
+  for (const { stored, summary } of tracks)
+    for (const time of stored.atLimit?.toSorted((a, b) => a.lastAtMs - b.lastAtMs) ?? []) {
+      const settings = summary.settings[time.settings];
+      if (settings === undefined) continue;
+      const index = reached.findIndex(
+        (each) => each.figure === time.figure && haveSameLimit(time.figure, each.settings, settings),
+      );
+      reached[index === -1 ? reached.length : index] = addTimes(reached[index], { ...time, settings });
+    }
+  return reached;
 }
+
+export const listFigures = (limits: readonly ReachedLimit[]): LimitedFigure[] =>
+  LIMITED_FIGURES.filter((figure) => limits.some((each) => each.figure === figure));

@@ -14,7 +14,7 @@ import { describeDeparture } from './instance-histories.ts';
 import { type RankedChart, rankInstances } from './ranking.ts';
 import { type InstanceShares, SHARE_SERIES, type ShareSeries, computeShares } from './shares.ts';
 import { type BreakdownDeps, type BreakdownQuery, type BreakdownSources, readSources } from './sources.ts';
-import { findPeak, findReachedLimits } from './tracks.ts';
+import { findPeak, findReachedLimits, listFigures } from './tracks.ts';
 import { type UnreadSteps, findUnreadSteps, unreadPeriods } from './unread-members.ts';
 
 /** Longer steps would flatten a nightly job. */
@@ -82,7 +82,7 @@ function listAtLimit(
     return {
       ...ref,
       ...describeDeparture(histories, key, placements.at(-1), atMs),
-      figures: limits.map(({ figure }) => figure),
+      figures: listFigures(limits),
       lastAtMs: Math.max(...limits.map(({ lastAtMs }) => lastAtMs)),
     };
   });
@@ -158,7 +158,7 @@ export async function readUsageBreakdown(
   const all = await mapInTurns(query.all ? instances : [], (instance) => ({
     ...describeInstance(sources, instance.history, zfsPools),
     figures: computeStatistics(sources, instance),
-    atLimit: findReachedLimits(instance.history.tracks).map(({ figure }) => figure),
+    atLimit: listFigures(findReachedLimits(instance.history.tracks)),
   }));
   return {
     nowMs: atMs,

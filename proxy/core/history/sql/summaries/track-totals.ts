@@ -11,7 +11,9 @@ import { MINUTE_MS } from '#core/domain/time.ts';
 import {
   MISSING,
   type SummaryTrack,
+  type TimeAtLimit,
   type UsageSummary,
+  addTimes,
   isAboutSize,
   isRunning,
   unitOfSeries,
@@ -161,9 +163,16 @@ export class TrackTotals {
         found = { ms, limit: limit ?? 0, settings };
       }
       if (found === undefined || found.ms === 0) continue;
-      const atLimit = (this.#track.atLimit ??= {});
-      atLimit[figure] = { ...found, ms: found.ms + (atLimit[figure]?.ms ?? 0), lastAtMs: fromMs };
+      this.#addTime({ ...found, figure, isLowerBound: found.ms < ranMs, lastAtMs: fromMs });
     }
+  }
+
+  #addTime(time: TimeAtLimit): void {
+    const times = (this.#track.atLimit ??= []);
+    const index = times.findIndex(
+      ({ figure, settings }) => figure === time.figure && settings === time.settings,
+    );
+    times[index === -1 ? times.length : index] = addTimes(times[index], time);
   }
 
   /** Returns undefined for the settings of a stopped instance. */
