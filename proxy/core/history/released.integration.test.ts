@@ -860,7 +860,12 @@ describe('1f0b1b14', () => {
   const range = RANGES['1f0b1b14'];
   const byId = z.record(text, row);
   const points = z.array(z.tuple([z.number(), z.number()]));
-  const holdings = z.record(text, z.object({ sizeBytes: z.number(), sizes: points }));
+  // A single point is the first step of the history, in which 2.0.0 showed a disk as smaller than it was.
+  const holding = z.object({ sizeBytes: z.number(), sizes: points }).transform(({ sizeBytes, sizes }) => ({
+    sizeBytes,
+    sizes: sizes.length === 1 ? sizes.map(([atMs]) => [atMs, sizeBytes]) : sizes,
+  }));
+  const holdings = z.record(text, holding);
   const Recorded = z.looseObject({
     instances: z.record(text, byId),
     usage: z.record(text, byId),
