@@ -411,6 +411,8 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         const file = scratch.path(`${origin}.db`);
         await writeFile(file, readReleased('rollcall.db', '8cd2c220'));
         valueOf(await moveHistory(file, place, Date.now));
+        // Autovacuum does this at some point, and keeps samples of the values.
+        await server.query(place, 'analyze');
         if (origin === 'an upgrade')
           await server.query(
             place,

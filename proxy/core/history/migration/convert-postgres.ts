@@ -42,4 +42,6 @@ export async function convertPostgres(
 async function compact(db: Sql): Promise<void> {
   for (const table of TABLE_NAMES.filter((name) => name !== 'samples'))
     await sql`vacuum (full, analyze) ${sql.table(table)}`.execute(db);
+  // The replaced values stay in this table's file. PostgreSQL skips it unless the user owns the database.
+  await sql`vacuum full pg_catalog.pg_statistic`.execute(db);
 }
