@@ -90,7 +90,12 @@ export const UsageBreakdown = z.object({
     z.object({ chart: z.enum(BREAKDOWN_CHARTS), step: z.number(), name: z.string(), value: z.number() }),
   ),
   /** The load of the member with the most per CPU in each step, and that member. It includes the host's own work. */
-  load: z.object({ values: Column, members: z.array(z.nullable(z.string())) }),
+  load: z.object({
+    values: Column,
+    /** The same per CPU. Omitted if the CPUs of a member are unknown. */
+    shares: z.exactOptional(Column),
+    members: z.array(z.nullable(z.string())),
+  }),
   /** The sum of all other instances that ran on the member during the range. */
   others: z.object({ count: z.number(), usage: UsageShare, means: RangeMeans }),
   /** The member's used memory that no instance accounts for. Null where that is unknown. */

@@ -9,25 +9,16 @@ import { usePaths } from '#web/core/url/paths.ts';
 import { describeLoadUnit, formatMemberLoad } from '#web/lib/text/units.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
-import { useStableValue } from '#web/ui/useStableValue.ts';
-import { loadShares, peakOf } from './usage-rows.ts';
+import { peakOf } from './usage-rows.ts';
 import { useUsageScope } from './usage-scope.ts';
 
 type LoadChartProps = { load: UsageBreakdown['load']; timesMs: readonly number[]; cursor: TimeCursor };
 
 /** Unlike the CPU time of the instances, the load includes the host's own work. */
 export function LoadChart({ load, timesMs, cursor }: LoadChartProps) {
-  const { cluster, member, view, nowMs } = useUsageScope();
+  const { cluster, member, nowMs } = useUsageScope();
   const [zone, paths, withRange] = [useZone(), usePaths(), useChartLink()];
-  const cpus = useStableValue(
-    view.snapshot.members.map(({ server_name, vitals }) => [server_name, vitals.cpuThreads] as const),
-  );
-  const ownCpus = member?.vitals.cpuThreads ?? null;
-  const shares = useMemo(() => {
-    const byName = new Map(cpus);
-    // A member's own history can be under an earlier name.
-    return loadShares(load, (name) => ownCpus ?? byName.get(name) ?? null);
-  }, [load, cpus, ownCpus]);
+  const [ownCpus, { shares = null }] = [member?.vitals.cpuThreads ?? null, load];
   // The axis starts at the first step with data.
   const lines = useMemo(
     () =>
@@ -37,7 +28,8 @@ export function LoadChart({ load, timesMs, cursor }: LoadChartProps) {
     [shares, load, timesMs],
   );
   const format = (value: number): string => formatMemberLoad(value, shares && 1);
-  const unit = shares !== null && member === null ? '100% is all its CPUs' : describeLoadUnit(ownCpus);
+  const unit =
+    shares !== null && ownCpus === null ? '100% is all its CPUs' : describeLoadUnit(shares && ownCpus);
   const [{ values }] = lines;
   const at = cursor.at ?? peakOf(values).at;
   const [value = null, host = null] = [values[at], load.members.slice(-timesMs.length)[at]];

@@ -11,7 +11,6 @@ import {
   instanceKeys,
   largestIn,
   linkStepOf,
-  loadShares,
   usageRows,
   withGaps,
 } from './usage-rows.ts';
@@ -128,12 +127,6 @@ it('leaves the steps that lack a member out of the mean of the hosts', () => {
   const unread = [{ members: ['node-2'], fromMs: 20, toMs: 40 }];
   const { rows } = rowsOf([], { unaccountedMemoryBytes: [8, 8, 4, 4], unread });
   expect(rows).toMatchObject([{ kind: 'rest', means: { memoryBytes: 8 } }]);
-});
-
-it('has the load as a share of the CPUs of its member, unless some are unknown', () => {
-  const load = { values: [4, null, 4], members: ['small', null, 'large'] };
-  expect(loadShares(load, (member) => (member === 'small' ? 2 : 16))).toEqual([2, null, 0.25]);
-  expect(loadShares(load, (member) => (member === 'small' ? 2 : null))).toBeNull();
 });
 
 describe('the members of a moved instance', () => {

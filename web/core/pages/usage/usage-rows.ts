@@ -205,17 +205,6 @@ export function linkStepOf(row: UsageRow, selected: number | null): number | nul
   return ran[step - 1] === false && ran[step + 1] ? step + 1 : step;
 }
 
-/** Returns each load as a share of its member's CPUs. Null if the CPUs of one are unknown, because a chart has one unit. */
-export function loadShares(
-  { values, members }: UsageBreakdown['load'],
-  countCpus: (member: string) => number | null,
-): (number | null)[] | null {
-  const shares = values.map((load, step) =>
-    load === null ? null : load / (countCpus(members[step] ?? '') || Number.NaN),
-  );
-  return shares.some(Number.isNaN) ? null : shares;
-}
-
 /** Returns the time that a step covers, or the instant of a peak that has one. */
 export function periodOfStep({ timesMs, stepMs }: UsageRows, { at, atMs }: Omit<Peak, 'value'>): Bounds {
   const fromMs = atMs ?? timesMs[at] ?? 0;

@@ -716,7 +716,7 @@ describe('on a new installation, the rest of a pool does not change', () => {
   });
 });
 
-it('names the member with the highest load per CPU', async () => {
+it('names the member with the highest load per CPU, also after one was removed', async () => {
   const part = { status: 'ok', failure: null, observed: 'fresh', failingSinceMs: null };
   const host = (name: string, cpuThreads: number) =>
     fact(
@@ -726,7 +726,7 @@ it('names the member with the highest load per CPU', async () => {
       'host',
     );
   const { reader } = await historyWith({
-    facts: [host('node-1', 64), host('node-2', 2)],
+    facts: [host('node-1', 64), host('node-2', 2), fact('node-1', at(50), null, 'host')],
     samples: [
       ...measured('load1', 16),
       ...measured('load1', 4).map((each) => ({ ...each, member: 'node-2' })),
@@ -734,4 +734,5 @@ it('names the member with the highest load per CPU', async () => {
   });
   const found = await unwrap(reader.usageBreakdown({ member: null, range: 'hour', atMs: END_MS }));
   expect([found?.load.members.at(-1), found?.load.values.at(-1)]).toEqual(['node-2', 4]);
+  expect(found?.load.shares?.at(-1)).toBe(2);
 });

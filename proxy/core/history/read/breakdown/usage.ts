@@ -11,6 +11,7 @@ import type { DecodedFacts } from '../decode.ts';
 import { type Column, addAt, filled, forEachStep, roundTo, rounded, stepAt } from './axis.ts';
 import { computeStatistics, describeInstance, hasProxy, isOnZfs } from './describe-instance.ts';
 import { describeDeparture } from './instance-histories.ts';
+import { readHighestLoad } from './load.ts';
 import { type RankedChart, rankInstances } from './ranking.ts';
 import { type InstanceShares, SHARE_SERIES, type ShareSeries, computeShares } from './shares.ts';
 import { type BreakdownDeps, type BreakdownQuery, type BreakdownSources, readSources } from './sources.ts';
@@ -90,24 +91,6 @@ function listAtLimit(
   return { count: all.length, instances: all.slice(0, MAX_NAMED) };
 }
 
-/** Returns the load of the busiest member in each step. Loads are compared per CPU if all members' CPUs are known. */
-function findHighestLoad(
-  { steps, metricByMember }: BreakdownSources,
-  hosts: DecodedFacts['hosts'],
-): UsageBreakdown['load'] {
-  const loads = metricByMember('load1');
-  const hasCpus = [...loads.keys()].every((member) => hosts.get(member)?.cpuThreads);
-  const [values, members] = [filled<number | null>(steps, null), filled<string | null>(steps, null)];
-  const highest = filled(steps, -1);
-  for (const [member, column] of loads) {
-    const cpus = (hasCpus && hosts.get(member)?.cpuThreads) || 1;
-    for (const [step, load] of column.entries())
-      if (load !== null && load / cpus > (highest[step] ?? -1))
-        [highest[step], values[step], members[step]] = [load / cpus, load, member];
-  }
-  return { values: rounded(values, 2), members };
-}
-
 function findUnaccountedMemory(
   sources: BreakdownSources,
   { instances, recordedMs }: { instances: readonly InstanceShares[]; recordedMs: readonly number[] },
@@ -180,7 +163,7 @@ export async function readUsageBreakdown(
           : { chart, step, name: qualifiedName(leader.instance.history.ref), value: leader.value },
       ),
     ),
-    load: findHighestLoad(sources, hosts),
+    load: await readHighestLoad(deps, sources, hosts),
     unaccountedMemoryBytes: findUnaccountedMemory(sources, { instances, recordedMs }, lackingMemory),
     unread: unreadPeriods(sources, lackingMemory, lackingRates),
     withProxy: countAndName(instances.filter(({ history }) => hasProxy(history))),
