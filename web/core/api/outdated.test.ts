@@ -15,6 +15,7 @@ import {
 } from '~domain/testing/snapshots.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
+import { ProxyFailure } from './client.ts';
 import { markOutdated } from './outdated.ts';
 
 const viewOf = (differs: Parameters<typeof snapshotOf>[0] = {}, changes: ClusterView['changes'] = []) => ({
@@ -106,6 +107,23 @@ it('repeats a failed update every 10 s until it succeeds', async () => {
   await expect.poll(() => observer.getCurrentResult().data).toBe('recovery');
   markOutdated(client, before, after);
   expect(queryFn).toHaveBeenCalledTimes(2);
+});
+
+it('repeats a first request that did not reach Rollcall, once a view arrives again', async () => {
+  const client = new QueryClient();
+  const queryFn = vi
+    .fn<() => Promise<string>>()
+    .mockRejectedValueOnce(new ProxyFailure('unreachable', 'This page cannot reach Rollcall.'))
+    .mockResolvedValue('charts');
+  const observer = new QueryObserver(client, {
+    queryKey: ['cluster', 'prod', 'usage-breakdown'],
+    queryFn,
+    retry: false,
+  });
+  onTestFinished(observer.subscribe(() => {}));
+  await expect.poll(() => observer.getCurrentResult().status).toBe('error');
+  markOutdated(client, viewOf({ observedAtMs: NOW_MS - 10_000 }), viewOf({ observedAtMs: NOW_MS }));
+  await expect.poll(() => observer.getCurrentResult().data).toBe('charts');
 });
 
 it('invalidates instance lists when the instances of a member become unknown', () => {

@@ -7,6 +7,7 @@ import { jsonEqual } from '~domain/members/same-listing.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { ClusterSnapshot, Member, SlowPolls } from '~wire/snapshot.ts';
+import { ProxyFailure } from './client.ts';
 import { isPaced, maxListAgeMs } from './pacing.ts';
 
 /** The resolution of the finest metrics series. */
@@ -124,13 +125,17 @@ function invalidateOlderInstances(queryClient: QueryClient, view: ClusterView): 
   }
 }
 
+const wasUnreachable = (error: unknown): boolean =>
+  error instanceof ProxyFailure && error.kind === 'unreachable';
+
 /** After a failed update, a page would keep its old data until the next change, such as an outage without its end. */
 function repeatFailedUpdates(queryClient: QueryClient, cluster: string): void {
   void queryClient.refetchQueries({
     queryKey: ['cluster', cluster],
     type: 'active',
     fetchStatus: 'idle',
-    predicate: ({ state }) => state.status === 'error' && state.data !== undefined,
+    predicate: ({ state }) =>
+      state.status === 'error' && (state.data !== undefined || wasUnreachable(state.error)),
   });
 }
 
