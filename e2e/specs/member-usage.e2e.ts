@@ -140,6 +140,8 @@ test('selecting the first step of a preset keeps the range', async ({ page }) =>
   await page.keyboard.press('ArrowRight');
   await expect(slider).toHaveValue('1');
   await expect(slider).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect.poll(() => paramOf(page, 'range')).toBe('1h');
 });
 
 test("the cluster's usage lists all instances with their members", async ({ page }) => {

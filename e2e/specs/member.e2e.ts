@@ -196,6 +196,11 @@ test('charts offer a table and follow the range and theme', { tag: '@slow' }, as
     await expect(slider).toBeFocused();
     await page.getByRole('button', { name: 'Show latest' }).click();
     await expect(page).toHaveURL(/\?chart=latency$/);
+    await expect(slider).toBeFocused();
+    await page.keyboard.press('Home');
+    await expect(page).toHaveURL(/time=/);
+    await page.getByRole('link', { name: '1 h' }).click();
+    await expect(page).not.toHaveURL(/time=/);
 
     await page.getByRole('button', { name: 'Show as table: Response time' }).click();
     const rows = chartOf(page, 'Response time').getByRole('row');

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { RANGE_MS } from '~domain/chart-range.ts';
+import type { SeriesRange } from '~wire/series.ts';
 import { useAt } from '#web/core/url/at.tsx';
 import { CHART_TIME } from '#web/core/url/chart-range.ts';
 import { CHART_RANGE, useChartWindow, useZoom } from '#web/core/url/chart-window.ts';
@@ -47,21 +48,26 @@ export function useTimeCursor(timesMs: readonly number[], stepMs: number, nowMs:
   const { fixed } = useChartWindow(viewedAt, nowMs);
   const [range, setRange] = useParam(CHART_RANGE);
   const cursor = useSelectedTime(timesMs, stepMs);
+  // The preset that a selection has replaced returns when that is cleared.
+  const [pinned, setPinned] = useState<{ preset: SeriesRange; fromMs: number } | null>(null);
   return {
     ...cursor,
     onZoom: useZoom(nowMs),
     onSelect(at, timeMs) {
       const stepStartMs = at === null ? undefined : timesMs[at];
       const endMs = viewedAt === 'live' ? nowMs : viewedAt;
+      if (at === null && pinned !== null && pinned.fromMs === fixed?.fromMs) setRange(pinned.preset);
       // A range that followed from the selected time would otherwise move with it.
-      if (fixed !== null) setRange(fixed);
+      else if (fixed !== null) setRange(fixed);
       // A preset is about to pass its first step, and would then be centered on it.
       else if (
         typeof range === 'string' &&
         stepStartMs !== undefined &&
         stepStartMs < endMs - RANGE_MS[range] + stepMs
-      )
+      ) {
         setRange({ fromMs: stepStartMs, toMs: Math.min(stepStartMs + RANGE_MS[range], endMs) });
+        setPinned({ preset: range, fromMs: stepStartMs });
+      }
       cursor.onSelect(at, timeMs);
     },
   };

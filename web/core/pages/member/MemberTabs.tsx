@@ -4,7 +4,7 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import { termsOf } from '~domain/members/terms.ts';
 import { RangeLinks } from '#web/core/components/charts/RangeLinks.tsx';
 import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
-import { MEMBER_RANGE, RANGE_CHOICES, chosenRange } from '#web/core/url/chart-range.ts';
+import { CHART_TIME, MEMBER_RANGE, RANGE_CHOICES, chosenRange } from '#web/core/url/chart-range.ts';
 import { useChartLink } from '#web/core/url/chart-window.ts';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '#web/core/url/paths.ts';
 import { formatCount } from '#web/lib/text/units.ts';
@@ -22,6 +22,12 @@ const LABELS: Readonly<Record<MemberTab, string>> = {
 };
 
 const hasCharts = (tab: MemberTab): boolean => tab === 'usage' || tab === 'storage';
+
+/** A preset may not reach back to the selected time, which would then be invisible until another tab opens at it. */
+const PRESET_RANGE: typeof MEMBER_RANGE = {
+  ...MEMBER_RANGE,
+  write: (range) => ({ ...MEMBER_RANGE.write(range), ...CHART_TIME.write(null) }),
+};
 
 const RANGE_CLASS = 'top-0.5 right-0 self-end';
 
@@ -56,7 +62,7 @@ export function MemberTabs() {
       {current === 'overview' && (
         <ParamLinks
           label="Time range"
-          param={MEMBER_RANGE}
+          param={PRESET_RANGE}
           choices={RANGE_CHOICES}
           className={`${RANGE_CLASS} md:absolute`}
         />

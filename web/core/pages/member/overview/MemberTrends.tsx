@@ -8,6 +8,7 @@ import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import { seriesQuery, sysinfoQuery } from '#web/core/api/member-queries.ts';
 import { ChartFigure } from '#web/core/components/charts/ChartFigure.tsx';
+import { ShowLatest } from '#web/core/components/charts/ShowLatest.tsx';
 import { Sparkline } from '#web/core/components/charts/Sparkline.tsx';
 import { TrendCard } from '#web/core/components/charts/TrendCard.tsx';
 import { useSelectedTime } from '#web/core/components/charts/useTimeCursor.ts';
@@ -17,7 +18,6 @@ import { CHART_TIME, MEMBER_RANGE, chosenRange, coveringRange } from '#web/core/
 import { enumParam, useParam, withParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { formatBytes, formatCpuCount, formatMemberLoad, formatShare } from '#web/lib/text/units.ts';
-import { Button } from '#web/ui/Button.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { useStableValue } from '#web/ui/useStableValue.ts';
@@ -147,11 +147,7 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
             link={
               <>
                 {full.key !== 'latency' && <BreakdownLink chart={full.key} />}
-                {cursor.selected !== null && (
-                  <Button look="link" onClick={() => cursor.onSelect(null)} className="text-sm">
-                    Show latest
-                  </Button>
-                )}
+                <ShowLatest cursor={cursor} className="text-sm" />
               </>
             }
             empty={<EmptyChart chart={full.key} />}

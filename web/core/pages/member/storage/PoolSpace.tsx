@@ -2,13 +2,13 @@ import { type ReactNode, useState } from 'react';
 import { UNSHARED_NOTE, isUnshared } from '~domain/resources/sizes.ts';
 import type { ChartRange } from '~wire/series.ts';
 import { BINARY_STEPS, valueAt } from '#web/core/components/charts/chart-data.ts';
+import { ShowLatest } from '#web/core/components/charts/ShowLatest.tsx';
 import { StackedChart } from '#web/core/components/charts/StackedChart.tsx';
 import type { TimeCursor } from '#web/core/components/charts/useTimeCursor.ts';
 import { RANGE_CHOICES } from '#web/core/url/chart-range.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { formatBytes, formatCount } from '#web/lib/text/units.ts';
 import { formatInstant } from '#web/lib/time/instant.ts';
-import { Button } from '#web/ui/Button.tsx';
 import { useMember } from '../member-context.tsx';
 import { HolderTable } from './HolderTable.tsx';
 import type { PoolHistory } from './pool-history.ts';
@@ -47,11 +47,7 @@ export function PoolSpace({ pool, timesMs, range, cursor, unsizedNote }: PoolSpa
                 ? 'Used space'
                 : `${used === null ? 'No data' : `${formatBytes(used)} used`} at ${formatInstant(timeMs, zone, nowMs)}`}
             </span>
-            {cursor.selected !== null && (
-              <Button look="link" onClick={() => cursor.onSelect(null)} className="ml-auto shrink-0">
-                Show latest
-              </Button>
-            )}
+            <ShowLatest cursor={cursor} className="ml-auto shrink-0" />
           </figcaption>
           <StackedChart
             title={`Used space of pool ${name}`}
