@@ -41,6 +41,7 @@ usageTest('the charts share one cursor, name an edit and explain a missing figur
       ...series,
       cpuCores: all(0.49),
       cpuLimitCores: all(0.5),
+      latestLimits: { cpuCores: 0.5, memoryBytes: 4 * GIB, processes: 500 },
       sentBytesPerSecond: all(2 ** 20),
       totals: { sentBytesPerSecond: 3.5 * GIB },
     };
