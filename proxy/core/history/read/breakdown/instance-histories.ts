@@ -21,7 +21,7 @@ import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { readMemberNames, readRenames } from '../member-names.ts';
 import { stopIfAborted, unwrap } from '../store-reads.ts';
 import type { Period } from './axis.ts';
-import { type Identify, type NamedPeriod, followNames, parseRef } from './instance-names.ts';
+import { type Identify, type IdentityPeriod, followNames, parseRef } from './instance-names.ts';
 
 /** A period in which an instance did not change. `member` has the name that it has at the end of the range. */
 export type Placement = Period & { member: string; identity: InstanceIdentity; settings: InstanceSettings };
@@ -89,7 +89,7 @@ export function describeDeparture(
 }
 
 /** One instance for as long as it kept its name and its member. */
-type Presence = NamedPeriod & Pick<InstanceHistory, 'placements' | 'tracks'> & { member: string };
+type Presence = IdentityPeriod & Pick<InstanceHistory, 'placements' | 'tracks'> & { member: string };
 
 function openTrack(summary: UsageSummary, stored: SummaryTrack, index: number): Track {
   const [{ stepMs }, { member, firstStep, length, offset }] = [summary, stored];

@@ -6,7 +6,7 @@ import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { Period } from './axis.ts';
 
 /** A period in which an instance had one name. */
-export type NamedPeriod = Period & { identity: InstanceIdentity };
+export type IdentityPeriod = Period & { identity: InstanceIdentity };
 
 /** Returns the last name of the instance that had `ref` at `atMs`. Its key differs from that of a later namesake. */
 export type Identify = (ref: InstanceRef, atMs: number) => { key: string; ref: InstanceRef };
@@ -20,17 +20,17 @@ export function parseRef(name: string): InstanceRef {
   return { project: name.slice(0, slash), name: name.slice(slash + 1) };
 }
 
-export function followNames(periods: readonly NamedPeriod[]): Identify {
+export function followNames(periods: readonly IdentityPeriod[]): Identify {
   const ends = new Map<string, NameEnd[]>();
   // An instance can have had its former name only on another member, of which there are no periods.
-  const former: NamedPeriod[] = [];
+  const former: IdentityPeriod[] = [];
   for (const { identity } of periods) {
     if (identity.formerly === undefined) continue;
     const { atMs, ...ref } = identity.formerly;
     ends.getOrInsert(instanceName(ref), []).push({ atMs, to: identity });
     former.push({ fromMs: atMs, toMs: atMs, identity: { ...identity, ...ref } });
   }
-  const latest = new Map<string, NamedPeriod>();
+  const latest = new Map<string, IdentityPeriod>();
   for (const period of [...former, ...periods].toSorted((a, b) => a.fromMs - b.fromMs)) {
     if (period.identity.createdAtMs === null) continue;
     const name = instanceName(period.identity);
