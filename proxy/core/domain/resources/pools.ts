@@ -56,7 +56,7 @@ export const poolSpacesOf = ({ fullestPool, otherPools = [] }: MemberMetrics): P
 
 /**
  * Returns the pool that holds most of a member's instances, or the fullest one if none is known to hold any. A local
- * pool precedes a shared one, whose space says nothing about the member.
+ * pool precedes a shared one, whose free space is the same for all members.
  */
 export function findInstancePool(vitals: MemberMetrics, pools: readonly PoolTotal[]): PoolSpace | null {
   const all = poolSpacesOf(vitals);

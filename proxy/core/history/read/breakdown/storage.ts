@@ -117,7 +117,7 @@ function findApparentGrowth(disk: Disk, step: number): number {
 
 /** Returns what no disk accounts for. `ofDisks` has the sum of their sizes. */
 function findRest(pool: Pool, usedBytes: Column, ofDisks: Column, disks: readonly Disk[]): Holding | null {
-  // Before the first size of a disk that was already there, nobody knows what the disks used.
+  // The rest is unknown until the size of an existing disk has been read.
   const knownSteps = disks.flatMap(({ isNew, readings }) => (isNew ? [] : readings[0].step));
   const fromStep = knownSteps.length === 0 ? 0 : knownSteps.reduce((a, b) => Math.min(a, b));
   const rests = usedBytes.map((used, step) =>

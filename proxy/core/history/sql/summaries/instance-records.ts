@@ -86,7 +86,7 @@ async function* readFacts(
   }
 }
 
-/** A record without a time of creation says nothing about the identity. */
+/** A record without a creation time cannot be compared, so it counts as the same instance. */
 const continues = (last: InstanceIdentity, next: InstanceIdentity): boolean =>
   last.createdAtMs === null || next.createdAtMs === null || isSameInstance(last, next);
 
