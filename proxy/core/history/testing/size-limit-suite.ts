@@ -1,6 +1,6 @@
 /** Tests of the size limit, which SQLite and PostgreSQL must both pass. */
 
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { snapshotOf } from '#core/domain/testing/snapshots.ts';
 import type { RecordedChange } from '#core/wire/change.ts';
@@ -200,6 +200,35 @@ export function sizeLimitTests(makeLocation: () => StoreLocation | Promise<Store
       await limitTo(1);
       expect(valueOf(await store.size()).rows).toEqual(rows);
       expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0, atMs: NOW_MS });
+    });
+
+    test('deletes usage summaries before any record, and builds them again once there is room', async () => {
+      const usage = Array.from({ length: 12 * 6 }, (_, step) =>
+        Array.from({ length: 40 }, (_, index) =>
+          usageSample(NOW_MS - DAY / 2 + step * 10 * MINUTE, {
+            name: `web-${index}`,
+            cpuCores: randomInt(8000) / 1000,
+          }),
+        ),
+      ).flat();
+      const job = instance('job', EARLY_MS, MINUTE);
+      valueOf(await store.write(batch(1, NOW_MS, { ...job, usage })));
+      await runUpkeep(store, NOW_MS);
+      const countSummaries = () =>
+        readHistory(
+          location,
+          async (db) => (await db.selectFrom('usage_summaries').select('id').execute()).length,
+        );
+      const readRecords = async () => [valueOf(await store.size()).rows, valueOf(await store.last('prod'))];
+      const [built, records] = [await countSummaries(), await readRecords()];
+
+      const maxBytes = await limitTo(0.97);
+      expect(valueOf(await store.usedBytes())).toBeLessThanOrEqual(maxBytes);
+      expect(await countSummaries()).toBeLessThan(built);
+      expect(await readRecords()).toEqual(records);
+
+      await runUpkeep(store, NOW_MS);
+      expect(await countSummaries()).toBe(built);
     });
 
     test('deletes the oldest short-lived instances first, until the store fits', async () => {

@@ -103,6 +103,15 @@ export async function discardSummariesAfter(db: Sql, { cluster, facts, usage = [
   if (fromMs !== Infinity) await discardSummaries(db, cluster, { fromMs });
 }
 
+const DROPPED_AT_ONCE = 16;
+
+/** Makes room for records. Returns false if no summary is left. */
+export async function dropOldestSummaries(db: Sql): Promise<boolean> {
+  const oldest = db.selectFrom('usage_summaries').select('id').orderBy('to_ms').limit(DROPPED_AT_ONCE);
+  const deleted = await db.deleteFrom('usage_summaries').where('id', 'in', oldest).returning('id').execute();
+  return deleted.length > 0;
+}
+
 const readRecorded = (db: Sql) => db.selectFrom('recorded').selectAll().orderBy('cluster').execute();
 
 /** The size limit and the retention of records both move `firstMs`, the start of the history. */

@@ -1,6 +1,7 @@
 /**
- * Keeps the store within its size limit. It first deletes old short-lived instances, and then moves the start of the
- * whole history. Incidents, notes, the audit log and the current state are never deleted to free space.
+ * Keeps the store within its size limit. It first deletes usage summaries, which can be computed again, then old
+ * short-lived instances, and then moves the start of the whole history. Incidents, notes, the audit log and the current
+ * state are never deleted to free space.
  */
 
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
@@ -8,6 +9,7 @@ import { oldestSampleMs } from '../samples/sample-chunks.ts';
 import { TIERS, floorTo } from '../samples/tiers.ts';
 import { USAGE_CHUNKS_MS } from '../samples/usage-format.ts';
 import { dropUsageBefore } from '../samples/usage-writes.ts';
+import { dropOldestSummaries } from '../summaries/stored-summaries.ts';
 import type { Sql } from '../tables.ts';
 import { expireLists } from './expire-lists.ts';
 import { dropSamplesBefore } from './expire-samples.ts';
@@ -47,6 +49,7 @@ export function createSizeLimit(
   return async (maxBytes, nowMs) => {
     if (cut !== null) return continueCut(cut);
     if (!(await exceeds(maxBytes))) return false;
+    if (await dropOldestSummaries(db)) return true;
     // Rounding lets each stage finish although the clock advances.
     const presentMs = floorTo(nowMs, CUT.minMs);
     const [searchEndMs, cutEndMs] = [presentMs - SHORT_LIVED_KEPT_MS, presentMs - ALWAYS_KEPT_MS];

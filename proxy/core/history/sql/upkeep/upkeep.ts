@@ -11,6 +11,9 @@ import { createPruner } from './prune.ts';
 import { rollUpDue } from './roll-up-due.ts';
 import { createSizeLimit } from './size-limit.ts';
 
+/** In a fuller store, the size limit would delete a new summary at once, and it would be built again without end. */
+const MAX_SHARE_FOR_SUMMARIES = 0.95;
+
 export type StoreSpace = {
   /** Returns true if the data is larger than `maxBytes`. Reusable free space does not count. */
   exceeds(maxBytes: number): boolean | Promise<boolean>;
@@ -40,7 +43,8 @@ export function createUpkeep(
     await expireSummaries(db, retention, nowMs);
     // What expires anyway may free enough space.
     const isDeleting = isExpiring || (await enforceSizeLimit(retention.maxBytes, nowMs));
-    const hasMore = isDeleting || (await buildMissingSummary(db, retention, nowMs));
+    const hasRoom = !isDeleting && !(await space.exceeds(MAX_SHARE_FOR_SUMMARIES * retention.maxBytes));
+    const hasMore = isDeleting || (hasRoom && (await buildMissingSummary(db, retention, nowMs)));
     return space.shrink(retention.maxBytes) || hasMore;
   };
 }
