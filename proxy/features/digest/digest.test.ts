@@ -298,6 +298,33 @@ it('names the instance behind an overload only if it used most of the threads', 
   expect(await withCores(3)).toEqual(['node-1 was overloaded for 2 of the last 24 hours.']);
 });
 
+it.each([
+  ['backup', 1],
+  ['build', 7.5],
+])(
+  'agrees with the Usage page about the peak of an overload, at which %s leads',
+  async (leader, cpuCores) => {
+    const peakMs = Math.floor(ago(2 * HOUR) / (10 * MINUTE)) * 10 * MINUTE;
+    const isPeak = (atMs: number) => atMs >= peakMs && atMs < peakMs + 10 * MINUTE;
+    const { read, history } = await site({
+      facts: [placed('backup', { limits: {} }), placed('build', { limits: {} })],
+      usage: [
+        ...used('backup', ago(DAY), NOW_MS, { cpuCores: 6 }),
+        ...used('build', peakMs, peakMs + 10 * MINUTE, { cpuCores }),
+      ],
+      samples: measured('load1', ago(3 * HOUR), ago(HOUR), (atMs) => (isPeak(atMs) ? 14 : 9)),
+    });
+    const page = await unwrap(history.usageBreakdown({ member: 'node-1', range: 'day', atMs: NOW_MS }));
+    const step = (peakMs - page.fromMs) / page.stepMs;
+    const [top] = page.instances.toSorted((a, b) => b.usage.cpuCores[step] - a.usage.cpuCores[step]);
+    expect(top.name).toBe(leader);
+    const name = leader === 'backup' ? ' backup used most of its CPU then.' : '';
+    expect(textsOf((await read()).worthALook)).toEqual([
+      `node-1 was overloaded for 2 of the last 24 hours.${name}`,
+    ]);
+  },
+);
+
 it('predicts a full pool, with the instance that grows', async () => {
   const grownAt = (atMs: number) => ((atMs - ago(7 * DAY)) / DAY) * 100 * GIB;
   const records = {

@@ -63,6 +63,19 @@ export const isInPool =
 export const listRunning = ({ byKey }: InstanceHistories): Placement[] =>
   [...byKey.values()].flatMap(({ placements }) => placements.filter(isRunning));
 
+/** Returns what a query for one member would have read. */
+export function selectMember(histories: InstanceHistories, member: string): InstanceHistories {
+  const isOwn = (each: Placement | Track): boolean => each.member === member;
+  const own = [...histories.byKey.values()]
+    .map((each) => ({
+      ...each,
+      placements: each.placements.filter(isOwn),
+      tracks: each.tracks.filter(isOwn),
+    }))
+    .filter(({ placements, tracks }) => placements.length + tracks.length > 0);
+  return { ...histories, byKey: new Map(own.map((history) => [history.key, history])) };
+}
+
 /** Whether the instance is known to have been in none of these placements of its own at `atMs`. */
 export function wasAbsent(
   histories: InstanceHistories,

@@ -25,7 +25,11 @@ export type RankedChart = ChartPeaks<InstanceShares> & {
   unmeasured: InstanceShares[];
 };
 
-function rankChart(steps: Steps, instances: readonly InstanceShares[], chart: BreakdownChart): RankedChart {
+export function rankChart(
+  steps: Steps,
+  instances: readonly InstanceShares[],
+  chart: BreakdownChart,
+): RankedChart {
   const series = seriesOfChart(chart);
   const [totals, leaders] = [filled(steps, 0), filled<StepLeader | null>(steps, null)];
   const highest = filled(steps, 0);

@@ -10,9 +10,11 @@ import { inTurn } from '#core/util/take-turns.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { ChartRange } from '#core/wire/series.ts';
 import { type Column, forEachStep, startOfStep, valueAt } from './axis.ts';
-import { type InstanceHistory, listRunning } from './instance-histories.ts';
+import { type InstanceHistory, listRunning, selectMember } from './instance-histories.ts';
+import { rankChart } from './ranking.ts';
+import { computeShares } from './shares.ts';
 import { type BreakdownDeps, type BreakdownSources, readSources } from './sources.ts';
-import { type ReachedLimit, findReachedLimits, meansBySteps, measuredMsBySteps } from './tracks.ts';
+import { type ReachedLimit, findReachedLimits, measuredMsBySteps } from './tracks.ts';
 
 const SERIES = ['cpuCores', 'memoryBytes', 'memoryTotalBytes', 'processes'] as const;
 /** The current minute is not stored yet, and the one before may not be. */
@@ -24,7 +26,7 @@ export type SaturationQuery = { atMs: number; threads: ReadonlyMap<string, numbe
 /** An `ongoing` limit was reached in each of the last 10 minutes. A `former` one has been changed or removed since. */
 export type InstanceAtLimit = InstanceRef & ReachedLimit & { state: 'ongoing' | 'past' | 'former' };
 
-/** `topUser` is set if it kept more than half of the member's threads busy during that time. */
+/** `topUser` is the largest user at the peak, if it kept more than half of the member's threads busy during that time. */
 export type Overload = { member: string; ms: number; peakAtMs: number; topUser?: InstanceRef };
 
 export type Saturation = {
@@ -60,23 +62,29 @@ function findLimits(
   });
 }
 
-function findOverload(sources: BreakdownSources, member: string, loads: Column, threads: number): Overload[] {
-  const { steps, watchedMs, histories } = sources;
-  const overloaded = new Set([...loads.keys()].filter((step) => (loads[step] ?? 0) > threads));
-  if (overloaded.size === 0) return [];
-  const users = Array.from(histories.byKey.values(), ({ ref, tracks }) => {
-    const onMember = tracks.filter((track) => track.member === member);
-    const measuredMs = measuredMsBySteps(steps, onMember);
-    let coreMs = 0;
-    forEachStep(meansBySteps(steps, onMember, 'cpuCores'), (cores, step) => {
-      if (overloaded.has(step)) coreMs += (cores || 0) * valueAt(measuredMs, step);
-    });
-    return { ref, amount: coreMs };
-  });
-  const ms = [...overloaded].reduce((sum, step) => sum + (watchedMs[step] ?? 0), 0);
-  const topUser = topUsers(users, { amount: threads * ms }).largest?.ref;
+/** Names the instance that leads the member's CPU chart at the peak, so the linked page has the same name. */
+async function findOverload(
+  cluster: BreakdownSources,
+  member: string,
+  loads: Column,
+  threads: number,
+): Promise<Overload[]> {
+  const { steps, watchedMs } = cluster;
+  const overloaded = [...loads.keys()].filter((step) => (loads[step] ?? 0) > threads);
+  if (overloaded.length === 0) return [];
+  const integrate = (valueIn: (step: number) => number): number =>
+    overloaded.reduce((sum, step) => sum + (valueIn(step) || 0) * (watchedMs[step] ?? 0), 0);
+  const ms = integrate(() => 1);
   const peak = loads.indexOf(Math.max(...loads.map((load) => load ?? 0)));
-  return [{ member, ms, peakAtMs: startOfStep(steps, peak), ...(topUser && { topUser }) }];
+
+  const histories = await inTurn(() => selectMember(cluster.histories, member));
+  const { instances } = await computeShares({ ...cluster, histories });
+  const users = instances.flatMap(({ history, shares: { cpuCores } }) =>
+    cpuCores ? { history, amount: integrate((step) => valueAt(cpuCores, step)) } : [],
+  );
+  const leader = rankChart(steps, instances, 'cpu').leaders[peak]?.instance.history;
+  const usedMost = leader && leader === topUsers(users, { amount: threads * ms }).largest?.history;
+  return [{ member, ms, peakAtMs: startOfStep(steps, peak), ...(usedMost && { topUser: leader.ref }) }];
 }
 
 function findMeasuredSteps({ steps, histories }: BreakdownSources): Set<number> {
@@ -104,6 +112,9 @@ export async function readSaturation(
     readSources(deps, { member: null, range, atMs }, { stepMs, series: SERIES, metrics });
   const day = await read('day', 10 * MINUTE_MS, ['load1']);
   const recent = await read(RECENT.range, MINUTE_MS, []);
+  const overloads: Overload[] = [];
+  for (const [member, loads] of day.metricByMember('load1'))
+    overloads.push(...(await findOverload(day, member, loads, threads.get(member) ?? Infinity)));
   return {
     recordedMs: day.watchedMs.reduce((sum, ms) => sum + ms, 0),
     lacksUsage: findMeasuredSteps(recent).size === 0 && listRunning(recent.histories).length > 0,
@@ -111,10 +122,6 @@ export async function readSaturation(
     atLimit: [...day.histories.byKey.values()].flatMap((history) =>
       findLimits(history, recent.histories.byKey.get(history.key), atMs),
     ),
-    overloads: await inTurn(() =>
-      [...day.metricByMember('load1')].flatMap(([member, loads]) =>
-        findOverload(day, member, loads, threads.get(member) ?? Infinity),
-      ),
-    ),
+    overloads,
   };
 }
