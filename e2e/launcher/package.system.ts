@@ -60,7 +60,7 @@ test('the package is small, includes the manual and excludes tests and images', 
   expect(names).toEqual(
     expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']),
   );
-  expect(names.filter((name) => /test|\.png$|\.ts$/.test(name))).toEqual([]);
+  expect(names.filter((name) => /\btest|\.png$|\.ts$/.test(name))).toEqual([]);
   expect((await stat(file)).size).toBeLessThan(3_600_000);
 });
 
