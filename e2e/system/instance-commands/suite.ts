@@ -73,7 +73,7 @@ function defineTests(software: Software): void {
 
   /** `error` is the client's. A request that has failed can have had its effect or not. */
   function trueStories(
-    { command }: Subject,
+    { command, context }: Subject,
     hasProcess: boolean,
     error: string | null,
   ): (Story | 'frozen')[] {
@@ -81,8 +81,9 @@ function defineTests(software: Software): void {
     if (hasProcess && error === null) return [id === 'pause' ? 'requested' : 'running'];
     if (hasProcess) return ['running', 'frozen', ...(requestsStop ? (['requested'] as const) : [])];
     if (!requestsStop) return ['problem'];
-    // `publish` starts the instance again, and succeeds even if that fails.
-    if (id === 'publish' && error === null) return ['problem'];
+    // `publish` starts the instance again, and succeeds even if that fails. A killed daemon may never get that request.
+    if (id === 'publish' && error === null)
+      return context.name.endsWith('-interruption') ? ['problem', 'requested'] : ['problem'];
     const intended = id === 'delete' ? 'deleted' : 'requested';
     return error === null ? [intended] : [intended, 'requested', 'problem'];
   }
