@@ -4,13 +4,20 @@ import type { SimResponse } from './envelope.ts';
 import {
   deleteCertificate,
   getCertificate,
+  getCertificates,
   patchCertificate,
   postCertificates,
 } from './handlers/certificates.ts';
 import * as changes from './handlers/changes.ts';
 import * as cluster from './handlers/cluster.ts';
 import { deleteGroup, patchGroup, postGroups, putGroup } from './handlers/groups.ts';
-import { getIdentity, getOwnIdentity, patchIdentity, postIdentities } from './handlers/identities.ts';
+import {
+  getIdentities,
+  getIdentity,
+  getOwnIdentity,
+  patchIdentity,
+  postIdentities,
+} from './handlers/identities.ts';
 import {
   patchInstance,
   postInstance,
@@ -80,7 +87,7 @@ const routes: readonly Route[] = [
   { path: '/1.0/cluster', database: 'long', get: cluster.getCluster },
   { path: '/1.0/cluster/certificate' },
   { path: '/1.0/cluster/members', get: cluster.getMembers, post: cluster.postMembers },
-  { path: '/1.0/certificates', publicMethod: 'POST', post: postCertificates },
+  { path: '/1.0/certificates', publicMethod: 'POST', get: getCertificates, post: postCertificates },
   {
     path: '/1.0/certificates/*',
     get: getCertificate,
@@ -88,6 +95,7 @@ const routes: readonly Route[] = [
     checksOwnership: true,
     delete: deleteCertificate,
   },
+  { path: '/1.0/auth/identities', needs: identities, get: getIdentities },
   { path: '/1.0/auth/identities/tls', needs: identities, publicMethod: 'POST', post: postIdentities },
   {
     path: '/1.0/auth/identities/tls/*',

@@ -57,6 +57,12 @@ export const LifecycleEvent = z.object({
   sinceMs: z.exactOptional(z.number()),
   /** The old instance name. Set only on `instance-renamed` events. */
   previousName: z.exactOptional(z.string()),
+  /** The snapshot that an instance or a volume was restored from. */
+  snapshot: z.exactOptional(z.string()),
+  /** The name of the client or identity that the event is about, if Rollcall could look it up. */
+  subjectName: z.exactOptional(z.string()),
+  /** Set if that client may use the whole cluster, in every way. */
+  isUnrestricted: z.exactOptional(z.literal(true)),
   /** The member that hosts the instance after the move. Set only on `instance-migrated` events. */
   movedTo: z.exactOptional(z.string()),
   /** The server's error. Set only on `instance-backup-failed`, which Rollcall adds to the history of an instance. */

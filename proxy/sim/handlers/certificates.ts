@@ -102,23 +102,38 @@ function find({
   return trusted === undefined || trusted.grant.trust === 'identity' ? undefined : { fingerprint, trusted };
 }
 
-/** `GET /1.0/certificates/{fingerprint}`. Restricted clients can read any certificate, not only their own. */
-export function getCertificate(request: SimRequest): SimResponse {
-  const found = find(request);
-  if (found === undefined) return notFound();
-  const { name, certPem, grant } = found.trusted;
+function describeCertificate(
+  { cluster }: SimRequest,
+  fingerprint: string,
+  { name, certPem, grant }: TrustedCertificate,
+) {
   const projects = 'projects' in grant ? grant.projects : null;
-  const metadata = {
+  return {
     name,
     type: grant.trust === 'metrics' ? 'metrics' : 'client',
     restricted: projects !== null,
     projects: projects ?? [],
     certificate: certPem,
-    fingerprint: found.fingerprint,
-    ...(request.cluster.world.version.product === 'incus' ? { description: '' } : {}),
+    fingerprint,
+    ...(cluster.world.version.product === 'incus' ? { description: '' } : {}),
   };
+}
+
+/** `GET /1.0/certificates/{fingerprint}`. Restricted clients can read any certificate, not only their own. */
+export function getCertificate(request: SimRequest): SimResponse {
+  const found = find(request);
+  if (found === undefined) return notFound();
+  const metadata = describeCertificate(request, found.fingerprint, found.trusted);
   return success(metadata, metadata);
 }
+
+/** `GET /1.0/certificates?recursion=1`. */
+export const getCertificates = (request: SimRequest): SimResponse =>
+  success(
+    [...request.cluster.trust.trusted]
+      .filter(([, { grant }]) => grant.trust !== 'identity')
+      .map(([fingerprint, trusted]) => describeCertificate(request, fingerprint, trusted)),
+  );
 
 const Change = z.strictObject({ certificate: z.string() });
 

@@ -86,22 +86,29 @@ export function getOwnIdentity({ cluster, client }: SimRequest): SimResponse {
   });
 }
 
-/** `GET /1.0/auth/identities/tls/{fingerprint}`. A restricted certificate sees only itself. */
-export function getIdentity({ cluster, client, params: [fingerprint = ''] }: SimRequest): SimResponse {
-  const trusted = cluster.trust.trusted.get(fingerprint);
+/** A restricted certificate sees only itself. */
+function listVisible({ cluster, client }: SimRequest) {
   const own = cluster.trust.trusted.get(client.fingerprint ?? '')?.grant;
   const mayView = own?.trust === 'admin' || (own?.trust === 'identity' && own.groups.includes(viewers));
-  if (trusted === undefined || !(mayView || fingerprint === client.fingerprint))
-    return failure(404, 'Not Found');
-  const { name, certPem, grant } = trusted;
-  return success({
-    authentication_method: 'tls',
-    type: typeOf(grant),
-    id: fingerprint,
-    name,
-    groups: grant.trust === 'identity' ? grant.groups : [],
-    tls_certificate: certPem,
-  });
+  return [...cluster.trust.trusted]
+    .filter(([id]) => mayView || id === client.fingerprint)
+    .map(([id, { name, certPem, grant }]) => ({
+      authentication_method: 'tls',
+      type: typeOf(grant),
+      id,
+      name,
+      groups: grant.trust === 'identity' ? grant.groups : [],
+      tls_certificate: certPem,
+    }));
+}
+
+/** `GET /1.0/auth/identities?recursion=1`. */
+export const getIdentities = (request: SimRequest): SimResponse => success(listVisible(request));
+
+/** `GET /1.0/auth/identities/tls/{fingerprint}`. */
+export function getIdentity(request: SimRequest): SimResponse {
+  const identity = listVisible(request).find(({ id }) => id === request.params[0]);
+  return identity === undefined ? failure(404, 'Not Found') : success(identity);
 }
 
 function typeOf(grant: TrustedCertificate['grant']): string {

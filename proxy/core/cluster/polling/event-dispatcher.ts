@@ -46,6 +46,8 @@ export type EventDispatcherDeps = {
   trustWatch: TrustWatch;
   failures: PollFailures;
   onLifecycleEvent?(event: LifecycleEvent): void;
+  /** Called whenever the subscription begins. */
+  onOpen?(): void;
   /** Receives each WebSocket message before it is validated. */
   onFrame(frame: unknown): void;
   clock: Clock;
@@ -119,6 +121,7 @@ export function startEventDispatcher(
       // The server does not replay missed events, so reload the lists that depend on them.
       if (isOpen) {
         clusterPolls.reload();
+        deps.onOpen?.();
         // A project that was deleted since the last list is not covered, even if its name is used again.
         projectPoll.refreshNow();
       }

@@ -36,6 +36,9 @@ const POLLS: readonly { path: RegExp; reported: string; version?: 'lxd-5.0' }[] 
   { path: /^\/1\.0\/(?:auth\/identities\/current|certificates\/|projects\/rollcall-)/, reported: 'grant' },
 ];
 
+/** Without these, Activity shows a fingerprint instead of a name. */
+const NAME_LISTS = ['/1.0/certificates?recursion=1', '/1.0/auth/identities?recursion=1'];
+
 async function poll(options: Parameters<typeof startCluster>[0], fails?: WatchOptions['fails']) {
   const cluster = await startCluster({ instances: 0, ...options });
   const config = { 'snapshots.schedule': '@daily' };
@@ -82,7 +85,7 @@ it.each([
   async (version, who) => {
     const { watching, pass } = await poll({ version, who });
     await pass(2.5 * MINUTE_MS);
-    const paths = [...new Set(watching.asked.map(({ path }) => path))];
+    const paths = [...new Set(watching.asked.map(({ path }) => path)).difference(new Set(NAME_LISTS))];
     expect(paths.filter((asked) => !POLLS.some(({ path }) => path.test(asked)))).toEqual([]);
     expect(conclusionOf(watching).reported).toEqual([]);
   },

@@ -13,7 +13,7 @@ import type { CostlyRequests } from '#core/lxd/costly-requests.ts';
 import type { Endpoints } from '#core/lxd/endpoints.ts';
 import { IDENTITIES_EXTENSION } from '#core/lxd/read/grant.ts';
 import { fetchStartError } from '#core/lxd/read/start-log.ts';
-import { fetchUserName } from '#core/lxd/read/user-name.ts';
+import { fetchClients, fetchUserName } from '#core/lxd/read/user-name.ts';
 import type { UserKeys } from '#core/lxd/user-keys.ts';
 import { requestCheck } from '#core/outbound/check.ts';
 import type { Clock } from '#core/util/clock.ts';
@@ -48,6 +48,7 @@ import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { detectAccessChange } from './access-change.ts';
 import { createAvailabilityPoll } from './availability-poll.ts';
 import type { RotatedCertificate } from './certificate-rotation.ts';
+import { createClientNames } from './client-names.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
 import { checkDatabaseAccess } from './database-checks.ts';
 import { startEventDispatcher } from './event-dispatcher.ts';
@@ -135,6 +136,11 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const snapshot = current.get;
   const failures = createPollFailures(now);
   const shared = { client, costly, failures, endpoints, details, current, snapshot, clock, random, signal };
+  const clientNames = createClientNames(async () => {
+    const [origin] = candidates();
+    const hasIdentities = extensions()?.has(IDENTITIES_EXTENSION) === true;
+    return origin ? fetchClients(client, origin, hasIdentities, { deadlineMs: LOOKUP_MS, signal }) : [];
+  });
   const userNames = createUserNames({
     async fetch(id) {
       const [origin] = candidates();
@@ -142,6 +148,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       const hasIdentities = extensions()?.has(IDENTITIES_EXTENSION) === true;
       return fetchUserName(client, origin, { id, hasIdentities }, { deadlineMs: LOOKUP_MS, signal });
     },
+    listedName: clientNames.userName,
     onNamed(id, name) {
       operations.name(id, name);
       instanceMonitor.states.nameActor(requestorLabel(id), name);
@@ -248,9 +255,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       ],
     }),
     attribute: maintenance.attribute,
-    withName: userNames.withName,
+    withName: (event) => clientNames.withName(userNames.withName(event)),
     withAuthor: (event) => withUser(withRequestor(event, indexOperations(operations.all()))),
-    awaitsName: userNames.isPending,
+    awaitsName: (event) => userNames.isPending(event) || clientNames.isPending(event),
     sentAtMs(event, receivedAtMs) {
       const member = snapshot().members.find(({ server_name }) => server_name === event.location);
       return sentAtMsOf(event, receivedAtMs, member && monitor.clockOf(member.url));
@@ -344,8 +351,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     ...components,
     operations,
     onFrame: deps.onFrame,
+    onOpen: clientNames.reload,
     onLifecycleEvent(event) {
       userNames.onEvent(event);
+      clientNames.onEvent(event);
       instanceMonitor.onEvent(withUser(event));
     },
   });

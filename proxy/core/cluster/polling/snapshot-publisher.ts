@@ -15,6 +15,7 @@ import { createEditRecorder } from '../state/edit-recorder.ts';
 import type { ListeningSocket } from '../state/event-delivery.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createMoveBuffer } from '../state/move-buffer.ts';
+import { changesClient } from './client-names.ts';
 import { createProbeDelay } from './probe-delay.ts';
 
 /** How long publishing may be delayed for each kind of update, so that several updates share one snapshot. */
@@ -56,7 +57,7 @@ export type SnapshotPublisherDeps = {
   withName(event: LifecycleEvent): LifecycleEvent;
   /** Called once for each edit, oldest first. It also finds the user in the operation. */
   withAuthor(event: LifecycleEvent): LifecycleEvent;
-  /** Whether the lookup of the user's name is under way. A stored event cannot get it afterward. */
+  /** Whether the lookup of a name is under way. A stored event cannot get it afterward. */
   awaitsName(event: LifecycleEvent): boolean;
   /** Converts the time of an event to Rollcall's clock. */
   sentAtMs(event: LifecycleEvent, receivedAtMs: number): number;
@@ -107,7 +108,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
   let pendingEvents: LifecycleEvent[] = [];
   /** Unlike `pendingEvents`, these have no limit: the edit of a profile sends one for each of its instances. */
   const pendingEdits: EditRecord[] = [];
-  let unnamedEdits: LifecycleEvent[] = [];
+  let unnamed: LifecycleEvent[] = [];
   let comparisons: Comparison[] = [];
   let isEnding = false;
   let cancelTimer = (): void => {};
@@ -126,11 +127,17 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       deps.observe.reduce<ObservedSnapshot>((result, pass) => pass(result, pendingEvents), current.get()),
     );
     const snapshot = deps.conclude(probeDelay.apply(current.get()), pendingEvents);
-    const authored = [...unnamedEdits.map(deps.withName), ...pendingEdits.splice(0).map(deps.withAuthor)];
-    unnamedEdits = isEnding ? [] : authored.filter(deps.awaitsName);
+    const authored = [
+      ...unnamed.map(deps.withName),
+      ...pendingEdits.splice(0).map(deps.withAuthor),
+      ...pendingEvents.filter(changesClient),
+    ];
+    unnamed = isEnding ? [] : authored.filter(deps.awaitsName);
     const named = authored.filter((event) => isEnding || !deps.awaitsName(event));
     const events = moves.pass(
-      [...named, ...pendingEvents.filter((event) => !changesSettings(event))].map(deps.attribute),
+      [...named, ...pendingEvents.filter((event) => !changesSettings(event) && !changesClient(event))].map(
+        deps.attribute,
+      ),
       details.instances.list(),
       now(),
       details.instances.readAtMs,
@@ -143,7 +150,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
       ms: Math.min(COOLDOWN_FACTOR * (now() - startedAtMs), PUBLISH_DELAY_MS.routine),
     };
 
-    if (unnamedEdits.length > 0) publishWithin(PUBLISH_DELAY_MS.probe);
+    if (unnamed.length > 0) publishWithin(PUBLISH_DELAY_MS.probe);
 
     // Browsers detect a stale member list on their own. Publish a snapshot at the time the list becomes
     // stale, so that history matches what they show.
@@ -188,7 +195,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     flush() {
       isEnding = true;
       comparisons = edits.compare(now());
-      if (pendingEdits.length + unnamedEdits.length + comparisons.length > 0) publish();
+      if (pendingEdits.length + unnamed.length + comparisons.length > 0) publish();
     },
     stop: () => cancelTimer(),
   };

@@ -7,10 +7,10 @@ import { type Clock, isWithin } from '#core/util/clock.ts';
 import type { Result } from '#core/util/result.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Failure } from '#core/wire/snapshot.ts';
+import { changesClient } from './client-names.ts';
 
 const RETRY_MS = MINUTE_MS;
 const MAX_USERS = 1000;
-const CHANGES_USER = /^(?:certificate|identity)-(?:created|updated|deleted)$/;
 
 type Lookup =
   | { state: 'pending' }
@@ -19,6 +19,8 @@ type Lookup =
 
 export type UserNamesDeps = {
   fetch(id: string): Promise<Result<string | null, Failure>>;
+  /** Stands in until the lookup is done, so that a user's first event has a name too. */
+  listedName?(id: string): string | undefined;
   onNamed(id: string, name: string): void;
   clock: Clock;
 };
@@ -32,7 +34,7 @@ export type UserNames = {
   onEvent(event: LifecycleEvent): void;
 };
 
-export function createUserNames({ fetch, onNamed, clock }: UserNamesDeps): UserNames {
+export function createUserNames({ fetch, listedName, onNamed, clock }: UserNamesDeps): UserNames {
   const lookups = boundedMap<Lookup>(MAX_USERS);
 
   const lookUp = async (id: string): Promise<void> => {
@@ -50,8 +52,9 @@ export function createUserNames({ fetch, onNamed, clock }: UserNamesDeps): UserN
     if (lookup?.state === 'done') return lookup.name ?? undefined;
     const isDue =
       lookup === undefined || (lookup.state === 'failed' && !isWithin(clock, lookup.atMs, RETRY_MS));
-    if (isDue && (isFingerprint(username) || isBearerId(username))) void lookUp(username);
-    return undefined;
+    if (!isFingerprint(username) && !isBearerId(username)) return undefined;
+    if (isDue) void lookUp(username);
+    return listedName?.(username);
   };
 
   return {
@@ -63,8 +66,8 @@ export function createUserNames({ fetch, onNamed, clock }: UserNamesDeps): UserN
       return name === undefined ? event : { ...event, requestorName: name };
     },
     isPending: ({ requestor }) => requestor !== null && lookups.get(requestor.username)?.state === 'pending',
-    onEvent({ action, subject }) {
-      if (CHANGES_USER.test(action)) lookups.delete(subject);
+    onEvent(event) {
+      if (changesClient(event)) lookups.delete(event.subject);
     },
   };
 }

@@ -30,7 +30,7 @@ const LifecycleFrame = z.object({
     source: short,
     project: z.string().nullish(),
     requestor: Requestor.nullish().catch(null),
-    context: z.object({ old_name: short }).nullish().catch(null),
+    context: z.object({ old_name: short, snapshot: short }).nullish().catch(null),
   }),
 });
 const OperationFrame = z.object({
@@ -71,6 +71,8 @@ export function toEvent(raw: unknown, nowMs: number): ClusterEvent | null {
   const { location, project, metadata } = frame;
   const [source = ''] = metadata.source.split('?', 1);
   const previousName = metadata.action === 'instance-renamed' ? orNull(metadata.context?.old_name) : null;
+  // The snapshot of an instance is named `INSTANCE/SNAPSHOT`.
+  const snapshot = metadata.action.endsWith('-restored') && metadata.context?.snapshot.split('/').at(-1);
   return {
     type: 'lifecycle',
     event: {
@@ -83,6 +85,7 @@ export function toEvent(raw: unknown, nowMs: number): ClusterEvent | null {
       location: orNull(location),
       requestor: metadata.requestor ?? null,
       ...(previousName !== null && { previousName }),
+      ...(snapshot && { snapshot }),
     },
   };
 }

@@ -8,6 +8,7 @@ import type { Enroller } from '#core/http/enroller.ts';
 import { installationFor } from '#core/http/installation.ts';
 import { ok } from '#core/util/result.ts';
 import { makeApp } from '#testing/app.ts';
+import { createTestClusters } from '#testing/clusters.ts';
 import { TEST_CONFIG } from '#testing/config.ts';
 import { STUB_ENROLLER } from '#testing/stub-enroller.ts';
 
@@ -63,7 +64,7 @@ it.each<[string, Viewer, Partial<Config>, number]>([
 });
 
 it('shows the path of the command only to operators', () => {
-  const deps = { config: TEST_CONFIG, enroller: null, peers: null };
+  const deps = { config: TEST_CONFIG, enroller: null, peers: null, clusters: createTestClusters([]) };
   const invocation = { command: '/home/ana/rollcall.mjs', publicCommand: './rollcall.mjs', supervisor: null };
   expect(installationFor(OPERATOR, deps, invocation).command).toBe('/home/ana/rollcall.mjs');
   expect(installationFor(VIEWER, deps, invocation).command).toBe('./rollcall.mjs');
