@@ -29,13 +29,14 @@ function coreImports(layer: string): string[] {
 export const FEATURE_USES: Record<'proxy' | 'web', Record<string, string[]>> = {
   proxy: {
     demo: ['alerts', '../sim'],
-    digest: ['resilience', 'review'],
+    digest: ['resilience'],
     doctor: ['setup'],
     maintenance: ['actions'],
     resilience: ['actions'],
     setup: ['alerts'],
   },
   web: {
+    activity: ['review'],
     alerts: ['actions', 'notes'],
     maintenance: ['actions', 'resilience'],
     resilience: ['actions'],

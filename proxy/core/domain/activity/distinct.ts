@@ -7,7 +7,7 @@ import { STOP_EVENTS, instanceOf } from '../instances/instance-events.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { hasRequestor } from '../instances/instance-requests.ts';
 import { shapeOf } from '../members/member-status.ts';
-import { MINUTE_MS, SECOND_MS } from '../time.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../time.ts';
 import { INSTANCE_PROBLEM_PHASES, PROBLEM_CHANGES } from './problem-changes.ts';
 
 const SAME_MOMENT_MS = 2 * SECOND_MS;
@@ -50,8 +50,11 @@ function isExplained(status: Change, own: readonly Change[]): boolean {
   const index = states.indexOf(status);
   const [previous, next] = [states[index - 1], states[index + 1]];
   const neighbors = [previous, next].filter((each) => each !== undefined && isNear(each, status));
-  // The server's offline threshold can be of any length.
-  if (status.after === 'Offline') return [previous, ...neighbors].some((each) => each && isFailure(each));
+  // The server's offline threshold can be long, but an entry must not depend on rows that a read leaves out.
+  if (status.after === 'Offline')
+    return [previous, ...neighbors].some(
+      (each) => each && isFailure(each) && status.atMs - each.atMs <= HOUR_MS,
+    );
   if (status.before === 'Offline' && status.after === 'Online')
     return neighbors.some((each) => each && isReturn(each));
   return (

@@ -42,7 +42,7 @@ const NOUNS: ReadonlyMap<string, string> = new Map([
   ['storage-volume-snapshot', 'volume snapshot'],
 ]);
 
-function pluralOf(noun: string): string {
+export function pluralOf(noun: string): string {
   if (noun === '') return 'instances';
   return noun.endsWith('y') ? `${noun.slice(0, -1)}ies` : `${noun}${noun.endsWith('s') ? 'es' : 's'}`;
 }
@@ -97,11 +97,11 @@ export function parseAction(event: LifecycleEvent): { verb: string; noun: string
 
 /** The event's subject as the LXD CLI names it: `web-1`, `shop/db`, or `web-1/daily` for a snapshot. */
 export function nameOf(
-  { action, source, subject, project }: LifecycleEvent,
+  { action, source, subject, subjectName, project }: LifecycleEvent,
   nearby: NearbyInstances = [],
 ): string {
   const [, , collection, name = '', part] = source.split('/');
-  if (collection !== 'instances' || name === '') return shortName(subject);
+  if (collection !== 'instances' || name === '') return subjectName ?? shortName(subject);
   const ofPart =
     part !== undefined && !IN_INSTANCE_PHRASES.has(action) && subject !== decodePathSegment(name);
   const label = instanceLabel({ project: project ?? 'default', name: decodePathSegment(name) }, nearby);

@@ -49,7 +49,7 @@ export const actorOfOperation = ({ requestor, requestorName }: Operation): strin
 const ANONYMOUS = { operator: 'a Rollcall operator', local: 'a local user' };
 
 /** The history stores an actor as the label that `actorOf` returns, so only that is known of it later. */
-const isDescription = (actor: string): boolean =>
+export const isDescription = (actor: string): boolean =>
   [...Object.values(ANONYMOUS), 'an operator'].includes(actor) || /^certificate [0-9a-f]{12}$/.test(actor);
 
 /** Returns a clause such as `ana started db`. Unlike a name, a description such as `a local user` is capitalized. */

@@ -14,7 +14,7 @@ export function withoutCopyFreezes<E extends LifecycleEvent>(events: readonly E[
     `${project ?? 'default'} ${source.split('/', 4).join('/')}`;
   const freezes = [...Map.groupBy(events, ownerOf).values()].flatMap((own) => {
     const copies = own.filter(({ action }) => COPY_EVENT.test(action));
-    const others = own.filter(({ action }) => !COPY_EVENT.test(action));
+    const others = own.filter(({ action }) => !/-(?:snapshot|backup)-/.test(action));
     return others.flatMap((pause, index) => {
       const resume = others[index + 1];
       if (pause.action !== 'instance-paused' || resume?.action !== 'instance-resumed') return [];

@@ -1,9 +1,9 @@
-/** Builds the sentences of a digest, and the paths of the pages with their evidence. */
+/** Builds the sentences of activity and digests, and the paths of the pages with their evidence. */
 
-import { qualifiedName } from '#core/domain/instances/instance-name.ts';
-import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
 import type { DigestPart } from '#core/wire/digest.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
+import { formatRfc3339 } from './rfc3339.ts';
 
 type Query = Record<string, string | number | null>;
 

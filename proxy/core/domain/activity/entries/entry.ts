@@ -1,0 +1,73 @@
+/**
+ * An entry is one action on a cluster. Every stored event, operation and change belongs to exactly one. Read
+ * `records.ts`, `join.ts`, `describe.ts` and `kinds.ts` in this order, and then `rows.ts` for what pages show.
+ */
+
+import type { ActivityKind, ActivityResult } from '#core/wire/activity.ts';
+import type { Edit } from '#core/wire/event.ts';
+
+/** Summaries store entries. Raise this with any change to their fields, kinds or wording, so that they are built again. */
+export const ENTRY_RULES_VERSION = 1;
+
+/** `noun` is singular, such as `instance` or `network ACL`. An instance's `name` includes its project. */
+export type Subject = { noun: string; name: string };
+
+/** What somebody did to the subject, as in "deleted db". `after` follows the subject. */
+export type DeedPhrase = { verb: string; after?: string };
+
+/**
+ * What happened to the subject, as in "the start of db failed". Without `plural`, the entries of different subjects
+ * share no row. `path` is a page that the predicate links to.
+ */
+export type StatePhrase = { lead?: string; predicate: string; plural?: string; path?: string };
+
+export const ROUTINE_NOUNS = [
+  'short-lived instance',
+  'scheduled snapshot',
+  'expired snapshot',
+  'background task',
+  'status change',
+] as const;
+
+/** Entries with the same `id` count once, such as those of one CI job. */
+export type Routine = { noun: (typeof ROUTINE_NOUNS)[number]; id: string };
+
+/** What filters select by. `instances` have their qualified names. */
+export type Facets = Record<'people' | 'projects' | 'members' | 'instances', string[]>;
+
+export type Entry = Facets & {
+  /** That of its main record. */
+  id: string;
+  atMs: number;
+  /** Set if the time was not observed, and lies between this one and `atMs`. */
+  sinceMs?: number;
+  /** The end of a data gap, or of a resolved incident. */
+  untilMs?: number;
+  kind: ActivityKind;
+  action: string;
+  result: ActivityResult;
+  subject: Subject | null;
+  phrase: DeedPhrase | StatePhrase;
+  edit?: Edit;
+  /** A text from the server, such as an error. */
+  quote?: string;
+  /** What else Rollcall knows, as a clause. */
+  note?: string;
+  routine?: Routine;
+  /** The state in which it left its instance, if it changed that. */
+  leaves?: 'running' | 'stopped' | 'paused';
+  /** The qualified name that a renamed instance had before. */
+  formerly?: string;
+  /** Set if an evacuation or restore caused it. */
+  isMaintenance?: true;
+  /** The remaining fields depend on later records, so only a reader sets them. This one is the ID of an incident's entry. */
+  partOf?: string;
+  /** What has become of its instance by the viewed time. */
+  outcome?: 'still stopped' | 'still paused' | 'stopped when last seen' | 'created again';
+};
+
+/** The entries of one row, oldest first, except that an incident precedes its parts. */
+export type EntryGroup = [Entry, ...Entry[]];
+
+/** The routine entries with one `Routine.id` in a period. `text` has all words that they can be found by. */
+export type RoutineWork = Facets & Routine & { fromMs: number; toMs: number; text: string };

@@ -1,0 +1,211 @@
+/** Brings stored events, operations, warnings, operator actions and changes into one shape, so that they can be joined. */
+
+import { joinEdits } from '#core/domain/edits/join.ts';
+import { MEMBER_EDITS, eventsBehind } from '#core/domain/edits/member-edits.ts';
+import { withoutCopyFreezes } from '#core/domain/instances/copy-events.ts';
+import { foldMoveOccurrences } from '#core/domain/instances/instance-events.ts';
+import { parseQualifiedName, qualifiedName } from '#core/domain/instances/instance-name.ts';
+import { hasSucceeded, instanceNamesOf } from '#core/domain/instances/instance-requests.ts';
+import { MAINTENANCE_PHASES } from '#core/domain/maintenance/maintenance.ts';
+import { uniqueOf } from '#core/domain/summary/phrases.ts';
+import { decodePathSegment } from '#core/domain/text/path-segment.ts';
+import type { ActivityResult } from '#core/wire/activity.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
+import type { LifecycleEvent } from '#core/wire/event.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import type { Operation } from '#core/wire/operation.ts';
+import { healedInstances } from '../healing.ts';
+import { hasFailed, isFinal, maintenanceOf } from '../operation.ts';
+import { actorOf, actorOfOperation } from '../operator.ts';
+import { actionOfOperation } from './operation-actions.ts';
+
+/** Both lists are sorted oldest first. `occurrences` include the evidence of edits. */
+export type StoredRows = { occurrences: readonly Occurrence[]; changes: readonly RecordedChange[] };
+
+export type ActivityRecord = {
+  id: string;
+  source: Occurrence | { kind: 'change'; change: RecordedChange };
+  action: string;
+  /** The API path of the subject, or an empty string. */
+  path: string;
+  project: string | null;
+  /** Qualified names. A snapshot, backup or file belongs to its instance. */
+  instances: string[];
+  members: string[];
+  fromMs: number;
+  atMs: number;
+  result: ActivityResult;
+  /** The server's ID of the client, which is the same in an operation and its events. */
+  user: string | null;
+  people: string[];
+  /** Set for an event that only accompanies a move, a forced stop or a copy. */
+  isSideEffect?: boolean;
+};
+
+export const EVACUATED = 'cluster-member-evacuated';
+export const RESTORED = 'cluster-member-restored';
+/** The action of the change that begins an evacuation or restore. */
+export const MAINTENANCE_STARTED = 'maintenance-started';
+
+const memberPath = (name: string): string => `/1.0/cluster/members/${encodeURIComponent(name)}`;
+
+export const eventIn = ({ source }: ActivityRecord): LifecycleEvent | undefined =>
+  source.kind === 'lifecycle' ? source.event : undefined;
+export const operationIn = ({ source }: ActivityRecord): Operation | undefined =>
+  source.kind === 'operation' ? source.operation : undefined;
+export const changeIn = ({ source }: ActivityRecord): RecordedChange | undefined =>
+  source.kind === 'change' ? source.change : undefined;
+
+const INSTANCE_PATH = /^\/1\.0\/(?:instances|containers)\/([^/]+)/;
+/** Servers send the events of other objects in the default project, although they concern all. */
+const IN_PROJECT =
+  /^\/1\.0\/(?:instances|profiles|images|networks?|network-|replicators|placement-|storage-pools\/[^/]+\/)/;
+
+const projectOf = (path: string, project: string | null | undefined): string | null =>
+  project && project !== 'default' ? project : IN_PROJECT.test(path) ? 'default' : null;
+
+const qualify = (project: string | null | undefined, segment: string): string =>
+  qualifiedName({ project: project ?? 'default', name: decodePathSegment(segment) });
+
+type Specific = Partial<ActivityRecord> & Pick<ActivityRecord, 'action'>;
+
+function fromEvent(event: LifecycleEvent, member: string | null): Specific {
+  const { action, source: path, project, requestor, movedTo = null, maintenanceOf: cause = null } = event;
+  const [, instance] = INSTANCE_PATH.exec(path) ?? [];
+  return {
+    action,
+    path,
+    project: projectOf(path, project),
+    instances: instance === undefined ? [] : [qualify(project, instance)],
+    members: uniqueOf([member, movedTo, cause]),
+    user: requestor?.username || null,
+    people: event.edit?.authors ?? uniqueOf([actorOf(event)]),
+  };
+}
+
+function resultOf(operation: Operation): ActivityResult {
+  if (!isFinal(operation)) return 'unknown';
+  return hasSucceeded(operation) ? 'done' : hasFailed(operation) ? 'failed' : 'canceled';
+}
+
+function fromOperation(operation: Operation, atMs: number): Specific {
+  const { description, subjects, project, createdAtMs, requestor } = operation;
+  const member = maintenanceOf(operation)?.member;
+  // The subject of an evacuation is the instance that it moved last. Otherwise, a later subject is more specific.
+  const path =
+    member === undefined
+      ? (subjects.filter((each) => INSTANCE_PATH.test(each)).toSorted((a, b) => b.length - a.length)[0] ??
+        subjects.at(-1) ??
+        '')
+      : memberPath(member);
+  const names = member === undefined ? instanceNamesOf(operation) : [];
+  return {
+    action: actionOfOperation(description) ?? description,
+    path: path.replace(/^\/1\.0\/containers\//, '/1.0/instances/'),
+    project: member === undefined ? projectOf(path, project) : null,
+    instances: uniqueOf(names.map((name) => qualify(project, name))),
+    fromMs: Math.min(createdAtMs ?? atMs, atMs),
+    result: resultOf(operation),
+    user: requestor,
+    people: uniqueOf([actorOfOperation(operation)]),
+  };
+}
+
+function specificsOf(source: Occurrence): Specific {
+  switch (source.kind) {
+    case 'lifecycle':
+      return fromEvent(source.event, source.member);
+    case 'operation':
+      return fromOperation(source.operation, source.atMs);
+    case 'warning': {
+      const { project, severity } = source.warning;
+      const isFailure = source.phase === 'began' && severity === 'high';
+      return {
+        action: `warning-${source.phase}`,
+        project: project || null,
+        result: isFailure ? 'failed' : 'done',
+      };
+    }
+    case 'action': {
+      const { verb, by, startedAtMs: fromMs, state } = source.action;
+      const action = verb === 'evacuate' ? EVACUATED : verb === 'restore' ? RESTORED : `rollcall-${verb}`;
+      const path = source.member === null ? '' : memberPath(source.member);
+      return { action, path, fromMs, result: state, people: uniqueOf([by]) };
+    }
+  }
+}
+
+function fromMaintenance({ after, note }: RecordedChange): Partial<ActivityRecord> {
+  for (const [action, phases] of [
+    [EVACUATED, MAINTENANCE_PHASES.evacuate],
+    [RESTORED, MAINTENANCE_PHASES.restore],
+  ] as const)
+    for (const result of ['done', 'failed', 'unknown'] as const)
+      if (phases[result] === after) return { action, result };
+  return { action: MAINTENANCE_STARTED, people: uniqueOf([/^by (.+)/.exec(note ?? '')?.[1] ?? null]) };
+}
+
+function fromChange(change: RecordedChange, authors: readonly LifecycleEvent[]): Specific {
+  const { kind, member, before, after } = change;
+  const common = { action: kind, path: member === null ? '' : memberPath(member) };
+  if (kind === 'maintenance') return { ...common, ...fromMaintenance(change) };
+  if (kind === 'pool' || kind === 'network')
+    return { ...common, result: after === 'unavailable' ? 'failed' : 'done' };
+  if (kind === 'healing') return { ...common, instances: healedInstances(change) };
+  if (kind === 'leader') return { ...common, members: uniqueOf([member, before]) };
+  if (kind !== 'instance-problem') return { ...common, people: uniqueOf(authors.map(actorOf)) };
+  return { ...common, instances: [before ?? ''], project: parseQualifiedName(before ?? '').project };
+}
+
+const recordOf = (
+  id: string,
+  source: ActivityRecord['source'],
+  { atMs, member }: { atMs: number; member: string | null },
+  specifics: Specific,
+): ActivityRecord => ({
+  id,
+  source,
+  path: '',
+  project: null,
+  instances: [],
+  members: member === null ? [] : [member],
+  fromMs: atMs,
+  atMs,
+  result: 'done',
+  user: null,
+  people: [],
+  ...specifics,
+});
+
+const eventsIn = (occurrences: readonly Occurrence[]): LifecycleEvent[] =>
+  occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : []));
+
+/** Gives each edit its differences. The comparisons that an event now stands for are Rollcall's evidence, and no records. */
+function withEdits(occurrences: readonly Occurrence[]): Occurrence[] {
+  const joined = joinEdits(eventsIn(occurrences));
+  return occurrences.flatMap((each): Occurrence[] => {
+    if (each.kind !== 'lifecycle') return [each];
+    const event = joined.shown(each.event);
+    return event === null ? [] : [{ ...each, event }];
+  });
+}
+
+/** Oldest first. */
+export function listRecords({ occurrences, changes }: StoredRows): ActivityRecord[] {
+  const all = withEdits(occurrences);
+  const folded = new Map(foldMoveOccurrences(all).map((each) => [each.id, each]));
+  const ownEvents = new Set(withoutCopyFreezes(eventsIn([...folded.values()])));
+  const ofMembers = eventsIn(all).filter(({ action }) => action.startsWith('cluster-'));
+  const edits = changes.filter(({ kind }) => MEMBER_EDITS.includes(kind));
+  return [
+    ...all.map((stored) => {
+      const source = folded.get(stored.id) ?? stored;
+      const isSideEffect = source.kind === 'lifecycle' && !ownEvents.has(source.event);
+      return recordOf(`e${source.id}`, source, source, { ...specificsOf(source), isSideEffect });
+    }),
+    ...changes.map((change) => {
+      const authors = MEMBER_EDITS.includes(change.kind) ? eventsBehind(change, edits, ofMembers) : [];
+      return recordOf(`c${change.id}`, { kind: 'change', change }, change, fromChange(change, authors));
+    }),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+}

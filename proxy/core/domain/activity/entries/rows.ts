@@ -1,0 +1,108 @@
+/** Selects entries, and folds them into the rows of a list. */
+
+import { uniqueOf } from '#core/domain/summary/phrases.ts';
+import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { Entry, EntryGroup, Facets, RoutineWork } from './entry.ts';
+import { searchText } from './sentence.ts';
+
+/** Each facet must have one of the given values, and the entry every word of `text`. */
+export type EntryFilter = { [Name in keyof Facets]?: readonly string[] | undefined } & {
+  text?: string | undefined;
+};
+
+const FACETS = ['people', 'projects', 'members', 'instances'] as const;
+
+export function createMatcher(filter: EntryFilter): (item: Entry | RoutineWork) => boolean {
+  const words = filter.text?.toLowerCase().match(/\S+/g) ?? [];
+  const hasWords = (text: string): boolean => words.every((word) => text.includes(word));
+  return (item) =>
+    FACETS.every((name) => filter[name]?.some((value) => item[name].includes(value)) ?? true) &&
+    (words.length === 0 || hasWords('text' in item ? item.text : searchText(item)));
+}
+
+export const mergeFacets = (items: readonly Facets[]): Facets => ({
+  people: uniqueOf(items.flatMap(({ people }) => people)),
+  projects: uniqueOf(items.flatMap(({ projects }) => projects)),
+  members: uniqueOf(items.flatMap(({ members }) => members)),
+  instances: uniqueOf(items.flatMap(({ instances }) => instances)),
+});
+
+/** Keeps what is needed to count and to find routine entries, which are sorted oldest first. */
+export function summarizeRoutine(entries: readonly Entry[]): RoutineWork[] {
+  return [...Map.groupBy(entries, ({ routine }) => routine?.id).values()].flatMap((own) => {
+    const [first, last] = [own[0], own.at(-1)];
+    if (first?.routine === undefined || last === undefined) return [];
+    const text = uniqueOf(own.flatMap((each) => searchText(each).split(' '))).join(' ');
+    return { ...first.routine, ...mergeFacets(own), fromMs: first.atMs, toMs: last.atMs, text };
+  });
+}
+
+/** What one person does with shorter pauses is one piece of work, such as a playbook. Hosts take longer. */
+const pauseMsOf = ({ action }: Entry): number =>
+  ['version', 'reboot', 'kernel'].includes(action) ? 2 * HOUR_MS : 10 * MINUTE_MS;
+
+/** Entries with the same key are equal but for their subject and their values. */
+function keyOf({
+  kind,
+  action,
+  people,
+  subject,
+  phrase,
+  edit,
+  quote,
+  note,
+  isMaintenance,
+  sinceMs,
+  outcome,
+}: Entry): string {
+  const isGeneral = 'verb' in phrase || phrase.plural !== undefined;
+  // The instances of an evacuation go to different members.
+  const words =
+    isMaintenance && 'verb' in phrase ? [phrase.verb, phrase.after?.replace(/^.*for the/, '')] : phrase;
+  const keys = edit && [edit.inherited, edit.differences.map(({ key }) => key)];
+  const text = kind === 'failed' || !isGeneral ? quote : null;
+  return JSON.stringify([
+    kind,
+    action,
+    people,
+    subject?.noun,
+    isGeneral || subject?.name,
+    words,
+    keys,
+    text,
+    note,
+    outcome,
+    sinceMs === undefined,
+  ]);
+}
+
+/** `entries` are those of one cluster, oldest first, and not routine. */
+export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
+  const incidents = new Map<string, EntryGroup>(
+    entries.flatMap((each) => (each.action === 'incident' ? [[each.id, [each]]] : [])),
+  );
+  const groups = [...incidents.values()];
+  const open = new Map<string, { group: EntryGroup; edited: Set<string | undefined> }>();
+  for (const entry of entries) {
+    if (incidents.has(entry.id) || incidents.get(entry.partOf ?? '')?.push(entry)) continue;
+    const key = keyOf(entry);
+    let same = open.get(key);
+    // A second edit of one subject has other values, and may have reverted the first.
+    const continues =
+      same !== undefined &&
+      entry.atMs - (same.group.at(-1) ?? entry).atMs <= pauseMsOf(entry) &&
+      !same.edited.has(entry.subject?.name);
+    if (same !== undefined && continues) same.group.push(entry);
+    else {
+      same = { group: [entry], edited: new Set() };
+      open.set(key, same);
+      groups.push(same.group);
+    }
+    if (entry.edit?.differences.length) same.edited.add(entry.subject?.name);
+  }
+  return groups;
+}
+
+/** An incident has its own time, and any other group that of its latest entry. */
+export const timeOfGroup = (group: EntryGroup): number =>
+  group[0].action === 'incident' ? group[0].atMs : (group.at(-1) ?? group[0]).atMs;
