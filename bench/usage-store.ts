@@ -7,7 +7,7 @@ import { historyFile } from '#core/history/location/location.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { connectToRead } from '#core/history/sql/connect.ts';
 import { USAGE_TIERS } from '#core/history/sql/samples/usage-format.ts';
-import { SUMMARY_LEVELS } from '#core/history/sql/summaries/stored-summaries.ts';
+import { USAGE_LEVELS } from '#core/history/sql/summaries/levels.ts';
 import type { openSqlite } from '#core/history/sqlite.ts';
 import type { UsageSample } from '#core/history/store.ts';
 import { DAY_0, batch } from '#core/history/testing/batches.ts';
@@ -29,9 +29,9 @@ type SamplesOf = (fromMs: number) => UsageSample[];
 
 function measureSummaries(database: DatabaseSync): number[] {
   const ofLevel = database.prepare(
-    'select sum(length(data)) as bytes from usage_summaries where step_ms = ? and to_ms - from_ms = ?',
+    'select sum(length(data)) as bytes from summaries where step_ms = ? and to_ms - from_ms = ?',
   );
-  return SUMMARY_LEVELS.map(({ stepMs, periodMs }) => Number(ofLevel.get(stepMs, periodMs)?.['bytes']));
+  return USAGE_LEVELS.map(({ stepMs, periodMs }) => Number(ofLevel.get(stepMs, periodMs)?.['bytes']));
 }
 
 /** Returns the bytes of the rows of each tier, and of the summaries of each level, for the same `days` of readings. */
@@ -106,7 +106,7 @@ await runBenchmark({
       const directory = await scope.directory();
       const bytes = await measureTiers(checkouts[version], directory, days, hourOf, version === 'current');
       dailyBytes[version] = bytes.tiers.map((each) => each / days / instances.length);
-      for (const [index, level] of SUMMARY_LEVELS.entries()) {
+      for (const [index, level] of USAGE_LEVELS.entries()) {
         const keptDays = level.keptMs(DEFAULT_RETENTION) / DAY_MS;
         summaryKb += ((bytes.summaries[index] ?? 0) * keptDays) / days / instances.length / 1000;
       }

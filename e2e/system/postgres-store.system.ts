@@ -61,7 +61,7 @@ const HBA = `
 
 /** A migration changes only the header of an export. */
 const migrated = (exported: string): string =>
-  exported.replace(/"format":1[^}]*/, '"format":1,"storeFormat":13');
+  exported.replace(/"format":1[^}]*/, '"format":1,"storeFormat":14');
 const withoutConversion = (exported: string, released: string): string =>
   withoutAddedFacts(exported, released)
     .split('\n')
@@ -401,7 +401,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       const exported = await textOf(place);
       await server.query(place, 'update rollcall.format set version = 4');
       valueOf(await open().lastChangeId());
-      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 13 }]);
+      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 14 }]);
       expect(await textOf(place)).toBe(exported);
     });
 
@@ -425,7 +425,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         const convert = async () => valueOf(await open().convert({ clusters: [], log }));
         await Promise.all([convert(), convert()]);
         expect(logged.filter((message) => message === 'the history is converted')).toHaveLength(1);
-        expect(await textOf(place)).toMatch(/^[^\n]*"storeFormat":13/);
+        expect(await textOf(place)).toMatch(/^[^\n]*"storeFormat":14/);
         expect(await textOf(place)).not.toMatch(/planted-/i);
         expect(valueOf(await checkHistory(place))).toEqual([]);
         await server.query(place, 'checkpoint');
@@ -541,7 +541,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
 
       await server.query(place, 'update rollcall.format set version = 10');
       valueOf(await open().convert(WITHOUT_CONFIGURATION));
-      expect(await format()).toBe(13);
+      expect(await format()).toBe(14);
     });
 
     describe('a history that was in SQLite', () => {

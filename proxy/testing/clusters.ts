@@ -117,7 +117,7 @@ const NO_PAST: HistoryReader = {
   occurrences: nothing,
   samples: nothing,
   digestOccurrences: nothing,
-  lastingEvents: nothing,
+  activity: nothing,
   saturation: nothing,
   sampleSteps: nothing,
   instanceUsage: nothing,

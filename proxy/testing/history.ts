@@ -4,6 +4,8 @@ import { firstSnapshot } from '../core/cluster/state/snapshot.ts';
 import { POLL_INTERVAL_MS, MINUTE, NOW_MS, snapshotOf } from '../core/domain/testing/snapshots.ts';
 import { span, statusHistoryOf } from '../core/domain/testing/status-history.ts';
 import type { HistoryReader } from '../core/history/history.ts';
+import { readStoredActivity } from '../core/history/read/activity.ts';
+import { catchStoreErrors } from '../core/history/read/store-reads.ts';
 import { openSqlite } from '../core/history/sqlite.ts';
 import type { HistoryStore, StoreFailure } from '../core/history/store.ts';
 import { type Result, err, ok } from '../core/util/result.ts';
@@ -99,7 +101,8 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
       ),
     changes: (query) => opened.value.changes({ cluster: 'prod', ...query }),
     occurrences: (query) => opened.value.occurrences({ cluster: 'prod', ...query }),
-    lastingEvents: (range) => opened.value.lastingEvents({ cluster: 'prod', ...range }),
+    activity: (query) =>
+      catchStoreErrors(() => readStoredActivity(opened.value, { cluster: 'prod', ...query }, [])),
     saturation: () => told({ recordedMs: 0, lacksUsage: false, unmeasuredMs: 0, atLimit: [], overloads: [] }),
     digestOccurrences: (query) => opened.value.digestOccurrences({ cluster: 'prod', ...query }),
     samples: (query) => opened.value.samples({ cluster: 'prod', ...query }),

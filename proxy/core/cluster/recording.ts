@@ -99,7 +99,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         (await flushUpTo(toMs)).transitions(fromMs, toMs, ...rest),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
       occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
-      lastingEvents: async (range) => (await flushUpTo(range.toMs)).lastingEvents(range),
+      activity: async (query) => (await flushUpTo(query.toMs)).activity(query),
       digestOccurrences: async (query) => (await flushUpTo(query.toMs)).digestOccurrences(query),
       instanceUsage: async (instance, fromMs, toMs) =>
         (await flushUpTo(toMs)).instanceUsage(instance, fromMs, toMs),

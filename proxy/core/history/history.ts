@@ -19,6 +19,7 @@ import type { ProblemRecord } from '../wire/problem.ts';
 import type { ChartRange, Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
+import type { StoredActivity } from './read/activity.ts';
 import type { RisesQuery } from './read/breakdown/rises.ts';
 import type { Saturation, SaturationQuery } from './read/breakdown/saturation.ts';
 import type { StorageQuery } from './read/breakdown/storage.ts';
@@ -33,7 +34,7 @@ import type {
   Page,
   ParsedRows,
   DigestQuery,
-  LastingEvents,
+  ActivityQuery,
   ListQuery,
   OccurrenceDigest,
   Steps,
@@ -126,7 +127,10 @@ export type HistoryReader = InstanceReader & {
   occurrences(
     query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined },
   ): ReadResult<Page<Occurrence> & ParsedRows<Occurrence>>;
-  lastingEvents(range: { fromMs: number; toMs: number }): ReadResult<LastingEvents>;
+  /** Returns the entries of the range, with its incidents and data gaps. */
+  activity(
+    query: Omit<ActivityQuery, 'cluster'> & { signal?: AbortSignal | undefined },
+  ): ReadResult<StoredActivity>;
   digestOccurrences(query: Omit<DigestQuery, 'cluster'>): ReadResult<OccurrenceDigest>;
   /** Returns the finest steps, from `wanted` up, in which `samples` still has the range. */
   sampleSteps(wanted: Steps): ReadResult<Steps>;

@@ -344,13 +344,13 @@ describe('d0e21adf', () => {
     );
   });
 
-  it('migrates the store to format 13 and keeps a copy of format 4', async () => {
+  it('migrates the store to format 14 and keeps a copy of format 4', async () => {
     const path = await copyStore('d0e21adf');
     await valueOf(await openSqlite(path)).close();
     const [header, ...lines] = (await exportLines(path)).map(
       inLayoutsOf(readReleased('history.jsonl', 'd0e21adf')),
     );
-    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":13}');
+    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":14}');
     const released = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
     // The footer counts the added rows too.
     const kept = withoutAddedFacts(lines.slice(0, -2).join('\n'), released.join('\n'));

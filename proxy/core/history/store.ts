@@ -180,8 +180,7 @@ export type DigestQuery = Pick<ListQuery, 'cluster' | 'fromMs' | 'toMs' | 'limit
 /** `items` are sorted newest first. `counts` cover the events that they omit. */
 export type OccurrenceDigest = ParsedRows<Occurrence> & { counts: EventCount[] };
 
-/** `items` are lifecycle events, newest first. They omit the `shortLived` instances. */
-export type LastingEvents = ParsedRows<Occurrence> & { shortLived: number };
+export type ActivityQuery = Pick<ListQuery, 'cluster' | 'fromMs' | 'toMs'> & { withRoutine?: boolean };
 
 export type AuditQuery = Pick<ListQuery, 'fromMs' | 'toMs' | 'limit' | 'cursor'>;
 
@@ -304,8 +303,8 @@ export type HistoryStore = {
    * the newest `limit` events that a summary names or folds. It counts the others.
    */
   digestOccurrences(query: DigestQuery): StoreResult<OccurrenceDigest>;
-  /** Returns the creations, deletions, renames and edits of instances, and the edits of profiles. */
-  lastingEvents(range: Pick<ListQuery, 'cluster' | 'fromMs' | 'toMs'>): StoreResult<LastingEvents>;
+  /** Returns the text of an `ActivitySummary` whose period contains `fromMs`. It can begin earlier, and end at any time. */
+  activitySummary(query: ActivityQuery): StoreResult<string>;
   /** Returns the operations that had started by `atMs` and ended within the following day. */
   operationsUnderWay(cluster: string, atMs: number): StoreResult<ParsedRows<Occurrence>>;
   /**

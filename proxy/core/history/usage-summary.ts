@@ -1,7 +1,7 @@
 /**
  * A usage summary has everything that charts by instance need to know about one period of a cluster: where each instance
  * was, and its usage in the steps of a chart. It is derived from the instance records and the stored usage. A release
- * that changes these types must empty the table `usage_summaries` in its migration.
+ * that changes these types must empty the table `summaries` in its migration.
  */
 
 import * as z from 'zod/mini';

@@ -44,7 +44,7 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   over: (store) => store.over('prod', ['member'], DAY_0, DAY_0 + 1),
   changes: (store) => store.changes(DURING),
   occurrences: (store) => store.occurrences(DURING),
-  lastingEvents: (store) => store.lastingEvents({ cluster: 'prod', fromMs: 0, toMs: 1 }),
+  activitySummary: (store) => store.activitySummary({ cluster: 'prod', fromMs: 0, toMs: 1 }),
   digestOccurrences: (store) =>
     store.digestOccurrences({ cluster: 'prod', fromMs: 0, toMs: 2 * DAY_0, limit: 1 }),
   instanceNames: (store) => store.instanceNames('prod', 'web'),

@@ -107,7 +107,7 @@ export function openInThread(
     over: parsing((...args) => call('unparsedOver', ...args)),
     changes: (query) => call('changes', query),
     occurrences: (query) => call('occurrences', query),
-    lastingEvents: (range) => call('lastingEvents', range),
+    activitySummary: (query) => call('activitySummary', query),
     digestOccurrences: (query) => call('digestOccurrences', query),
     instanceNames: (cluster, prefix) => call('instanceNames', cluster, prefix),
     operationsUnderWay: (cluster, atMs) => call('operationsUnderWay', cluster, atMs),

@@ -137,7 +137,7 @@ it('serves a history that cannot be compacted, and compacts it only at the next 
   database.close();
   await store.close();
   expect(logged).toContainEqual(expect.stringMatching(/^warn .*disk is full.*secrets remain in free pages/));
-  expect((await exported(path)).split('\n', 1)[0]).toContain('"storeFormat":13');
+  expect((await exported(path)).split('\n', 1)[0]).toContain('"storeFormat":14');
 
   logged.length = 0;
   await convert(path, options);
@@ -244,7 +244,7 @@ describe('format 11', () => {
         .split('\n')
         .map(inLayoutsOf(Buffer.from(before)))
         .join('\n'),
-    ).toBe(before.replace('"storeFormat":11', '"storeFormat":13'));
+    ).toBe(before.replace('"storeFormat":11', '"storeFormat":14'));
     expect(await exported(`${path}.format-11`)).toBe(before);
     expect(await logOfOpening(path)).toEqual([]);
   });
@@ -255,7 +255,7 @@ describe('format 11', () => {
     valueOf(await importHistory(imported, ReadableStream.from(lines)));
     expect(await header(imported)).toMatchObject({ storeFormat: 11 });
     expect(withoutProgress(await logOfOpening(imported))).toEqual([...LATER_STEPS, CONVERTED]);
-    expect(await header(imported)).toMatchObject({ storeFormat: 13 });
+    expect(await header(imported)).toMatchObject({ storeFormat: 14 });
   });
 
   it('checks, backs up and imports the old rows that 2.0.0 kept, and then converts them', async () => {
@@ -294,7 +294,7 @@ describe('format 11', () => {
     expect(logged).toContain('info converting the history from format 10');
     expect(logged.at(-1)).toMatch(/^warn .*format-11 and older backups.*secrets/);
     expect(await secretsIn(path)).toEqual([]);
-    expect(await header(path)).toMatchObject({ storeFormat: 13 });
+    expect(await header(path)).toMatchObject({ storeFormat: 14 });
   });
 
   it('compacts a store that is still uncompacted, without repeating the earlier steps', async () => {

@@ -10,7 +10,7 @@ import { unwrap } from './store-reads.ts';
 const MAX_PAGE = 1000;
 
 /** Returns a function that replaces one of `items` with what the list shows for it. */
-export async function readJoin(
+async function readJoin(
   store: HistoryStore,
   { cluster, fromMs, toMs, member, text }: Omit<OccurrenceQuery, 'limit'>,
   items: readonly Occurrence[],

@@ -30,6 +30,7 @@ import {
 } from '../store.ts';
 import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { readStoredActivity } from './activity.ts';
 import { readMemoryRises, readPoolRises } from './breakdown/rises.ts';
 import { readSaturation } from './breakdown/saturation.ts';
 import { readStorageBreakdown } from './breakdown/storage.ts';
@@ -39,7 +40,6 @@ import { incidentsDuring } from './incidents.ts';
 import { createInstanceReader } from './instance-reader.ts';
 import { readJoinedEvents } from './joined-events.ts';
 import { lastSeenAt } from './last-seen.ts';
-import { readLastingEvents } from './lasting-events.ts';
 import { readRenames, readFollowedSamples } from './member-names.ts';
 import { reconstructOperations } from './past-operations.ts';
 import { readProblems } from './problem-reader.ts';
@@ -278,8 +278,7 @@ export function createHistoryReader({
     ...createInstanceReader({ store, cluster, read, trailingGap, now }),
     changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
     occurrences: (query) => reportUnreadable(joinedEvents({ cluster, ...query })),
-    lastingEvents: (range) =>
-      reportUnreadable(catchStoreErrors(() => readLastingEvents(store, { cluster, ...range }))),
+    activity: (query) => read((unreadable) => readStoredActivity(store, { cluster, ...query }, unreadable)),
     digestOccurrences: (query) => reportUnreadable(store.digestOccurrences({ cluster, ...query })),
     sampleSteps: (wanted) => store.sampleSteps(wanted),
     samples: ({ namedAtMs, ...query }) =>

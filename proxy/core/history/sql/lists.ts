@@ -6,11 +6,13 @@ import type { Occurrence } from '#core/wire/occurrence.ts';
 import type { ListQuery, NewOccurrence, OccurrenceQuery, Page, ParsedRows } from '../store.ts';
 import { StoredChange } from '../stored/change.ts';
 import { StoredOccurrence } from '../stored/occurrence.ts';
-import { type UnreadableRow, parseJson, readRow } from '../stored/read.ts';
+import { type UnreadableRow, lazilyCompiled, parseJson, readRow } from '../stored/read.ts';
 import { formatCursor, parseCursor } from './cursor.ts';
 import { likePattern, changeSearchText, occurrenceSearchText } from './search-text.ts';
 import { slices } from './slices.ts';
 import type { Sql } from './tables.ts';
+
+const CompiledOccurrence = lazilyCompiled(StoredOccurrence);
 
 export async function writeChanges(
   db: Sql,
@@ -56,14 +58,17 @@ export async function writeOccurrences(
   for (const values of slices(rows)) await db.insertInto('occurrences').values(values).execute();
 }
 
+const selectChanges = (db: Sql, query: Parameters<typeof conditions>[0]) =>
+  db
+    .selectFrom('changes')
+    .select(['id', 'at_ms as atMs', 'kind', 'member', 'before', 'after', 'note', 'since_ms as sinceMs'])
+    .where((eb) => eb.and(conditions(query)));
+
 export async function listChanges(
   db: Sql,
   query: ListQuery & { kinds?: readonly ChangeKind[] | undefined },
 ): Promise<Page<RecordedChange> & ParsedRows<RecordedChange>> {
-  const rows = await db
-    .selectFrom('changes')
-    .select(['id', 'at_ms as atMs', 'kind', 'member', 'before', 'after', 'note', 'since_ms as sinceMs'])
-    .where((eb) => eb.and(conditions(query)))
+  const rows = await selectChanges(db, query)
     .orderBy('at_ms', 'desc')
     .orderBy('id', 'desc')
     .limit(query.limit + 1)
@@ -92,6 +97,37 @@ export async function listOccurrences(
     .execute();
   const { items, next } = pageOf(rows.map(withBody), query.limit);
   return { ...readRows('occurrence', StoredOccurrence, items), next };
+}
+
+type Period = Pick<ListQuery, 'cluster' | 'fromMs' | 'toMs'>;
+type TimedRows<T> = { items: T[]; unreadable: (UnreadableRow & { atMs: number })[] };
+
+function readTimedRows<T>(
+  kind: string,
+  schema: z.ZodMiniType<T>,
+  rows: readonly { id: number; atMs: number }[],
+): TimedRows<T> {
+  const { items, unreadable } = readRows(kind, schema, rows);
+  const times = new Map(unreadable.length === 0 ? [] : rows.map(({ id, atMs }) => [String(id), atMs]));
+  return { items, unreadable: unreadable.map((row) => ({ ...row, atMs: times.get(row.name) ?? 0 })) };
+}
+
+/** Oldest first, and with the evidence of edits. */
+export async function readAllOccurrences(db: Sql, period: Period): Promise<TimedRows<Occurrence>> {
+  const rows = await db
+    .selectFrom('occurrences')
+    .select(['id', 'at_ms', 'kind', 'member', 'body'])
+    .where((eb) => eb.and(conditions(period)))
+    .orderBy('at_ms')
+    .orderBy('id')
+    .execute();
+  return readTimedRows('occurrence', CompiledOccurrence, rows.map(withBody));
+}
+
+/** Oldest first. */
+export async function readAllChanges(db: Sql, period: Period): Promise<TimedRows<RecordedChange>> {
+  const rows = await selectChanges(db, period).orderBy('at_ms').orderBy('id').execute();
+  return readTimedRows('change', StoredChange, rows);
 }
 
 /** Limits the search range. `operationsUnderWay` does not find operations that ran longer than this. */

@@ -121,12 +121,15 @@ export const MIGRATIONS: readonly string[] = [
   // Older versions than format 12 would read a failed start as a failed stop. It also rewrites rows of format 11,
   // so that number can no longer mark a store that awaits compacting.
   `UPDATE unconverted SET format = ${UNCOMPACTED} WHERE format = 11;`,
-  // Older versions than format 13 would leave a summary outdated when they write late data.
+  // Format 13 had a table of usage summaries, which the next one replaces.
+  '',
+  // Older versions than format 14 would leave a summary outdated when they write late data.
   `
-  CREATE TABLE IF NOT EXISTS usage_summaries (
-    id INTEGER PRIMARY KEY, cluster TEXT NOT NULL, from_ms INTEGER NOT NULL, to_ms INTEGER NOT NULL,
-    step_ms INTEGER NOT NULL, builder TEXT, data BLOB NOT NULL,
-    UNIQUE (cluster, to_ms, from_ms, step_ms)
+  DROP TABLE IF EXISTS usage_summaries;
+  CREATE TABLE IF NOT EXISTS summaries (
+    id INTEGER PRIMARY KEY, cluster TEXT NOT NULL, kind TEXT NOT NULL, from_ms INTEGER NOT NULL,
+    to_ms INTEGER NOT NULL, step_ms INTEGER NOT NULL, builder TEXT, data BLOB NOT NULL,
+    UNIQUE (cluster, kind, to_ms, from_ms, step_ms)
   ) STRICT;
   `,
 ];

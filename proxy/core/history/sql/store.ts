@@ -11,7 +11,6 @@ import { addAudit, addEnding, listAudit, listEndings } from './audit-and-session
 import { digestOccurrences } from './digest.ts';
 import { factsAt, factsOver } from './facts.ts';
 import { instanceNames } from './instance-names.ts';
-import { listLastingEvents } from './lasting-events.ts';
 import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';
 import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
 import { listRecords, putRecords } from './records.ts';
@@ -20,7 +19,7 @@ import { readUsage } from './samples/usage-reads.ts';
 import { readShortLivedCutoff } from './short-lived-cutoff.ts';
 import { sizeOf } from './size.ts';
 import { attempt } from './store-error.ts';
-import { readSummary } from './summaries/stored-summaries.ts';
+import { readActivitySummary, readSummary } from './summaries/stored-summaries.ts';
 import type { Sql } from './tables.ts';
 import { listTokens, putToken } from './tokens.ts';
 import { type StoreSpace, createUpkeep } from './upkeep/upkeep.ts';
@@ -84,7 +83,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
     instanceNames: (cluster, prefix) => run(() => instanceNames(db, cluster, prefix)),
     changes: (query) => run(() => listChanges(db, query)),
     occurrences: (query) => run(() => listOccurrences(db, query)),
-    lastingEvents: (range) => run(() => listLastingEvents(db, range)),
+    activitySummary: (query) => run(() => readActivitySummary(db, query)),
     digestOccurrences: (query) => reading((snapshot) => digestOccurrences(snapshot, query)),
     operationsUnderWay: (cluster, atMs) => run(() => operationsUnderWay(db, cluster, atMs)),
     samples: (query) => reading((snapshot) => readSamples(snapshot, query)),

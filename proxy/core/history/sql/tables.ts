@@ -73,10 +73,14 @@ type Due = { step_ms: number; from_ms: number; series: number };
 /** The retention cutoff of each sample tier. A tier without a row has not had any samples deleted. */
 type TierCutoffRow = { step_ms: number; from_ms: number };
 
-/** `data` is a compressed `UsageSummary`. While that is being computed, `builder` is set and `data` is empty. */
-type UsageSummaries = {
+/**
+ * `data` is a compressed `UsageSummary` or `ActivitySummary`. While that is being computed, `builder` is set and `data`
+ * is empty.
+ */
+type Summaries = {
   id: Generated<number>;
   cluster: string;
+  kind: string;
   from_ms: number;
   to_ms: number;
   step_ms: number;
@@ -152,7 +156,7 @@ export type Tables = {
 };
 
 /** Exports, moves and checks omit the summaries, which are derived from the other tables. */
-export type Sql = Kysely<Tables & { usage_summaries: UsageSummaries }>;
+export type Sql = Kysely<Tables & { summaries: Summaries }>;
 
 /** The primary key of each table. Sorting by it gives the same order in every database. */
 export const PRIMARY_KEYS: Record<keyof Tables, readonly string[]> = {

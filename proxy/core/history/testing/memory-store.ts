@@ -1,6 +1,6 @@
 /** A minimal in-memory store, for tests of code that uses a store. */
 
-import { shortLives } from '#core/domain/activity/short-lived.ts';
+import { buildEntries } from '#core/domain/activity/entries/build.ts';
 import { categoryOf } from '#core/domain/summary/event-counts.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import type { RecordedChange } from '#core/wire/change.ts';
@@ -137,14 +137,11 @@ export function openMemory(): MemoryStore {
           query,
         ),
       ),
-    lastingEvents(range) {
-      const { items } = page(of(range.cluster).occurrences, { ...range, limit: Infinity });
-      const lives = shortLives(items.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
-      const isLasting = (each: Occurrence): boolean =>
-        each.kind === 'lifecycle' &&
-        /-(?:created|deleted|renamed|updated)$/.test(each.event.action) &&
-        !lives.flat().includes(each.event);
-      return stored({ items: items.filter(isLasting), shortLived: lives.length, unreadable: [] });
+    activitySummary({ cluster, fromMs, toMs }) {
+      const entries = buildEntries(of(cluster)).flatMap(({ entry }) =>
+        entry.kind === 'routine' ? [] : entry,
+      );
+      return stored(JSON.stringify({ fromMs, toMs, entries, routine: [], unreadable: [] }));
     },
     digestOccurrences(query) {
       const { items: all } = page(of(query.cluster).occurrences, { ...query, limit: Infinity });

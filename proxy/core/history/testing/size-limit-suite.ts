@@ -202,9 +202,9 @@ export function sizeLimitTests(makeLocation: () => StoreLocation | Promise<Store
       expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0, atMs: NOW_MS });
     });
 
-    test('deletes usage summaries before any record, and builds them again once there is room', async () => {
+    test('deletes summaries before any record, and builds them again once there is room', async () => {
       const usage = Array.from({ length: 12 * 6 }, (_, step) =>
-        Array.from({ length: 40 }, (_, index) =>
+        Array.from({ length: 40 }, (_each, index) =>
           usageSample(NOW_MS - DAY / 2 + step * 10 * MINUTE, {
             name: `web-${index}`,
             cpuCores: randomInt(8000) / 1000,
@@ -215,10 +215,7 @@ export function sizeLimitTests(makeLocation: () => StoreLocation | Promise<Store
       valueOf(await store.write(batch(1, NOW_MS, { ...job, usage })));
       await runUpkeep(store, NOW_MS);
       const countSummaries = () =>
-        readHistory(
-          location,
-          async (db) => (await db.selectFrom('usage_summaries').select('id').execute()).length,
-        );
+        readHistory(location, async (db) => (await db.selectFrom('summaries').select('id').execute()).length);
       const readRecords = async () => [valueOf(await store.size()).rows, valueOf(await store.last('prod'))];
       const [built, records] = [await countSummaries(), await readRecords()];
 

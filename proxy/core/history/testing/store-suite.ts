@@ -364,7 +364,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       );
     });
 
-    test('lists the creations and deletions of lasting instances, and counts the short-lived ones', async () => {
+    test('summarizes activity alike before and after its upkeep, with short-lived instances as routine', async () => {
       const done = (action: string, subject: string, atMs: number) => {
         const plain = lifecycle(atMs, subject);
         return plain.kind === 'lifecycle' ? { ...plain, event: { ...plain.event, action } } : plain;
@@ -377,10 +377,20 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
           done('instance-deleted', 'db', DAY_0 + 3),
         ],
       });
-      expect(valueOf(await store.lastingEvents(everything))).toMatchObject({
-        items: [{ event: { action: 'instance-deleted', subject: 'db' } }],
-        shortLived: 1,
-      });
+      const read = async () =>
+        JSON.parse(
+          valueOf(await store.activitySummary({ cluster: 'prod', fromMs: DAY_0, toMs: DAY_0 + HOUR })),
+        );
+      const expected = {
+        entries: ['instance-started', 'instance-deleted'].map((action) => ({ action, instances: ['db'] })),
+        routine: [{ noun: 'short-lived instance', instances: ['job'] }],
+      };
+      expect(await read()).toMatchObject({ ...expected, toMs: DAY_0 + HOUR });
+
+      await write(2, DAY_0 + 2 * DAY, { facts: [fact('node-1', DAY_0, 1)] });
+      await write(3, DAY_0 + 2 * DAY, {});
+      await runUpkeep(store, DAY_0 + 2 * DAY);
+      expect(await read()).toMatchObject(expected);
     });
 
     test('lists the evidence of edits after a row, and counts no comparison as an event', async () => {

@@ -14,7 +14,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     instanceNames: refuse,
     changes: refuse,
     occurrences: refuse,
-    lastingEvents: refuse,
+    activitySummary: refuse,
     digestOccurrences: refuse,
     operationsUnderWay: refuse,
     samples: refuse,

@@ -9,7 +9,7 @@ const LARGE_TABLES = {
   changes: ['shown', 'note'],
   occurrences: ['shown', 'body'],
   samples: ['data'],
-  usage_summaries: ['data'],
+  summaries: ['data'],
 } as const;
 const ROW_OVERHEAD_BYTES = 150;
 /** Only this much of each table is sampled. The rest is extrapolated. */

@@ -34,7 +34,13 @@ async function twoDays() {
       const query = { cluster: 'prod', fromMs: DAY_0 + day * DAY, toMs: NOW_MS, stepMs: 2 * HOUR };
       return parseSummary(await readSummary(db, query)).tracks.map(({ name }) => name);
     },
-    stored: () => db.selectFrom('usage_summaries').selectAll().where('builder', 'is', null).execute(),
+    stored: () =>
+      db
+        .selectFrom('summaries')
+        .selectAll()
+        .where('kind', '=', 'usage')
+        .where('builder', 'is', null)
+        .execute(),
   };
 }
 
@@ -69,7 +75,7 @@ it('reads past a damaged summary, and builds it again', async () => {
   const history = await twoDays();
   await history.buildAll();
   await history.db
-    .updateTable('usage_summaries')
+    .updateTable('summaries')
     .set({ data: new Uint8Array(9) })
     .execute();
   expect(await history.namesOn(1)).toEqual(['web-1']);

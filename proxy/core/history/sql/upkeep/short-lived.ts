@@ -107,7 +107,7 @@ async function dropFromCluster(db: Sql, cluster: string, names: string[], batch:
         await trx.deleteFrom(table).where('id', 'in', ids).execute();
     if (jobs.length === 0) return;
     await advanceShortLivedCutoff(trx, cluster, withMargin(spanOf(jobs)).toMs);
-    await discardSummaries(trx, cluster, spanOf(jobs));
+    await discardSummaries(trx, cluster, withMargin(spanOf(jobs)));
     // A fault stays, so that the past verdict still agrees with what was shown.
     await deleteRuns(trx, new Set(jobs.flatMap(({ runs }) => runs).filter((run) => !isFault(run))));
   });

@@ -1,5 +1,5 @@
 /**
- * Keeps the store within its size limit. It first deletes usage summaries, which can be computed again, then old
+ * Keeps the store within its size limit. It first deletes summaries, which can be computed again, then old
  * short-lived instances, and then moves the start of the whole history. Incidents, notes, the audit log and the current
  * state are never deleted to free space.
  */
