@@ -1,5 +1,6 @@
 import type { Digests } from '../core/http/digests.ts';
 import type { Feature } from '../core/http/feature.ts';
+import { activityFeature } from '../core/routes/activity/feature.ts';
 import { authFeature } from '../core/routes/auth/feature.ts';
 import { clustersFeature } from '../core/routes/clusters/feature.ts';
 import { forwardFeature } from '../core/routes/forward/feature.ts';
@@ -30,6 +31,7 @@ export const FEATURES: readonly Feature<{ actions: Actions; digests: Digests }>[
   servicesFeature,
   resilienceFeature,
   historyFeature,
+  activityFeature,
   notesFeature,
   instanceProblemsFeature,
   instanceWatchFeature,

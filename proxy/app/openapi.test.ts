@@ -100,6 +100,7 @@ const TABLE = ['application/json', 'text/csv'];
 const OTHER_TYPES: Readonly<Record<string, string[]>> = {
   '/metrics': ['text/plain', 'application/openmetrics-text'],
   '/api/stream': ['text/event-stream'],
+  '/api/activity': TABLE,
   '/api/changes': TABLE,
   '/api/clusters/{cluster}/changes': TABLE,
   '/api/clusters/{cluster}/events': TABLE,
@@ -116,6 +117,7 @@ describe('the OpenAPI document', () => {
     ]);
     const past = [200, 304, 400, 401, 403, 404, 503];
     expect(Object.fromEntries(endpoints)).toEqual({
+      '/api/activity': past,
       '/api/alerts': [200, 401, 403],
       '/api/audit': [200, 400, 401, 403, 503],
       '/api/changes': past,
@@ -256,7 +258,7 @@ describe('the OpenAPI document', () => {
         compressed.push(path.replace('/api/clusters/{cluster}/', '').replace(/projects.*\}/, 'INSTANCE'));
     }
     expect(compressed.toSorted()).toEqual(
-      `/api/changes /api/clusters /api/clusters/{cluster} /api/incident-subjects /api/incident-totals /api/incidents
+      `/api/activity /api/changes /api/clusters /api/clusters/{cluster} /api/incident-subjects /api/incident-totals /api/incidents
       INSTANCE INSTANCE/series changes events instance-spans instance-states instance-usage instances lead-up load-trends
       members/{member} members/{member}/hardware members/{member}/instances members/{member}/series
       members/{member}/storage members/{member}/usage resilience resilience/scenario samples trails trends uptime

@@ -1,6 +1,7 @@
 /** Reads the exports of each incident, and of ranges that cut through outages. All times are those of Rollcall's clock. */
 
 import { hash } from 'node:crypto';
+import type { ActivityRow } from '#core/wire/activity.ts';
 import type { Digest } from '#core/wire/digest.ts';
 import type { Incident } from '#core/wire/incident.ts';
 import type { InstanceSpans } from '#core/wire/instance-history.ts';
@@ -13,6 +14,9 @@ import { CLUSTER_PATH, readAsStated } from './views.ts';
 /** `page` is what an incident's page shows. */
 export type Exports = { json: ExportResponse; markdown: string; csv: string; page: ReviewResponse };
 
+/** A count of the digest, with the rows that its link opens and their entries. */
+export type DigestCount = { text: string; rows: ActivityRow[]; entries: ActivityRow[] };
+
 export type AllExports = {
   timeline: InstanceSpans;
   whole: Exports;
@@ -20,7 +24,7 @@ export type AllExports = {
   halves: [Exports, Exports][];
   incidents: Exports[];
   /** The digests at the end of the run and at each cut, with the exports of the run until then. */
-  digests: { digest: Digest; range: Exports }[];
+  digests: { digest: Digest; counts: DigestCount[]; range: Exports }[];
 };
 
 const MAX_CUT_OUTAGES = 2;
@@ -37,6 +41,20 @@ async function readExports(api: Api, query: string): Promise<Exports> {
     csv: await file('csv'),
     page: JSON.parse(await readAsStated(api, `${CLUSTER_PATH}/review?${query}`)),
   };
+}
+
+async function readCounts(api: Api, { happened }: Digest): Promise<DigestCount[]> {
+  const counts: DigestCount[] = [];
+  for (const { text, path = '' } of happened.notes.flat()) {
+    const [page = '', query = ''] = path.split('?');
+    if (!page.endsWith('/activity') || query.includes('kind=routine')) continue;
+    const read = async (unfold: string): Promise<ActivityRow[]> =>
+      JSON.parse(
+        await readAsStated(api, `/api/activity?cluster=${CLUSTER}&limit=all&unfold=${unfold}&${query}`),
+      ).rows;
+    counts.push({ text, rows: await read('none'), entries: await read('groups') });
+  }
+  return counts;
 }
 
 /** The same seed has the same spans, so it gets the same cuts. */
@@ -72,7 +90,8 @@ export async function readAllExports(
   for (const { id } of incidents) all.incidents.push(await readExports(api, `incident=${id}`));
   for (const range of [all.whole, ...all.halves.map(([before]) => before)]) {
     const path = `/api/digest?cluster=${CLUSTER}&days=1&at=${new Date(range.json.toMs).toISOString()}`;
-    all.digests.push({ digest: JSON.parse(await readAsStated(api, path)), range });
+    const digest: Digest = JSON.parse(await readAsStated(api, path));
+    all.digests.push({ digest, counts: await readCounts(api, digest), range });
   }
   return all;
 }

@@ -1,6 +1,6 @@
 /** Decides which commands a user is shown, and whether that user can add a cluster from the page. */
 
-import { type Viewer, allows } from '../auth/viewer.ts';
+import { type Viewer, allows, listVisibleClusters } from '../auth/viewer.ts';
 import { isLoopback } from '../config/values.ts';
 import { INVOCATION, type Invocation } from '../util/invocation.ts';
 import type { Installation } from '../wire/installation.ts';
@@ -30,7 +30,7 @@ export const mayAddCluster = (viewer: Viewer): boolean =>
 
 export function installationFor(
   viewer: Viewer,
-  deps: InstallationDeps,
+  deps: InstallationDeps & Pick<FeatureDeps, 'clusters'>,
   { command, publicCommand, supervisor }: Invocation = INVOCATION,
 ): Installation {
   return {
@@ -38,5 +38,8 @@ export function installationFor(
     command: allows('operator', viewer) ? command : publicCommand,
     supervisor,
     canAddCluster: mayAddCluster(viewer) && enrollmentObstacle(deps) === null,
+    clustersWithActions: listVisibleClusters(deps.clusters, viewer.clusters).flatMap(({ key, actor }) =>
+      actor() === null ? [] : key,
+    ),
   };
 }

@@ -18,7 +18,21 @@ export const DigestFinding = z.extend(DigestLine, { topic: z.string() });
 export type DigestFinding = z.infer<typeof DigestFinding>;
 
 export const DigestEvent = z.extend(DigestLine, {
-  kind: z.enum(['incident', 'deleted', 'stopped', 'membership', 'edit', 'reboot', 'upgrade', 'gap']),
+  /** `failed`, `data-removed`, `less-protection` and `access` are those kinds of activity that no other value describes. */
+  kind: z.enum([
+    'incident',
+    'failed',
+    'deleted',
+    'data-removed',
+    'less-protection',
+    'access',
+    'gap',
+    'stopped',
+    'membership',
+    'edit',
+    'reboot',
+    'upgrade',
+  ]),
   atMs: z.number(),
 });
 export type DigestEvent = z.infer<typeof DigestEvent>;
@@ -32,7 +46,7 @@ export const Digest = z.object({
   toMs: z.number(),
   /** Describes `toMs` and the day before it, whatever the range. The most important line comes first. */
   worthALook: z.object({ lines: z.array(DigestFinding), notes: Notes }),
-  /** The most important things that happened in the range, newest first. An open incident is not among them. */
+  /** The most important rows of the range's activity, newest first. An open incident is only counted. */
   happened: z.object({ lines: z.array(DigestEvent), notes: Notes }),
 });
 export type Digest = z.infer<typeof Digest>;

@@ -6,5 +6,7 @@ export const Installation = z.object({
   command: z.string(),
   supervisor: z.nullable(z.enum(['systemd', 'container'])),
   canAddCluster: z.boolean(),
+  /** The keys of the visible clusters that have a certificate for actions. */
+  clustersWithActions: z.array(z.string()),
 });
 export type Installation = z.infer<typeof Installation>;

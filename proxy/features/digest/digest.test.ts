@@ -1,6 +1,8 @@
 import { pino } from 'pino';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createMemberDetails } from '#core/cluster/state/member-details.ts';
 import { type Metric, toStoredValue } from '#core/domain/resources/metrics.ts';
+import { highest } from '#core/domain/resources/top-user.ts';
 import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
 import {
   GIB,
@@ -172,7 +174,9 @@ async function site({
     now,
   });
   const monitoring = () => ({ watch: { include: ['*/*'], exclude: ['*/scratch'] } });
-  const clusters = createTestClusters([snapshot], () => ({ history, monitoring }));
+  const instances = await unwrap(history.allInstances(NOW_MS));
+  const members = { ...createMemberDetails(), shownInstances: () => instances };
+  const clusters = createTestClusters([snapshot], () => ({ history, monitoring, members }));
   const digests = createDigests({ store, log: pino({ level: 'silent' }), now });
   const read = async (request: object = {}) =>
     Digest.parse(
@@ -210,7 +214,10 @@ it('stays quiet for a week with nightly peaks, backups and a short restart', asy
     },
   });
   const { worthALook, happened } = await read();
-  expect([textsOf(worthALook), textsOf(happened)]).toEqual([[QUIET], ['No incidents.']]);
+  expect([textsOf(worthALook), textsOf(happened)]).toEqual([
+    [QUIET],
+    ['1 edit and 1 other event.', 'No incidents.'],
+  ]);
 });
 
 describe('an instance at a limit', () => {
@@ -315,9 +322,9 @@ it.each([
       samples: measured('load1', ago(3 * HOUR), ago(HOUR), (atMs) => (isPeak(atMs) ? 14 : 9)),
     });
     const page = await unwrap(history.usageBreakdown({ member: 'node-1', range: 'day', atMs: NOW_MS }));
-    const step = (peakMs - page.fromMs) / page.stepMs;
-    const [top] = page.instances.toSorted((a, b) => b.usage.cpuCores[step] - a.usage.cpuCores[step]);
-    expect(top.name).toBe(leader);
+    const { fromMs = 0, stepMs = 1, instances = [] } = page ?? {};
+    const top = highest(instances, ({ usage }) => usage.cpuCores?.[(peakMs - fromMs) / stepMs] ?? 0);
+    expect(top?.name).toBe(leader);
     const name = leader === 'backup' ? ' backup used most of its CPU then.' : '';
     expect(textsOf((await read()).worthALook)).toEqual([
       `node-1 was overloaded for 2 of the last 24 hours.${name}`,
@@ -369,7 +376,7 @@ describe('deletions and stops', () => {
   const stopped = (name: string, atMs: number) =>
     placed(name, { status: 'Stopped', reason: { kind: 'requested', by: 'ben', atMs } }, atMs);
 
-  it('have their author, if the instance was watched', async () => {
+  it('have their author, and a stop has a line while a watched instance stays stopped', async () => {
     const lines = await past({
       facts: [
         ...['wiki', 'scratch', 'staging', 'old', 'restarted'].map((name) => placed(name)),
@@ -379,11 +386,17 @@ describe('deletions and stops', () => {
         stopped('restarted', ago(2 * DAY)),
         placed('restarted', {}, ago(DAY)),
       ],
-      occurrences: ['wiki', 'scratch'].map((name) => event('deleted', name, ago(DAY), 'ben')),
+      occurrences: [
+        event('stopped', 'old', ago(8 * DAY), 'ben'),
+        ...['staging', 'restarted'].map((name) => event('stopped', name, ago(2 * DAY), 'ben')),
+        event('started', 'restarted', ago(DAY), 'ben'),
+        ...['wiki', 'scratch'].map((name) => event('deleted', name, ago(DAY), 'ben')),
+      ],
     });
     expect(lines).toEqual([
-      'ben deleted wiki.',
+      'ben deleted wiki and scratch.',
       'ben stopped staging, which is still stopped.',
+      'Also 2 starts and stops.',
       'No incidents.',
     ]);
   });
@@ -402,8 +415,12 @@ describe('deletions and stops', () => {
         placed('wiki', { status: 'Unknown', reason, lastKnown }),
         placed('job', { status: 'Stopped', reason, createdAtMs: ago(DAY + MINUTE) }, ago(DAY)),
       ],
+      occurrences: ['wiki', 'job'].map((name) => event('stopped', name, ago(DAY), 'ben')),
     });
-    expect(lines[0]).toBe('ben stopped wiki, which was still stopped when last seen.');
+    expect(lines.slice(0, 2)).toEqual([
+      'ben stopped wiki, which was still stopped when last seen.',
+      'Also 1 start or stop.',
+    ]);
   });
 
   it('include a replacement, but no rename or move', async () => {
@@ -419,19 +436,20 @@ describe('deletions and stops', () => {
       ],
       occurrences: [
         event('deleted', 'moved', ago(DAY), 'ben'),
+        event('renamed', 'moved', ago(DAY), 'ben', { previousName: `lxd-move-of-${'0'.repeat(36)}` }),
         event('deleted', 'web', ago(DAY), 'ben'),
         event('created', 'web', ago(DAY - MINUTE), 'ben'),
       ],
     });
     expect(lines).toEqual([
       'ben deleted web, which was created again later.',
-      'Also 1 new instance.',
+      'Also 1 start or stop and 1 other event.',
       'No incidents.',
     ]);
   });
 });
 
-it('has one line for a playbook, and one count for all jobs', async () => {
+it('has one line for each step of a playbook, and one count for all jobs', async () => {
   const playbook = Array.from({ length: 200 }, (_, index) =>
     edit(
       `web-${index}`,
@@ -450,8 +468,9 @@ it('has one line for a playbook, and one count for all jobs', async () => {
   ];
   expect(await past({ occurrences })).toEqual([
     'ana changed db: limits.memory 1GiB → 2GiB.',
-    'ansible changed web-0, web-1 and 198 other instances: limits.memory and limits.cpu.',
-    `Also ${jobs.length + 1} short-lived instances.`,
+    'ansible changed web-1, web-3 and 98 other instances: limits.cpu 1GiB → 2GiB.',
+    'ansible changed web-0, web-2 and 98 other instances: limits.memory 1GiB → 2GiB.',
+    `Routine: ${jobs.length + 1} short-lived instances.`,
     'No incidents.',
   ]);
 });
@@ -459,6 +478,10 @@ it('has one line for a playbook, and one count for all jobs', async () => {
 it('tells a reboot once, and joins the members of an upgrade', async () => {
   const lines = await past({
     incidents: [incident('node-2 rebooted', ago(DAY))],
+    facts: [
+      fact('', FIRST_MS, { cluster: { product: 'lxd', serverVersion: '5.21.9' } }, 'frame'),
+      fact('', ago(2 * DAY), null, 'frame'),
+    ],
     changes: [
       ...MEMBERS.map((member, index) =>
         change(index + 1, ago(3 * DAY) + index * MINUTE, {
@@ -503,12 +526,48 @@ it('keeps the latest and the worst incidents beside other kinds, and counts the 
       fact('', ago(3 * DAY - 2 * HOUR), { state: 'watching' }, 'watch'),
     ],
   });
-  expect([lines[0], ...lines.slice(3)]).toEqual([
+  expect([lines[0], ...lines.slice(5)]).toEqual([
     'latest.',
     expect.stringContaining('ana changed db'),
     'There is no data for 2 h, because Rollcall was stopped.',
     'worst.',
-    'Also 6 other incidents.',
+    'Also 4 failures.',
+  ]);
+});
+
+it('dates an incident by its worst problem, and says if that was a lost quorum', async () => {
+  const begun = incident('pool', ago(3 * DAY), {
+    severity: 'critical',
+    endedAtMs: ago(HOUR),
+    pastTitle: 'h2 and h3 failed',
+  });
+  const subject = { kind: 'cluster' as const, name: null, member: null };
+  const quorum = begun.problems.map((each) => ({
+    ...each,
+    subject,
+    severity: 'critical' as const,
+    pastText: 'quorum was lost',
+    startedAtMs: ago(DAY),
+  }));
+  const { happened } = await (
+    await site({ incidents: [{ ...begun, problems: [...begun.problems, ...quorum] }] })
+  ).read();
+  expect([happened.lines[0]?.atMs, textsOf(happened)]).toEqual([
+    ago(DAY),
+    ['h2 and h3 failed: quorum was lost.'],
+  ]);
+});
+
+it('only counts an edit that was taken back, which does not date another one', async () => {
+  const occurrences = [
+    edit('web', ago(DAY + 5 * MINUTE), 'ana'),
+    edit('web', ago(DAY + 4 * MINUTE), 'ana', 'limits.memory', '2GiB', '1GiB'),
+    edit('db', ago(DAY), 'ana', 'limits.cpu', '1', '2'),
+  ];
+  const { happened } = await (await site({ occurrences })).read();
+  expect([happened.lines[0]?.atMs, textsOf(happened)]).toEqual([
+    ago(DAY),
+    ['ana changed db: limits.cpu 1 → 2.', 'Also 2 edits.', 'No incidents.'],
   ]);
 });
 
@@ -521,6 +580,7 @@ it('names the last incident before a range that has none', async () => {
 it('names the last incident also while a new one is open', async () => {
   const { read } = await site({ incidents: [incident('old', ago(9 * DAY)), incident('new', ago(HOUR))] });
   expect(textsOf((await read({ toMs: ago(HOUR - MINUTE) })).happened)).toEqual([
+    '1 failure.',
     expect.stringMatching(/^No resolved incidents\. The last one was .*: old\.$/),
   ]);
 });

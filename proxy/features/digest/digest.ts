@@ -1,38 +1,61 @@
 /** Builds a digest from what has been read. It chooses the lines of all clusters, and counts the rest. */
 
+import { createMatcher, timeOfGroup } from '#core/domain/activity/entries/rows.ts';
+import { describeRoutine } from '#core/domain/activity/entries/sentence.ts';
 import { nameList } from '#core/domain/problems/phrases.ts';
 import { highest } from '#core/domain/resources/top-user.ts';
 import { counted } from '#core/domain/summary/phrases.ts';
 import { formatDuration } from '#core/domain/text/duration.ts';
+import { listOf, pathOf, sentence } from '#core/domain/text/parts.ts';
 import { formatCount } from '#core/domain/text/quantities.ts';
-import type { Digest, DigestEvent, DigestPart } from '#core/wire/digest.ts';
-import { eventsOf, incidentLink } from './events.ts';
+import { ACTIVITY_KINDS, type ActivityKind } from '#core/wire/activity.ts';
+import { type Digest, DigestEvent, type DigestPart } from '#core/wire/digest.ts';
+import { type DigestRow, describeRow, listRows } from './events.ts';
 import { doubtsOf, findingsOf } from './findings.ts';
-import { listOf, pathOf, sentence } from './parts.ts';
 import type { ClusterFacts } from './read.ts';
 
-const MAX_LINES = 6;
-/** This many incidents are chosen for one line of each other kind. */
-const INCIDENTS_PER_TURN = 3;
+const MAX_FINDINGS = 6;
+const MAX_EVENTS = 8;
 
-/** The kinds of events, the most important first, with what is counted if their lines do not fit. */
-const NOUNS: Readonly<Record<DigestEvent['kind'], string>> = {
-  incident: 'other incident',
-  deleted: 'deleted instance',
-  stopped: 'stopped instance',
-  membership: 'membership change',
-  edit: 'other edit',
-  reboot: 'reboot',
-  upgrade: 'upgraded member',
-  gap: 'data gap',
+/** The turn in which each topic gets its first line. It gets another in each later turn. */
+const FIRST_TURNS: Readonly<Record<DigestEvent['kind'], number>> = {
+  incident: 0,
+  failed: 0,
+  deleted: 0,
+  'data-removed': 0,
+  'less-protection': 0,
+  access: 0,
+  gap: 1,
+  stopped: 2,
+  membership: 2,
+  edit: 2,
+  reboot: 2,
+  upgrade: 2,
 };
 
-export type DigestScope = { fromMs: number; toMs: number; projects: readonly string[] | null };
+const NOUNS: Readonly<Record<Exclude<ActivityKind, 'routine'>, readonly [one: string, many: string]>> = {
+  failed: ['failure', 'failures'],
+  'data-removed': ['removal of data', 'removals of data'],
+  'less-protection': ['loss of protection', 'losses of protection'],
+  access: ['change of access', 'changes of access'],
+  edit: ['edit', 'edits'],
+  'start-stop': ['start or stop', 'starts and stops'],
+  host: ['host event', 'host events'],
+  other: ['other event', 'other events'],
+};
+
+/** `atMs` is the time of the links. It is null for the live pages. */
+export type DigestScope = {
+  fromMs: number;
+  toMs: number;
+  atMs: number | null;
+  projects: readonly string[] | null;
+};
 
 /** Takes from each list in turn, so that many lines of one kind cannot hide another kind. */
-function inTurns<T>(lists: readonly (readonly T[])[], perTurn: (item: T) => number = () => 1): T[] {
+function inTurns<T>(lists: readonly (readonly T[])[]): T[] {
   return lists
-    .flatMap((list) => list.map((item, index) => ({ item, turn: Math.floor(index / perTurn(item)) })))
+    .flatMap((list) => list.map((item, turn) => ({ item, turn })))
     .toSorted((a, b) => a.turn - b.turn)
     .map(({ item }) => item);
 }
@@ -42,7 +65,7 @@ const nameOf = ({ snapshot }: ClusterFacts): string => snapshot.cluster.name;
 function worthALook(all: readonly ClusterFacts[], { projects }: DigestScope): Digest['worthALook'] {
   const byCluster = all.map((facts) => findingsOf(facts, projects));
   const kinds = (byCluster[0] ?? []).map((_, kind) => inTurns(byCluster.map((lists) => lists[kind] ?? [])));
-  const chosen = new Set(inTurns(kinds).slice(0, MAX_LINES));
+  const chosen = new Set(inTurns(kinds).slice(0, MAX_FINDINGS));
   const rest = Map.groupBy(
     kinds.flat().filter((each) => !chosen.has(each)),
     ({ cluster, others }) => `${others.noun} ${cluster}`,
@@ -72,42 +95,59 @@ function worthALook(all: readonly ClusterFacts[], { projects }: DigestScope): Di
   return { lines: lines.map(({ cluster, topic, parts }) => ({ cluster, topic, parts })), notes };
 }
 
-function happened(all: readonly ClusterFacts[], { fromMs, toMs, projects }: DigestScope): Digest['happened'] {
-  const events = all.flatMap((facts) => eventsOf(facts, projects));
+/** Takes turns, so that many lines of one topic cannot hide another. */
+function chooseRows(rows: readonly DigestRow[]): Map<DigestRow, DigestEvent['kind']> {
   // The latest incident is always listed, however small it was.
-  const latest = highest(events, ({ kind, atMs }) => (kind === 'incident' ? atMs : 0));
-  const candidates = events.toSorted(
-    (a, b) => Number(b === latest) - Number(a === latest) || a.rank - b.rank,
+  const latest = highest(rows, ({ topic, group }) => (topic === 'incident' ? timeOfGroup(group) : 0));
+  const ranked = rows.toSorted((a, b) => Number(b === latest) - Number(a === latest) || a.rank - b.rank);
+  const turns = DigestEvent.shape.kind.options.flatMap((topic) =>
+    ranked
+      .filter((row) => row.topic === topic)
+      .map((row, index) => ({ row, topic, turn: FIRST_TURNS[topic] + index })),
   );
-  const kinds = Object.keys(NOUNS).map((kind) => candidates.filter((each) => each.kind === kind));
-  const ranked = inTurns(kinds, ({ kind }) => (kind === 'incident' ? INCIDENTS_PER_TURN : 1));
-  const [chosen, rest] = [ranked.slice(0, MAX_LINES), ranked.slice(MAX_LINES)];
-  const sumOf = (countOf: (facts: ClusterFacts) => number): number =>
-    all.reduce((sum, each) => sum + countOf(each), 0);
-  const counts: [number, string][] = [
-    ...Object.entries(NOUNS).map(([kind, noun]): [number, string] => [
-      rest.reduce((sum, each) => sum + (each.kind === kind ? each.count : 0), 0),
-      noun,
-    ]),
-    [
-      sumOf(({ created }) => created.filter(({ project }) => projects?.includes(project) ?? true).length),
-      'new instance',
-    ],
-    [projects === null ? sumOf(({ shortLived }) => shortLived) : 0, 'short-lived instance'],
-  ];
-  const texts = counts.flatMap(([count, noun]) =>
-    count === 0 ? [] : `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`,
-  );
+  const chosen = turns.toSorted((a, b) => a.turn - b.turn).slice(0, MAX_EVENTS);
+  return new Map(chosen.map(({ row, topic }) => [row, topic]));
+}
+
+function happened(
+  all: readonly ClusterFacts[],
+  { fromMs, toMs, atMs, projects }: DigestScope,
+): Digest['happened'] {
+  const rows = all.flatMap((facts) => listRows(facts, projects));
+  const chosen = chooseRows(rows);
   const [only] = all.length === 1 ? all : [];
-  const path = pathOf(only ? ['clusters', only.key, 'timeline'] : ['timeline'], { from: fromMs, to: toMs });
-  const counting = { text: nameList(texts, { max: counts.length }), path };
-  const notes = texts.length === 0 ? [] : [sentence`${chosen.length === 0 ? '' : 'Also '}${counting}.`];
-  if (!candidates.some(({ kind }) => kind === 'incident')) notes.push(withoutIncidents(all, toMs));
+  /** The page has exactly the rows that are counted. */
+  const link = (text: string, kind: ActivityKind, except: readonly DigestRow[] = []): DigestPart => ({
+    text,
+    path: pathOf(only ? ['clusters', only.key, 'activity'] : ['activity'], {
+      from: fromMs,
+      to: toMs + 1,
+      kind,
+      except: except.map(({ group }) => group[0].id).join() || null,
+      cluster: only ? null : all.map(({ key }) => key).join(),
+      project: projects?.join() ?? null,
+      at: atMs,
+    }),
+  });
+  const counts = ACTIVITY_KINDS.flatMap((kind) => {
+    const own = rows.filter(({ group }) => group[0].kind === kind);
+    const named = own.filter((row) => chosen.has(row));
+    const count = own.length - named.length;
+    return kind === 'routine' || count === 0
+      ? []
+      : link(`${formatCount(count)} ${NOUNS[kind][count === 1 ? 0 : 1]}`, kind, named);
+  });
+  const routine = all
+    .flatMap(({ activity }) => activity.routine)
+    .filter(createMatcher({ projects: projects ?? undefined }));
+  const notes = counts.length === 0 ? [] : [sentence`${chosen.size === 0 ? '' : 'Also '}${listOf(counts)}.`];
+  if (routine.length > 0) notes.push(sentence`Routine: ${link(describeRoutine(routine), 'routine')}.`);
+  if (!rows.some(({ topic }) => topic === 'incident')) notes.push(withoutIncidents(all, toMs));
   const firstMs = Math.min(...all.map(({ snapshot }) => snapshot.recording.firstMs ?? toMs), toMs);
   if (firstMs > fromMs)
     notes.push(sentence`The history covers only ${formatDuration(toMs - firstMs)} of this range.`);
-  const lines = chosen.toSorted((a, b) => b.atMs - a.atMs);
-  return { lines: lines.map(({ cluster, kind, atMs, parts }) => ({ cluster, kind, atMs, parts })), notes };
+  const lines = Array.from(chosen, ([row, topic]) => describeRow(row, topic));
+  return { lines: lines.toSorted((a, b) => b.atMs - a.atMs), notes };
 }
 
 function withoutIncidents(all: readonly ClusterFacts[], toMs: number): DigestPart[] {
@@ -117,7 +157,8 @@ function withoutIncidents(all: readonly ClusterFacts[], toMs: number): DigestPar
     .toSorted((a, b) => b.startedAtMs - a.startedAtMs);
   if (last === undefined) return sentence`${none}`;
   const place = all.length > 1 ? ` in ${last.name}` : '';
-  return sentence`${none} The last one was ${formatDuration(toMs - last.startedAtMs)} earlier${place}: ${incidentLink(last)}.`;
+  const link = { text: last.pastTitle ?? last.title, path: pathOf(['incidents', last.id]) };
+  return sentence`${none} The last one was ${formatDuration(toMs - last.startedAtMs)} earlier${place}: ${link}.`;
 }
 
 export const digestOf = (all: readonly ClusterFacts[], scope: DigestScope): Digest => ({

@@ -1,7 +1,7 @@
 /** Builds digests on request. Viewers share the costly reads, of which only a few run at a time. */
 
 import { boundedMap } from '#core/domain/bounded-map.ts';
-import { MINUTE_MS } from '#core/domain/time.ts';
+import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import { createRecordParser } from '#core/history/read/record-parser.ts';
 import { catchStoreErrors, unwrap } from '#core/history/read/store-reads.ts';
 import type { Digests } from '#core/http/digests.ts';
@@ -11,6 +11,8 @@ import { digestOf } from './digest.ts';
 import { type ClusterFacts, type DigestSources, readClusterFacts } from './read.ts';
 
 const SHARED_MS = 2 * MINUTE_MS;
+/** Every open overview asks for its digest several times a minute. */
+const LIVE_SHARED_MS = 4 * SECOND_MS;
 const MAX_SHARED = 300;
 
 export function createDigests({ store, log, now }: Pick<FeatureDeps, 'store' | 'log' | 'now'>): Digests {
@@ -31,7 +33,7 @@ export function createDigests({ store, log, now }: Pick<FeatureDeps, 'store' | '
   }
   const sources: DigestSources = { store, parse: createRecordParser(log), now, shared };
 
-  return ({ clusters, lengthMs, toMs: atMs, projects = null }) =>
+  const build: Digests = ({ clusters, lengthMs, toMs: atMs, projects = null }) =>
     catchStoreErrors(async () => {
       const toMs = atMs ?? now();
       const query = { fromMs: toMs - lengthMs, toMs, atMs, projects };
@@ -39,4 +41,19 @@ export function createDigests({ store, log, now }: Pick<FeatureDeps, 'store' | '
       for (const cluster of clusters) all.push(await readClusterFacts(sources, cluster, query));
       return digestOf(all, query);
     });
+
+  const live = boundedMap<{ atMs: number; result: ReturnType<Digests> }>(MAX_SHARED);
+  return (request) => {
+    if (request.toMs !== null) return build(request);
+    const key = JSON.stringify([
+      request.clusters.map((each) => each.key),
+      request.lengthMs,
+      request.projects,
+    ]);
+    const known = live.get(key);
+    if (known !== undefined && Math.abs(now() - known.atMs) < LIVE_SHARED_MS) return known.result;
+    const result = build(request);
+    live.set(key, { atMs: now(), result });
+    return result;
+  };
 }

@@ -28,7 +28,7 @@ export const digestFeature: Feature<{ digests: Digests }> = (app, { clusters, di
         tags: ['history'],
         summary: 'Get what is worth a look and what happened in the last days, now or at an earlier time',
         description:
-          'Without `cluster`, it covers every cluster that the caller can see. Usage, edits and deletions can be two minutes old. The wording of the sentences can change.',
+          'Without `cluster`, it covers every cluster that the caller can see. Usage can be two minutes old, and activity a few seconds. The wording of the sentences can change.',
         querystring: Query,
         response: { 200: Digest, 400: ApiError, 503: ApiError },
       },

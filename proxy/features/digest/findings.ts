@@ -4,13 +4,13 @@ import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { isStandalone } from '#core/domain/members/standalone.ts';
 import { openWithCode } from '#core/domain/problems/record.ts';
 import { formatDuration } from '#core/domain/text/duration.ts';
+import { instanceLink, pathOf, sentence, strong } from '#core/domain/text/parts.ts';
 import { formatBytes, formatCount, formatCpu } from '#core/domain/text/quantities.ts';
 import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
 import type { Overload, InstanceAtLimit } from '#core/history/read/breakdown/saturation.ts';
 import type { DigestFinding } from '#core/wire/digest.ts';
 import { describeTimeLeft } from '../resilience/rules/findings.ts';
 import type { ResilienceFinding } from '../resilience/wire/resilience.ts';
-import { instanceLink, pathOf, sentence, strong } from './parts.ts';
 import type { ClusterFacts, FillingPool } from './read.ts';
 
 /** `others` describes lines of this kind that do not fit, and links to them. */

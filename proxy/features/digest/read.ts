@@ -1,34 +1,25 @@
 /** Reads what the digest of one cluster is built from. Call within `catchStoreErrors`. */
 
+import { type ClusterActivity, readClusterActivity } from '#core/cluster/activity.ts';
 import type { Cluster } from '#core/cluster/cluster.ts';
-import { actorOf } from '#core/domain/activity/operator.ts';
-import { SHORT_LIFE_MS } from '#core/domain/activity/short-lived.ts';
 import { RANGE_MS } from '#core/domain/chart-range.ts';
-import { isDecisive } from '#core/domain/edits/differences.ts';
-import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
+import { instanceKey } from '#core/domain/instances/instance-events.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
+import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
 import { haveSameLimit } from '#core/domain/resources/at-limit.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
-import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Saturation } from '#core/history/read/breakdown/saturation.ts';
-import { listResolvedIncidents, readIncident } from '#core/history/read/incidents.ts';
+import { listResolvedIncidents } from '#core/history/read/incidents.ts';
 import type { RecordParser } from '#core/history/read/record-parser.ts';
-import { type Retirement, isStopped, readRetirements, readTurnover } from '#core/history/read/retirements.ts';
-import { dataGapsOf } from '#core/history/read/status-history.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { HistoryStore } from '#core/history/store.ts';
 import type { Range } from '#core/http/request/range.ts';
-import type { Change } from '#core/wire/change.ts';
-import type { LifecycleEvent } from '#core/wire/event.ts';
-import type { DataGap } from '#core/wire/history-point.ts';
 import type { IncidentSummary } from '#core/wire/incident.ts';
-import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import { analysisCacheOf } from '../resilience/analysis-cache.ts';
 import { fillingPoolsOf } from '../resilience/rules/findings.ts';
 import type { PoolGrowth } from '../resilience/rules/types.ts';
 import type { ResilienceFinding } from '../resilience/wire/resilience.ts';
-import { eventsOf } from '../review/lead-up/incident-changes.ts';
 import { readIncidents } from './incidents.ts';
 
 /** `tabOf` is a member whose Storage tab has the pool. */
@@ -37,29 +28,20 @@ export type FillingPool = PoolGrowth & {
   grower?: { name: string; bytes: number; ms: number };
 };
 
-/** What was done in the range. `edits` are those of limits and devices. */
-type Activity = {
-  retirements: Retirement[];
-  edits: LifecycleEvent[];
-  created: InstanceRef[];
-  shortLived: number;
+export type ClusterFacts = Range & {
+  key: string;
+  /** The time of the links. It is null for the live pages. */
+  atMs: number | null;
+  snapshot: ClusterSnapshot;
+  pools: FillingPool[];
+  findings: readonly ResilienceFinding[];
+  saturation: Saturation;
+  activity: ClusterActivity;
+  watch: WatchRules | undefined;
+  incidents: IncidentSummary[];
+  /** The last one before the range. */
+  lastIncident: IncidentSummary | undefined;
 };
-
-export type ClusterFacts = Range &
-  Activity & {
-    key: string;
-    /** The time of the links. It is null for the live pages. */
-    atMs: number | null;
-    snapshot: ClusterSnapshot;
-    pools: FillingPool[];
-    findings: readonly ResilienceFinding[];
-    saturation: Saturation;
-    incidents: IncidentSummary[];
-    /** The last one before the range. */
-    lastIncident: IncidentSummary | undefined;
-    changes: Change[];
-    gaps: DataGap[];
-  };
 
 export type DigestSources = {
   store: HistoryStore;
@@ -71,50 +53,8 @@ export type DigestSources = {
 
 export type FactsQuery = Range & { atMs: number | null; projects: readonly string[] | null };
 
-const MEMBER_CHANGES = ['member-added', 'member-removed', 'reboot', 'version'] as const;
-const MAX_ROWS = 5000;
 /** Each reads a week of sizes. */
 const MAX_GROWERS = 3;
-
-async function readActivity(cluster: Cluster, range: Range): Promise<Activity> {
-  const { history } = cluster;
-  const turnover = await readTurnover(history, range, cluster.view().snapshot.recording.firstMs);
-  const created = (turnover.atEnd ?? []).filter(({ createdAtMs }) => (createdAtMs ?? 0) >= range.fromMs);
-  const createdAtMs = new Map(
-    turnover.events.flatMap((event) => {
-      const instance = event.action === 'instance-created' ? instanceOf(event) : null;
-      return instance ? [[instanceKey(instance), event.atMs] as const] : [];
-    }),
-  );
-  const isSetup = (event: LifecycleEvent): boolean => {
-    const instance = instanceOf(event);
-    return instance !== null && event.atMs - (createdAtMs.get(instanceKey(instance)) ?? 0) <= SHORT_LIFE_MS;
-  };
-  const isEdit = (event: LifecycleEvent): boolean =>
-    event.edit?.differences.some(isDecisive) === true && !isSetup(event);
-  // Some servers name the author only in the operation.
-  const times = turnover.events
-    .filter((each) => isEdit(each) && actorOf(each) === null)
-    .map(({ atMs }) => atMs);
-  const around = { fromMs: (times[0] ?? 0) - MINUTE_MS, toMs: (times.at(-1) ?? 0) + MINUTE_MS };
-  const operations =
-    times.length === 0
-      ? []
-      : (
-          await unwrap(
-            history.occurrences({ ...around, kinds: ['operation'], text: 'updating', limit: MAX_ROWS }),
-          )
-        ).items;
-  return {
-    retirements: await readRetirements(history, turnover, cluster.monitoring()?.watch),
-    edits: eventsOf({ items: [...turnover.items, ...operations], isCut: false }).filter(isEdit),
-    // A younger instance may be a job that has not ended yet.
-    created: created
-      .filter((each) => range.toMs - (each.createdAtMs ?? 0) > SHORT_LIFE_MS)
-      .map(({ project, name }) => ({ project, name })),
-    shortLived: turnover.shortLived,
-  };
-}
 
 /** Uses the Storage tab's week, so that both name the same instance with the same growth. */
 async function readGrower(
@@ -135,36 +75,6 @@ async function readGrower(
     bytes: holder.growthBytes,
     ms: firstMs === breakdown.fromMs ? RANGE_MS.week : toMs - firstMs,
   };
-}
-
-/** Omits the reboot or removal of a member if an incident about that member tells it. */
-async function readMemberChanges(
-  { store, parse }: DigestSources,
-  { history }: Cluster,
-  range: Range,
-  incidents: readonly IncidentSummary[],
-): Promise<Change[]> {
-  const { items } = await unwrap(history.changes({ ...range, kinds: MEMBER_CHANGES, limit: MAX_ROWS }));
-  const told = new Set<Change>();
-  for (const { id, startedAtMs, endedAtMs } of incidents) {
-    // A reboot is detected a moment after the member's return.
-    const during = items.filter(
-      ({ kind, atMs }) =>
-        (kind === 'reboot' || kind === 'member-removed') &&
-        startedAtMs <= atMs &&
-        atMs <= (endedAtMs ?? Infinity) + MINUTE_MS,
-    );
-    const problems =
-      during.length === 0 ? [] : ((await unwrap(readIncident(store, id, parse)))?.problems ?? []);
-    const members = new Set(
-      // `workload-down` describes the instances of a member, not its reboot.
-      problems.flatMap(({ subject, cause }) =>
-        subject.kind === 'member' && cause !== 'workload-down' ? subject.name : [],
-      ),
-    );
-    for (const change of during) if (members.has(change.member)) told.add(change);
-  }
-  return items.filter((change) => !told.has(change));
 }
 
 export async function readClusterFacts(
@@ -195,15 +105,8 @@ export async function readClusterFacts(
       vitals.cpuThreads ? [[server_name, vitals.cpuThreads] as const] : [],
     ),
   );
-  const activity = await shared([key, atMs, toMs - fromMs], () => readActivity(cluster, range));
   // The shared reads can be older than the list of instances.
   const current = atMs === null ? cluster.members.shownInstances().value : null;
-  const stopped = current && new Map(current.filter(isStopped).map((each) => [instanceKey(each), each]));
-  const retirements = activity.retirements.flatMap((each) => {
-    if (stopped === null || each.verb !== 'stopped') return each;
-    const instance = stopped.get(instanceKey(each.instance));
-    return instance === undefined ? [] : { ...each, instance };
-  });
   const saturation = await shared([key, atMs, 'saturation'], () =>
     unwrap(history.saturation({ atMs: toMs, threads })),
   );
@@ -223,17 +126,15 @@ export async function readClusterFacts(
   const lastIncident = resolved.find(({ endedAtMs }) => endedAtMs !== null && endedAtMs <= toMs);
   return {
     ...range,
-    ...activity,
     key,
     atMs,
     snapshot,
     pools,
     findings: analysis.assessment().findings,
     saturation: { ...saturation, atLimit },
-    retirements,
+    activity: await readClusterActivity(cluster, { fromMs, toMs: toMs + 1, atMs }),
+    watch: cluster.monitoring()?.watch,
     incidents,
     lastIncident,
-    changes: projects === null ? await readMemberChanges(sources, cluster, range, incidents) : [],
-    gaps: dataGapsOf(await unwrap(store.over(key, ['watch'], fromMs, toMs)), []),
   };
 }

@@ -15,8 +15,8 @@ import { historyUnavailable } from '#core/http/request/at.ts';
 import { resolveCluster } from '#core/http/request/cluster.ts';
 import { SingleParam, quoted } from '#core/http/request/query.ts';
 import { type Range, parseRangeParams } from '#core/http/request/range.ts';
+import { parseZoneParam } from '#core/http/request/zone.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
-import { resolveTimeZone } from '#core/util/time-zone.ts';
 import { ApiError } from '#core/wire/api.ts';
 import type { IncidentResponse } from '#core/wire/incident.ts';
 import { ReviewResponse } from '#core/wire/review.ts';
@@ -25,8 +25,9 @@ import { collectExportData } from './collect.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
 import type { IncidentChanges } from './lead-up/change-line.ts';
 import { readLeadUp } from './lead-up/charts.ts';
-import { readIncidentChanges, readRangeChanges } from './lead-up/incident-changes.ts';
+import { readIncidentChanges } from './lead-up/incident-changes.ts';
 import { readIncidentScope } from './moments.ts';
+import { readRangeChanges } from './range-changes.ts';
 import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report-data.ts';
 import { ExportResponse } from './wire/export.ts';
@@ -125,14 +126,9 @@ async function loadReport(
 ): Promise<Result<Report, Rejection>> {
   const { signal } = request;
   const { zone: named = deps.timeZone } = ScopeQuery.parse(request.query);
-  const zone = resolveTimeZone(named);
-  if (zone === null) {
-    const remedy = 'Use an IANA name such as Europe/Berlin, or UTC.';
-    return err({
-      status: 400,
-      body: apiError('bad-zone', `There is no time zone ${quoted(named)}.`, remedy),
-    });
-  }
+  const parsed = parseZoneParam(named);
+  if (!parsed.ok) return err({ status: 400, body: parsed.error });
+  const zone = parsed.value;
   const cluster = resolveCluster(request, deps.clusters);
   if (!cluster.ok) return err({ status: 404, body: cluster.error });
   const { key, view } = cluster.value;
@@ -153,12 +149,11 @@ async function loadReport(
   const [account] = collected.value.findings.accounts;
   const problems = account ? [...account.open, ...account.ended] : [];
   const [{ history }, watch] = [cluster.value, cluster.value.monitoring()?.watch];
-  const { firstMs } = collected.value.rangeHistory.statusHistory;
   const changes = (incident ? hasChart : hasFigures)
     ? await catchStoreErrors<Partial<IncidentChanges>>(() =>
         incident
           ? readIncidentChanges(history, incident, { toMs, zone, problems, watch })
-          : readRangeChanges(history, { fromMs, toMs: Math.min(toMs, nowMs) }, firstMs, watch),
+          : readRangeChanges(cluster.value, { fromMs, toMs: Math.min(toMs, nowMs) }),
       )
     : null;
   if (changes?.ok === false) return err({ status: 503, body: historyUnavailable(changes.error) });

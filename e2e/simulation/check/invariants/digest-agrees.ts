@@ -1,5 +1,6 @@
 /** Compares the digest with the incidents, the exports and the truth. */
 
+import type { ActivityRow } from '#core/wire/activity.ts';
 import type { Digest, DigestEvent } from '#core/wire/digest.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import type { Exports } from '../exports.ts';
@@ -20,16 +21,21 @@ const linesOf = ({ happened }: Digest, kind: Kind): DigestEvent[] =>
 const numberBefore = (noun: string, text: string): number =>
   Number(new RegExp(`(\\d+) ${noun}`).exec(text)?.[1] ?? 0);
 
-/** The number of things that have no line. */
-const countOf = ({ happened }: Digest, noun: string): number =>
-  numberBefore(noun, textOf(happened.notes.flat()));
+/** A digest with the entries that it has only counted. */
+type Stated = Digest & { counted: ActivityRow[] };
 
 const staysWatched = ({ setup, log, frames }: Truth, id: string): boolean =>
   setup.instances.some((each) => each.id === id && isWatched(each) && isVisible(setup, each)) &&
   !log.steps.some(({ step }) => step.kind === 'unwatch' && idOf(frames, step.name) === id);
 
 export function digestAgrees(evidence: Evidence, assert: Assert): void {
-  const { digests } = evidence.exports;
+  const digests = evidence.exports.digests.map(({ digest, counts, range }) => {
+    for (const { text, rows } of counts) {
+      const detail = `the digest counts "${text}", and its link opens ${rows.length} rows`;
+      assert(parseInt(text) === rows.length, 'digest-counts', digest.toMs, detail);
+    }
+    return { digest: { ...digest, counted: counts.flatMap(({ entries }) => entries) }, range };
+  });
   for (const { digest, range } of digests) {
     incidentsMatch(evidence, digest, range, assert);
     rebootsMatch(evidence, digest, range, assert);
@@ -41,21 +47,32 @@ export function digestAgrees(evidence: Evidence, assert: Assert): void {
     retirementsMatch(evidence, whole.digest, whole.range, kind, assert);
 }
 
-function incidentsMatch(evidence: Evidence, digest: Digest, range: Exports, assert: Assert): void {
+function incidentsMatch(evidence: Evidence, digest: Stated, range: Exports, assert: Assert): void {
   const { toMs } = digest;
   const resolved = evidence.statedIncidents.filter(
     ({ endedAtMs }) => endedAtMs !== null && endedAtMs <= toMs,
   );
   const lines = linesOf(digest, 'incident');
-  const stated = new Set(lines.map(({ parts }) => parts[0]?.path)).size + countOf(digest, 'other incident');
+  const counted = digest.counted.filter(
+    ({ action, parts }) => action === 'incident' && !textOf(parts).endsWith(': not resolved'),
+  );
+  const stated = new Set([...lines, ...counted].map(({ parts }) => parts[0]?.path)).size;
   const detail = `the digest has ${stated} of ${resolved.length} resolved incidents`;
-  assert(stated === resolved.length, 'digest-incidents', toMs, detail);
+  assert(
+    stated === resolved.length && stated === lines.length + counted.length,
+    'digest-incidents',
+    toMs,
+    detail,
+  );
   for (const { parts, atMs } of lines) {
-    const [title, path] = [textOf(parts).replace(/\.$/, ''), parts[0]?.path];
+    const { text: title = '', path } = parts[0] ?? {};
     const incident = resolved.find(({ id }) => path === `/incidents/${id}`);
     const own = evidence.exports.incidents.find(({ json }) => json.incident?.id === incident?.id);
     const [heading = ''] = own?.markdown.replaceAll('\\', '').split('\n') ?? [];
-    const isSame = incident?.startedAtMs === atMs && heading.endsWith(`: ${title}`);
+    const worst = incident?.problems.find(({ severity }) => severity === incident.severity);
+    const startMs =
+      worst === undefined || worst === incident?.problems[0] ? incident?.startedAtMs : worst.startedAtMs;
+    const isSame = startMs === atMs && heading.endsWith(`: ${title}`);
     assert(isSame, 'digest-title', atMs, `the digest has "${title}", and the report "${heading}"`);
     if (own !== undefined) impactMatches(evidence, title, own.json, assert);
   }
@@ -126,7 +143,7 @@ export function impactMatches(evidence: Truth, title: string, json: Exported, as
 /** A reboot has a line, is counted, or belongs to an incident. */
 function rebootsMatch(
   { frames, statedIncidents }: Evidence,
-  digest: Digest,
+  digest: Stated,
   { json }: Exports,
   assert: Assert,
 ): void {
@@ -148,14 +165,16 @@ function rebootsMatch(
         (each) => each.startedAtMs <= atMs && atMs <= (each.endedAtMs ?? atMs) + AFTERMATH_MS,
       ),
   );
-  const counted = countOf(digest, 'reboot') + numberBefore('others', texts.join(' '));
+  const counted =
+    digest.counted.filter(({ action }) => action === 'reboot').length +
+    numberBefore('other members', texts.join(' '));
   const detail = `the digest names ${named.length} and counts ${counted} of ${reboots.length} reboots`;
   assert(unnamed.length <= counted && counted <= reboots.length, 'digest-reboots', json.toMs, detail);
 }
 
 function retirementsMatch(
   evidence: Evidence,
-  digest: Digest,
+  digest: Stated,
   { markdown }: Exports,
   kind: 'deleted' | 'stopped',
   assert: Assert,
@@ -175,8 +194,8 @@ function retirementsMatch(
   const changes = (markdown.split('\n## Changes\n')[1] ?? '').split('\n');
   const ids = names.map((name) => idOf(frames, name.split('/').at(-1) ?? name));
   for (const [index, name] of names.entries()) {
-    const isTrue = retired.some((each) => each.id === ids[index] && isWatched(each));
-    assert(isTrue, `digest-false/${kind}`, digest.toMs, `${name} is not a watched instance that is ${kind}`);
+    const isTrue = retired.some((each) => each.id === ids[index]);
+    assert(isTrue, `digest-false/${kind}`, digest.toMs, `${name} is not ${kind}`);
     if (kind === 'deleted') {
       const line = lines.find(({ parts }) => parts.some(({ text }) => text === name));
       const exists = frames.slice(-1).some((last) => instanceIn(last, ids[index] ?? '') !== undefined);
@@ -203,10 +222,15 @@ function retirementsMatch(
     );
     return wasAsked && staysWatched(evidence, each.id) && receivesEvents(frames, atMs);
   });
-  const unnamed = due.filter(({ id }) => !ids.includes(id));
-  const counted =
-    countOf(digest, `${kind} instance`) +
-    numberBefore('other instance', textOf(lines.flatMap(({ parts }) => parts)));
+  const countedIds = digest.counted
+    .filter(({ action, parts }) =>
+      kind === 'deleted'
+        ? /^instance-(?:deleted|disappeared)$/.test(action)
+        : textOf(parts).includes('still stopped'),
+    )
+    .flatMap(({ subjects }) => subjects.map((name) => idOf(frames, name.split('/').at(-1) ?? name)));
+  const unnamed = due.filter(({ id }) => !ids.includes(id) && !countedIds.includes(id));
+  const counted = numberBefore('other instance', textOf(lines.flatMap(({ parts }) => parts)));
   const isComplete = unnamed.length <= counted && names.length + counted <= retired.length;
   const detail = `the digest names ${names.length} and counts ${counted} of the ${kind} ${due.map(({ id }) => id).join(', ')}`;
   assert(isComplete, `digest-omits/${kind}`, digest.toMs, detail);

@@ -13,7 +13,7 @@ const PAGE: FirstPage = {
   cluster: null,
   viewer: null,
   appearance: '',
-  installation: { command: 'rollcall', supervisor: null, canAddCluster: true },
+  installation: { command: 'rollcall', supervisor: null, canAddCluster: true, clustersWithActions: [] },
 };
 
 const answer = (render: () => Promise<RenderedPage | null>) =>

@@ -44,8 +44,9 @@ export function parseListParams<Kind extends string>(
   request: FastifyRequest,
   known: readonly Kind[],
   nowMs: number,
+  query: unknown = request.query,
 ): ApiResult<ListParams<Kind>> {
-  const { member, kind, text, limit, cursor, format, ...bounds } = ListQuery.parse(request.query);
+  const { member, kind, text, limit, cursor, format, ...bounds } = ListQuery.parse(query);
   const range = parseRangeParams(bounds, nowMs);
   if (!range.ok) return range;
   const kinds = parseKinds(valuesOf(kind), known);

@@ -1,20 +1,17 @@
 /** Lists the changes to an incident's subjects before and during it, each once. They are facts, not causes. */
 
-import { actorClause, actorOf } from '#core/domain/activity/operator.ts';
+import { actorOf } from '#core/domain/activity/operator.ts';
 import { groupInherited, withoutEchoes } from '#core/domain/edits/echoes.ts';
 import { describeRecentEdit } from '#core/domain/edits/edit-sentence.ts';
 import { MEMBERSHIP, MEMBER_EDITS } from '#core/domain/edits/member-edits.ts';
 import { withoutCopyFreezes } from '#core/domain/instances/copy-events.ts';
 import { createRequestorFinder } from '#core/domain/instances/event-requestors.ts';
 import { foldMoves } from '#core/domain/instances/instance-events.ts';
-import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { indexOperations } from '#core/domain/instances/instance-requests.ts';
 import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
-import { leading } from '#core/domain/text/clause.ts';
 import { createParagraphClock } from '#core/domain/text/local-time.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
 import type { HistoryReader } from '#core/history/history.ts';
-import { readRetirements, readTurnover } from '#core/history/read/retirements.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { Range } from '#core/http/request/range.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
@@ -22,7 +19,7 @@ import type { ChangeKind, RecordedChange } from '#core/wire/change.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Incident } from '#core/wire/incident.ts';
 import { type IncidentTimes, actionCandidate, candidatesOf } from './candidates.ts';
-import { type IncidentChanges, lineOf } from './change-line.ts';
+import { type IncidentChanges } from './change-line.ts';
 import { EDIT_EVENT, MAX_CHANGES, chooseChanges, describeRest, isSubjectEdit } from './change-ranks.ts';
 import { readCommands } from './commands.ts';
 import { type Concerns, readConcerns } from './concerns.ts';
@@ -130,23 +127,6 @@ export async function readIncidentChanges(
   };
 }
 
-/** The report of a range counts lifecycle events, except for these. */
-export async function readRangeChanges(
-  history: HistoryReader,
-  range: Range,
-  firstMs: number | null,
-  watch: WatchRules | undefined,
-): Promise<Pick<IncidentChanges, 'laterChanges'>> {
-  const retired = await readRetirements(history, await readTurnover(history, range, firstMs), watch);
-  return {
-    laterChanges: retired.map(({ verb, instance, atMs, by }) => {
-      const name = qualifiedName(instance);
-      const text = by === null ? `${name} ${verb}` : leading(actorClause(by, `${verb} ${name}`));
-      return { line: lineOf(atMs, [{ text }]), member: instance.location, rank: 'work', count: 1 };
-    }),
-  };
-}
-
 /** Oldest first. */
 async function readMemberChanges(
   history: HistoryReader,
@@ -161,7 +141,7 @@ async function readMemberChanges(
 }
 
 /** The events of one edit can lie on both sides of the incident's start, so they are joined before they are divided. */
-export function eventsOf(found: OccurrenceList): LifecycleEvent[] {
+function eventsOf(found: OccurrenceList): LifecycleEvent[] {
   const { events, operations } = contentsOf(found);
   const [operationsOf, withRequestor] = [indexOperations(operations), createRequestorFinder()];
   const authored = [...foldMoves(withoutCopyFreezes(withoutRejectedEdits(events))), ...rebuildsOf(operations)]

@@ -1,0 +1,153 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { buildEntries } from '#core/domain/activity/entries/build.ts';
+import { ciJob, ran, sent } from '#core/domain/testing/activity.ts';
+import { change } from '#core/domain/testing/history.ts';
+import { NOW_MS, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { createHistoryReader } from '#core/history/read/reader.ts';
+import { unwrap } from '#core/history/read/store-reads.ts';
+import { openSqlite } from '#core/history/sqlite.ts';
+import { DAY, batch } from '#core/history/testing/batches.ts';
+import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
+import { ActivityResponse, type ActivityRow } from '#core/wire/activity.ts';
+import { ChangeKind } from '#core/wire/change.ts';
+import { Digest } from '#core/wire/digest.ts';
+import type { Occurrence } from '#core/wire/occurrence.ts';
+import { pick, seededRandom } from '#sim/random.ts';
+import { makeApp } from '#testing/app.ts';
+import { createTestClusters } from '#testing/clusters.ts';
+
+const DAYS = 3;
+const REQUESTS = [
+  ['instance-started', 'Starting instance'],
+  ['instance-shutdown', 'Stopping instance'],
+  ['instance-paused', 'Freezing instance'],
+  ['instance-created', 'Creating instance'],
+  ['instance-deleted', 'Deleting instance'],
+  ['instance-migrated', 'Migrating instance'],
+  ['instance-updated', 'Updating instance'],
+  ['instance-restored', 'Restoring snapshot'],
+  ['instance-snapshot-created', 'Snapshotting instance'],
+  ['certificate-created', 'Rebuilding instance'],
+  ['profile-updated', 'Updating profile'],
+  ['cluster-member-evacuated', 'Evacuating cluster member'],
+  ['instance-teleported', 'Teleporting instance'],
+  ['constructor', 'toString'],
+] as const;
+
+/** Requests come in bursts, lose their event or their operation, and fail. Some are of invented types. */
+function simulate(seed: number) {
+  const random = seededRandom(seed);
+  const any = <T>(choices: readonly [T, ...T[]]): T => pick(random, choices) ?? choices[0];
+  const occurrences: Occurrence[] = [];
+  const changes = [];
+  for (let at = -DAYS * 86_400 + 60; at < -200; at += any([1, 1, 5, 40, 700, 4000])) {
+    const [[action, description], name, by] = [
+      any(REQUESTS),
+      any(['a', 'b', 'c']),
+      any(['ana', 'grafana', '']) || null,
+    ];
+    if (random() < 0.2) occurrences.push(...ciJob(at, `job-${-at}`));
+    if (random() < 0.8) occurrences.push(sent(at, action, name, by, { location: any(['node-1', 'node-2']) }));
+    if (random() < 0.7)
+      occurrences.push(
+        ran(
+          [at - any([0, 3]), at],
+          description,
+          any([name, name, '']) || null,
+          by,
+          random() < 0.1 ? { err: 'no' } : {},
+        ),
+      );
+    if (random() < 0.2)
+      changes.push(
+        change(NOW_MS + at * 1000, { id: changes.length + 1, kind: any(['status', ...ChangeKind.options]) }),
+      );
+  }
+  return { occurrences: occurrences.toSorted((a, b) => a.atMs - b.atMs), changes };
+}
+
+async function serve(rows: ReturnType<typeof simulate>) {
+  const store = await unwrap(openSqlite(':memory:'));
+  onTestFinished(() => store.close());
+  await unwrap(store.write(batch(1, NOW_MS - DAYS * DAY)));
+  const occurrences = rows.occurrences.map(({ id: _id, ...each }) => each);
+  await unwrap(store.write(batch(2, NOW_MS, { changes: rows.changes, occurrences })));
+  const snapshot = snapshotOf();
+  const history = createHistoryReader({
+    store,
+    cluster: 'prod',
+    empty: () => snapshot,
+    runningOperations: () => [],
+    onUnreadable: (unreadable) => expect(unreadable).toEqual([]),
+    now: () => NOW_MS,
+  });
+  const app = await makeApp({ store, clusters: createTestClusters([snapshot], () => ({ history })) });
+  onTestFinished(() => app.close());
+  async function list(query: string): Promise<ActivityRow[]> {
+    const all: ActivityRow[] = [];
+    for (let cursor: string | null = ''; cursor !== null;) {
+      const response = await app.inject(`/api/activity?${query}${cursor && `&cursor=${cursor}`}`);
+      const page = ActivityResponse.parse(response.json());
+      all.push(...page.rows);
+      cursor = page.next;
+    }
+    return all;
+  }
+  return { store, app, list };
+}
+
+const RANGE = `from=${new Date(NOW_MS - DAYS * DAY).toISOString()}&zone=Asia/Kolkata`;
+const idsOf = (rows: readonly ActivityRow[]) => rows.map(({ id }) => id).toSorted();
+
+describe.each([1, 2, 3])('activity (seed %i)', (seed) => {
+  const rows = simulate(seed);
+  const built = buildEntries(rows);
+
+  it('has each stored row in exactly one entry, and each failure in a failed one', () => {
+    const stored = [...rows.occurrences.map(({ id }) => `e${id}`), ...rows.changes.map(({ id }) => `c${id}`)];
+    expect(built.flatMap(({ recordIds }) => recordIds).toSorted()).toEqual(stored.toSorted());
+    const inFailed = built.flatMap(({ entry, recordIds }) => (entry.kind === 'failed' ? recordIds : []));
+    const failures = rows.occurrences.filter(
+      (each) => each.kind === 'operation' && each.operation.err !== '',
+    );
+    expect(inFailed).toEqual(expect.arrayContaining(failures.map(({ id }) => `e${id}`)));
+  });
+
+  it('lists each entry once, in exactly one row, with and without stored summaries', async () => {
+    const { store, list } = await serve(rows);
+    const entries = await list(`${RANGE}&unfold=all&limit=150`);
+    expect(entries.map(({ atMs, action }) => `${atMs} ${action}`).toSorted()).toEqual(
+      built.map(({ entry }) => `${entry.atMs} ${entry.action}`).toSorted(),
+    );
+    const folded = await list(`${RANGE}&limit=40`);
+    while (await unwrap(store.upkeep(DEFAULT_RETENTION, NOW_MS)));
+    expect(await list(`${RANGE}&limit=1000`)).toEqual(folded);
+    const opened = await Array.fromAsync(folded, async (row) =>
+      row.isFolded ? list(`${RANGE}&row=${row.id}`) : row,
+    );
+    expect(idsOf(opened.flat())).toEqual(idsOf(entries));
+  });
+
+  it("adds up to the digest's lines and counts", async () => {
+    const { app, list } = await serve(rows);
+    const { happened } = Digest.parse((await app.inject(`/api/digest?days=${DAYS}`)).json());
+    const counts = happened.notes
+      .flat()
+      .filter(({ path }) => path?.includes('/activity') && !path.includes('routine'));
+    let total = happened.lines.length;
+    for (const { text, path = '' } of counts) {
+      expect(await list(path.split('?')[1] ?? '')).toHaveLength(parseInt(text));
+      total += parseInt(text);
+    }
+    expect((await list(RANGE)).filter(({ kind }) => kind !== 'routine')).toHaveLength(total);
+  });
+
+  it('finds a person by the whole name, and a text anywhere', async () => {
+    const { list } = await serve(rows);
+    const peopleOf = async (query: string) =>
+      new Set((await list(`${RANGE}&unfold=all&limit=1000&${query}`)).map(({ by }) => by));
+    expect(await peopleOf('by=ana')).toEqual(new Set(['ana']));
+    expect(await peopleOf('text=ANA')).toEqual(new Set(['ana', 'grafana']));
+    expect(await peopleOf('text=job-')).toEqual(new Set(['ci']));
+  });
+});
