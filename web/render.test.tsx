@@ -15,7 +15,7 @@ const firstPage = (url: string, members?: Member[], overrides: Partial<FirstPage
     cluster: responseOf(snapshot, 0),
     viewer: null,
     appearance: '',
-    installation: { command: 'rollcall', supervisor: null, canAddCluster: true },
+    installation: { command: 'rollcall', supervisor: null, canAddCluster: true, clustersWithActions: [] },
     ...overrides,
   };
 };
@@ -29,7 +29,7 @@ describe('server-side rendering', () => {
     expect(html.match(/role="rowheader"/g)).toHaveLength(2);
     expect(text).toContain('Offline');
     // Lazy components are rendered too.
-    expect(text).toContain('Monitoring since');
+    expect(text).toContain('What do voter, stand-by and spare mean?');
   });
 
   it.each([

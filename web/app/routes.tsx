@@ -160,6 +160,9 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                     page('usage', async () => [
                       (await import('../core/pages/usage/UsagePage.tsx')).UsagePage,
                     ]),
+                    page('activity', async () => [
+                      (await import('../features/activity/ActivityPage.tsx')).ClusterActivityPage,
+                    ]),
                     page('instances/:project/:instance', async () => {
                       const { InstancePage, loadInstance } =
                         await import('../core/pages/instance/InstancePage.tsx');
@@ -196,6 +199,9 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
               children: [
                 page('timeline', async () => [
                   (await import('../features/review/fleet/FleetTimelinePage.tsx')).FleetTimelinePage,
+                ]),
+                page('activity', async () => [
+                  (await import('../features/activity/ActivityPage.tsx')).FleetActivityPage,
                 ]),
                 page('incidents', async () => [
                   (await import('../features/alerts/incidents/IncidentsPage.tsx')).IncidentsPage,

@@ -17,6 +17,7 @@ export type ShortcutAction =
   | 'timeline'
   | 'instances'
   | 'usage'
+  | 'activity'
   | 'resilience'
   | 'wall'
   | 'full-screen'
@@ -55,6 +56,7 @@ export const SHORTCUTS: readonly { title: string; shortcuts: readonly Shortcut[]
       { keys: 'g t', description: 'Timeline', action: 'timeline' },
       { keys: 'g i', description: 'Instances', action: 'instances' },
       { keys: 'g u', description: 'Usage', action: 'usage' },
+      { keys: 'g a', description: 'Activity', action: 'activity' },
       { keys: 'g r', description: 'Resilience', action: 'resilience' },
       { keys: 'g w', description: 'Wall display', action: 'wall' },
       { keys: 'g h', description: 'All clusters', action: 'clusters' },

@@ -4,6 +4,7 @@
 const TITLES = {
   access: 'Access control',
   actions: 'Actions',
+  activity: 'Activity',
   alerts: 'Alerts',
   api: 'HTTP API',
   ceph: 'Ceph',

@@ -32,19 +32,32 @@ const TIMELINE: Rules = {
   kind: NAMES,
   q: NAMES,
 };
+const ACTIVITY: Rules = {
+  range: exactly('24h|7d|30d'),
+  from: TIME,
+  to: TIME,
+  kind: exactly('(?:(?:failed|data-removed|less-protection|access|edit|start-stop|host|other|routine),?)+'),
+  q: NAMES,
+  by: NAMES,
+  project: NAMES,
+  member: NAMES,
+  instance: NAMES,
+  except: NAMES,
+};
 const WALL: Rules = { zone: NAMES, theme: exactly('light|dark|system'), rotate: NAMES, show: NAMES };
 
 /** By route. Every page but the wall also takes `at`. */
 const QUERY_RULES: Readonly<Record<string, Rules>> = {
   '/': { group: NAMES },
+  '/activity': { ...ACTIVITY, cluster: NAMES },
   '/clusters/:cluster': {
     ...TABLE,
     // The overview of a standalone server is that of its only member.
     ...MEMBER_OVERVIEW,
     view: exactly('domains|groups'),
     details: exactly('cluster'),
-    activity: exactly('changes|events'),
   },
+  '/clusters/:cluster/activity': ACTIVITY,
   '/clusters/:cluster/compare': { from: TIME, to: exactly(`${INSTANT}|now`) },
   '/clusters/:cluster/instances': {
     ...TABLE,

@@ -28,6 +28,7 @@ const STANDALONE_PAGES = [
   '/',
   ...['', '/usage', '/storage', '/hardware', '/events'].map((tab) => `${MEMBER}${tab}`),
   `${CLUSTER}/instances`,
+  `${CLUSTER}/activity`,
   INSTANCE,
   TIMELINE,
   `${TIMELINE}?as=table`,
@@ -110,6 +111,11 @@ export const VIEWS: Readonly<Record<string, readonly View[]>> = {
     at('site', `${CLUSTER}?view=domains`),
     at('healthy', `${CLUSTER}?view=groups`),
     at('resolved', `${CLUSTER}?at=2027-01-01T12:00:00Z`),
+  ],
+  activity: [
+    ...always(`${CLUSTER}/activity`),
+    ...always('/activity', ['site']),
+    at('site', '/activity', [click('Failed')], [enter('Search activity', 'edge')], [loseConnection(20)]),
   ],
   member: [
     ...always(MEMBER),

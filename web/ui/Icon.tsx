@@ -18,6 +18,7 @@ const PATHS = {
   overview: 'M2.5 3h11v10h-11zM2.5 6.5h11M6.5 6.5V13',
   instances: 'M2.5 2.5H7V7H2.5zM9 2.5h4.5V7H9zM2.5 9H7v4.5H2.5zM9 9h4.5v4.5H9z',
   usage: 'M2.5 2.5v11h11M5 10l2.5-4 2.5 2.5L13 4',
+  activity: 'M2.5 4h.1M5.5 4h8M2.5 8h.1M5.5 8h8M2.5 12h.1M5.5 12h5',
   timeline: 'M2 4h7M5 8h9M3.5 12h5',
   incidents: 'M2.5 11.5h11L12 9.5v-3a4 4 0 0 0-8 0v3ZM6.7 14h2.6',
   resilience: 'M8 2 3 3.8V8c0 3 2.2 5 5 6 2.8-1 5-3 5-6V3.8Z',

@@ -119,6 +119,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
       case 'timeline':
       case 'instances':
       case 'usage':
+      case 'activity':
       case 'resilience':
       case 'wall': {
         const place = clusterItems.find(({ name }) => name === action);

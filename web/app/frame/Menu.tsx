@@ -16,36 +16,33 @@ export function HeaderMenu() {
   const { clusterItems, globalItems } = useNavItems();
   const items = [...clusterItems, ...globalItems];
   const current = currentNavItem(items, useLocation().pathname)?.name;
-  const more = globalItems.filter(({ name }) => !IN_BOTTOM_BAR.has(name));
   return (
     <nav
       aria-label="Menu"
       className="flex shrink-0 grow self-stretch text-sm max-[88rem]:hidden print:hidden"
     >
-      {items
-        .filter((item) => !more.includes(item))
-        .map(({ name, label, to }) => (
-          <Link
-            key={name}
-            to={to}
-            aria-current={name === current ? 'page' : undefined}
-            className={`nav-item ${name === 'incidents' ? 'min-w-24' : ''}`}
-          >
-            {label}
-            {name === 'incidents' && <OpenCount />}
-          </Link>
-        ))}
+      {clusterItems.map(({ name, label, to }) => (
+        <Link
+          key={name}
+          to={to}
+          aria-current={name === current ? 'page' : undefined}
+          className={`nav-item ${name === 'incidents' ? 'min-w-24' : ''}`}
+        >
+          {label}
+          {name === 'incidents' && <OpenCount />}
+        </Link>
+      ))}
       <Button
         look="ghost"
         popoverTarget="header-more"
-        aria-current={more.some(({ name }) => name === current) || undefined}
+        aria-current={globalItems.some(({ name }) => name === current) || undefined}
         className="nav-item rounded-none"
       >
         More
         <Icon name="chevron" className="size-3.5 text-faint" />
       </Button>
       <Popover id="header-more" label="More" className="w-48">
-        <MenuLinks items={more} current={current} />
+        <MenuLinks items={globalItems} current={current} />
       </Popover>
     </nav>
   );
@@ -84,7 +81,7 @@ export function Menu() {
           key={name}
           to={to}
           aria-current={name === current ? 'page' : undefined}
-          className={`nav-item ${name === 'incidents' ? 'md:mr-auto' : ''} ${IN_BOTTOM_BAR.has(name) ? '' : 'max-md:hidden'}`}
+          className={`nav-item ${name === 'wall' ? 'md:mr-auto' : ''} ${IN_BOTTOM_BAR.has(name) ? '' : 'max-md:hidden'}`}
         >
           <Icon name={icon} className="md:hidden" />
           {label}

@@ -108,6 +108,7 @@ describe('the palette', () => {
       'All clusters',
       'Wall all clusters',
       'Timeline all clusters',
+      'Activity all clusters',
     ]);
   });
 

@@ -136,6 +136,7 @@ function pageEntries({
           ]),
       page('Compare two times', name, paths.compare(cluster), 'differences diff'),
       page('Wall', name, paths.wall(cluster)),
+      page('Activity', name, paths.activity(cluster), 'who changed deleted failed events log'),
       page('Usage', name, paths.usage(cluster), 'cpu memory network disk load slow'),
     );
   }
@@ -143,6 +144,7 @@ function pageEntries({
     pages.push(
       page('All clusters', '', paths.home),
       page('Timeline', 'all clusters', paths.timeline(), 'history changes'),
+      page('Activity', 'all clusters', paths.activity(), 'who changed deleted failed events log'),
       page('Wall', 'all clusters', paths.wall()),
     );
   }

@@ -11,7 +11,12 @@ export const installationQuery = () =>
     gcTime: Infinity,
   });
 
-const NOT_LOADED: Installation = { command: 'rollcall', supervisor: null, canAddCluster: false };
+const NOT_LOADED: Installation = {
+  command: 'rollcall',
+  supervisor: null,
+  canAddCluster: false,
+  clustersWithActions: [],
+};
 
 export const useInstallation = (): Installation => useQuery(installationQuery()).data ?? NOT_LOADED;
 

@@ -90,7 +90,3 @@ export const ARRANGEMENT = enumParam('view', ARRANGEMENTS);
 
 /** `?details=cluster` opens the cluster's details. */
 export const DETAILS = enumParam('details', ['none', 'cluster']);
-
-/** The filters of the activity feed, selected with a parameter such as `?activity=events`. */
-export const ACTIVITY_KINDS = ['all', 'changes', 'events'] as const;
-export const ACTIVITY = enumParam('activity', ACTIVITY_KINDS);

@@ -76,6 +76,8 @@ export type PagePaths = {
   affectedInstances(cluster: string, scope: AffectedScope): string;
   instance(cluster: string, project: string, name: string): string;
   usage(cluster: string): string;
+  /** Omit `cluster` for all clusters. */
+  activity(cluster?: string, query?: Query): string;
   resilience(cluster: string): string;
   /** Omit `run` for the list of runs. */
   maintenance(cluster: string, run?: string): string;
@@ -130,6 +132,7 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
     instance: (cluster, project, name) =>
       page(`${inCluster(cluster)}/instances${below(project)}${below(name)}`),
     usage: (cluster) => page(`${inCluster(cluster)}/usage`),
+    activity: (cluster, query) => page(`${cluster === undefined ? '' : inCluster(cluster)}/activity`, query),
     resilience: (cluster) => page(`${inCluster(cluster)}/resilience`),
     maintenance: (cluster, run) => page(`${inCluster(cluster)}/maintenance${below(run)}`),
     wall: (cluster) => urlOf(`/wall${below(cluster)}`, wallQuery),

@@ -14,7 +14,7 @@ const scopeParams = (scope: ReviewScope): Query =>
   'incident' in scope ? { incident: scope.incident } : rangeParams(scope);
 
 /** The proxy takes IANA names only. */
-const zoneParam = (zone: Zone): string =>
+export const zoneParam = (zone: Zone): string =>
   zone === 'local' ? Intl.DateTimeFormat().resolvedOptions().timeZone : zone === 'utc' ? 'UTC' : zone;
 
 export const EXPORT_FORMATS = ['md', 'csv', 'json'] as const;

@@ -7,15 +7,7 @@ import { FILTER, toggleStatus } from './filters.ts';
 import { INSTANCE_COLUMNS, INSTANCE_SORT } from './instances.ts';
 import { formatList, parseList } from './lists.ts';
 import { memberApiPaths } from './member-paths.ts';
-import {
-  ACTIVITY,
-  ACTIVITY_KINDS,
-  ARRANGEMENT,
-  ARRANGEMENTS,
-  COLUMNS,
-  VISIBLE_COLUMNS,
-  SORT,
-} from './overview.ts';
+import { DETAILS, ARRANGEMENT, ARRANGEMENTS, COLUMNS, VISIBLE_COLUMNS, SORT } from './overview.ts';
 import { type Param, withParam } from './param.ts';
 import { MEMBER_TABS, apiPaths, memberTabOf, pagePaths } from './paths.ts';
 
@@ -73,13 +65,11 @@ describe('a URL round trip', () => {
     );
   });
 
-  it('keeps any arrangement and any kind of activity', async () => {
-    const choices = fc.tuple(fc.constantFrom(...ARRANGEMENTS), fc.constantFrom(...ACTIVITY_KINDS));
+  it('keeps any arrangement beside another choice', async () => {
     await fc.assert(
-      fc.property(someParams, choices, (params, [arrangement, filter]) => {
+      fc.property(someParams, fc.constantFrom(...ARRANGEMENTS), (params, arrangement) => {
         const arranged = withParam(params, ARRANGEMENT, arrangement);
-        expect(through(arranged, ACTIVITY, filter)).toBe(filter);
-        expect(ARRANGEMENT.read(withParam(arranged, ACTIVITY, filter))).toBe(arrangement);
+        expect(ARRANGEMENT.read(withParam(arranged, DETAILS, 'cluster'))).toBe(arrangement);
       }),
     );
   });

@@ -1,9 +1,7 @@
 import type { ReactNode } from 'react';
 import { beginsWithName } from '~domain/text/begins-with-name.ts';
 import type { DigestPart } from '~wire/digest.ts';
-import { keepUnits } from '#web/lib/text/keep-units.ts';
-import { TextLink } from '#web/ui/TextLink.tsx';
-import { isolateOverrides } from '#web/ui/UntrustedText.tsx';
+import { Parts } from '#web/core/components/activity/Parts.tsx';
 
 type Line = { cluster: string; parts: DigestPart[] };
 
@@ -16,24 +14,6 @@ type DigestLinesProps<T extends Line> = {
 
 const withName = (parts: DigestPart[], name: string): DigestPart[] =>
   beginsWithName(parts, name) ? parts : [{ text: `${name}: `, isStrong: true }, ...parts];
-
-function Parts({ parts }: { parts: readonly DigestPart[] }): ReactNode {
-  return parts.map(({ text, path, isStrong }, index) => {
-    const words = isolateOverrides(keepUnits(text));
-    const content = isStrong ? <strong className="font-semibold">{words}</strong> : words;
-    return (
-      <bdi key={index} dir="ltr">
-        {path === undefined ? (
-          content
-        ) : (
-          <TextLink to={path} look="inline" className="decoration-current/40">
-            {content}
-          </TextLink>
-        )}
-      </bdi>
-    );
-  });
-}
 
 /** The lines of one section of a digest, each after its label, and then its notes. */
 export function DigestLines<T extends Line>({ section, labelOf, nameOf }: DigestLinesProps<T>): ReactNode {

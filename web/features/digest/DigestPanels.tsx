@@ -3,15 +3,16 @@ import { DAY_MS } from '~domain/time.ts';
 import type { DigestEvent } from '~wire/digest.ts';
 import type { DigestProps } from '#web/core/components/slots.tsx';
 import { UptimeSummary } from '#web/core/components/UptimeSummary.tsx';
-import { usePanelInUse } from '#web/core/pages/overview/held-order.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { enumParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { useRemembered } from '#web/core/url/remembered.ts';
 import { formatFull, formatInstant } from '#web/lib/time/instant.ts';
+import { rangeParams } from '#web/lib/url.ts';
 import { Choice } from '#web/ui/Choice.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
+import { usePanelInUse } from '#web/ui/usePanelInUse.ts';
 import { dayLabel } from './day-label.ts';
 import { DigestLines } from './DigestLines.tsx';
 import { daysOf, useDigest } from './useDigest.ts';
@@ -59,6 +60,14 @@ export function DigestPanels(props: DigestProps): ReactNode {
         onSelect={setDays}
         className="ml-auto"
       />
+      <TextLink
+        to={paths.activity(
+          cluster,
+          days === '3' ? rangeParams(period) : { range: days === '1' ? '24h' : `${days}d` },
+        )}
+      >
+        All activity
+      </TextLink>
       <TextLink to={paths.incidents(cluster === undefined ? {} : { cluster })}>All incidents</TextLink>
       <TextLink to={paths.timeline(cluster, { period })}>
         {cluster === undefined ? 'Timeline' : 'Report'}
@@ -82,7 +91,10 @@ export function DigestPanels(props: DigestProps): ReactNode {
           )}
         </div>
       </Panel>
-      <Panel title={shownDays === 1 ? 'The last 24 hours' : `The last ${shownDays} days`} tools={tools}>
+      <Panel
+        title={`Activity in the last ${shownDays === 1 ? '24 hours' : `${shownDays} days`}`}
+        tools={tools}
+      >
         <div className={BODY}>
           {status}
           {digest && <DigestLines section={digest.happened} labelOf={dayOf} nameOf={nameOf} />}

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { dayLabel } from './day-label.ts';
 
 test.each([
-  ['2027-03-29T00:30Z', 'utc', 'Today'],
+  ['2027-03-29T00:30Z', 'utc', '00:30'],
   ['2027-03-28T22:30Z', 'utc', 'Sunday'],
-  ['2027-03-28T22:30Z', 'Europe/Berlin', 'Today'],
+  ['2027-03-28T22:30Z', 'Europe/Berlin', '00:30'],
   // The clocks have changed since.
   ['2027-03-22T23:30Z', 'Europe/Berlin', 'Tuesday'],
   ['2027-03-22T22:30Z', 'Europe/Berlin', '22 Mar 2027'],

@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import type { Digest } from '~wire/digest.ts';
+import { ACTIVITY_REFRESH_MS } from '#web/core/api/activity.ts';
 import { get } from '#web/core/api/client.ts';
 import { useConnection } from '#web/core/api/live-context.tsx';
 import { keyOf } from '#web/core/api/queries.ts';
@@ -29,7 +30,7 @@ export function useDigest({ cluster, incidents }: DigestProps, days: string, isH
     // A user who comes back from the evidence finds the lines in their place.
     gcTime: MINUTE_MS,
     refetchOnMount: true,
-    refetchInterval: at === 'live' && MINUTE_MS,
+    refetchInterval: at === 'live' && ACTIVITY_REFRESH_MS,
   });
   const [digest, setDigest] = useState(data);
   const isRefresh = digest !== undefined && data !== undefined && daysOf(digest) === daysOf(data);

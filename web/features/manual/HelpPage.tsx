@@ -13,6 +13,7 @@ const PAGE_DESCRIPTIONS: Readonly<Partial<Record<NavItemName, string>>> = {
   overview: 'Current health of the cluster and all its members.',
   instances: 'Which instance runs on which member.',
   usage: 'Which instances used the CPU, memory, network and disks, now or at a past time.',
+  activity: 'Who did what, and what failed.',
   timeline:
     'Outages, changes, events and notes over time, with a summary, availability and incident report export.',
   resilience: 'What the failure of a member would cost, and memory capacity.',

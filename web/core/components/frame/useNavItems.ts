@@ -28,6 +28,8 @@ const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined
   item('overview', 'Overview', 'overview', coversAll ? paths.home : paths.cluster(key)),
   item('instances', 'Instances', 'instances', paths.instances(key)),
   item('usage', 'Usage', 'usage', paths.usage(key)),
+  item('activity', 'Activity', 'activity', paths.activity(scope)),
+  item('incidents', 'Incidents', 'incidents', paths.incidents()),
   item('timeline', 'Timeline', 'timeline', paths.timeline(scope), /^\/clusters\/[^/]+\/compare$/),
   item('resilience', 'Resilience', 'resilience', paths.resilience(key)),
   item('maintenance', 'Maintenance', 'maintenance', paths.maintenance(key)),
@@ -35,7 +37,6 @@ const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined
 ];
 
 const globalItemsOf = (paths: PagePaths) => [
-  item('incidents', 'Incidents', 'incidents', paths.incidents()),
   item('add', 'Add cluster', 'add', paths.enroll),
   item('settings', 'Settings', 'settings', paths.settings()),
   item('help', 'Help', 'help', paths.help, /^\/docs(\/|$)/),
@@ -56,7 +57,7 @@ const FOR_SEVERAL_MEMBERS: ReadonlySet<NavItemName> = new Set(['resilience', 'ma
 export function useCoversAll(): boolean {
   const { data } = useQuery({ ...clustersQuery(), enabled: false });
   const { pathname } = useLocation();
-  return (data?.clusters.length ?? 0) > 1 && ['/', '/timeline'].includes(pathname);
+  return (data?.clusters.length ?? 0) > 1 && ['/', '/activity', '/timeline'].includes(pathname);
 }
 
 /** The navigation items: pages of the current cluster and global pages. */
@@ -64,18 +65,27 @@ export function useNavItems(): { clusterItems: NavItem[]; globalItems: NavItem[]
   const paths = usePaths();
   const key = useCluster();
   const isViewer = useViewer()?.role === 'viewer';
-  const { canAddCluster } = useInstallation();
-  const scope = /^\/(timeline|wall)?$/.test(useLocation().pathname) ? undefined : key;
+  const { canAddCluster, clustersWithActions } = useInstallation();
+  const { pathname } = useLocation();
+  const { data } = useQuery({ ...clustersQuery(), enabled: false });
+  const hasMaintenance =
+    clustersWithActions.includes(key ?? '') ||
+    data?.clusters.some((each) => each.key === key && each.maintenanceRun !== undefined) === true ||
+    /^\/clusters\/[^/]+\/maintenance/.test(pathname);
+  const scope = /^\/(activity|timeline|wall)?$/.test(pathname) ? undefined : key;
   const [coversAll, isStandalone] = [useCoversAll(), useIsStandalone(key)];
   const isOffered = ({ name }: NavItem): boolean => {
-    // The wall also works without a cluster.
-    if (key === undefined) return name === 'wall';
+    // These also work without a cluster.
+    if (key === undefined) return name === 'wall' || name === 'incidents';
+    if (name === 'maintenance' && !hasMaintenance) return false;
     return coversAll ? !FOR_ONE_CLUSTER.has(name) : !(isStandalone && FOR_SEVERAL_MEMBERS.has(name));
   };
   return {
     clusterItems: clusterItemsOf(paths, key ?? '', scope, coversAll).filter(isOffered),
     globalItems: globalItemsOf(paths).filter(
-      ({ name }) => (name !== 'add' || canAddCluster) && (name !== 'settings' || !isViewer),
+      // The menu of clusters has Add cluster, once there is one.
+      ({ name }) =>
+        (name !== 'add' || (canAddCluster && key === undefined)) && (name !== 'settings' || !isViewer),
     ),
   };
 }

@@ -1,10 +1,12 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
 import { lengthOfRange, presetCovering } from '~domain/chart-range.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceId, instanceLabel } from '~domain/instances/instance.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import { instanceHistoryQuery, instanceSeriesQuery, usageQuery } from '#web/core/api/instance-queries.ts';
 import { prefetchLoader } from '#web/core/api/prefetch-loader.ts';
+import { SubjectActivity, scopeOfInstance } from '#web/core/components/activity/SubjectActivity.tsx';
 import { RangeLinks } from '#web/core/components/charts/RangeLinks.tsx';
 import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
 import { findingsOf } from '#web/core/components/instances/findings.ts';
@@ -18,7 +20,6 @@ import { INSTANCE_RANGE, RANGE_CHOICES } from '#web/core/url/chart-range.ts';
 import { useChartWindow } from '#web/core/url/chart-window.ts';
 import { Failure } from '#web/ui/Failure.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
-import { EventsPanel } from './EventsPanel.tsx';
 import { InstanceFacts } from './InstanceFacts.tsx';
 import { InstanceHeader } from './InstanceHeader.tsx';
 import { InstanceNotFound } from './InstanceNotFound.tsx';
@@ -55,7 +56,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
   const { view, look, briefing, nowMs } = dashboard;
   const { snapshot } = view;
   const charts = useChartWindow(at, nowMs);
-  // The state, the outages and the events reach to the viewed time, also if the charts are zoomed in.
+  // The state and the outages reach to the viewed time, also if the charts are zoomed in.
   const range = presetCovering(
     charts.fixed ? (at === 'live' ? nowMs : at) - charts.fixed.fromMs : lengthOfRange(charts.range),
   );
@@ -130,6 +131,12 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
               )
             }
           />
+          <SubjectActivity
+            snapshot={snapshot}
+            scope={scopeOfInstance(cluster, qualifiedName(instance))}
+            nowMs={nowMs}
+            className="max-h-72"
+          />
           <UsagePanel
             cluster={cluster}
             instance={instance}
@@ -142,7 +149,6 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
           />
 
           <PlacementsPanel history={history} nowMs={nowMs} />
-          <EventsPanel history={history} view={view} nowMs={nowMs} />
         </div>
         {row !== undefined && (
           <InstanceFacts

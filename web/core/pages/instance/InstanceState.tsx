@@ -1,4 +1,5 @@
 import { useSearchParams } from 'react-router';
+import { actorOf } from '~domain/activity/operator.ts';
 import { describeReason } from '~domain/instances/instance-reason.ts';
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
@@ -93,7 +94,7 @@ function LastKnown({ of: { lastKnown: state, isUndated }, nowMs }: { of: Instanc
 }
 
 /** The instance is not in the list, either because it does not exist or because the list is unavailable. */
-function MissingState({ history: { part, spans }, usage, nowMs }: InstanceStateProps) {
+function MissingState({ history: { part, spans, events }, usage, nowMs }: InstanceStateProps) {
   const live = useAt() === 'live';
   const [params] = useSearchParams();
   const last = lastObserved(spans);
@@ -109,12 +110,25 @@ function MissingState({ history: { part, spans }, usage, nowMs }: InstanceStateP
     return 'The state is unknown because the instance list is not available.';
   if (last === undefined)
     return live ? 'This instance no longer exists.' : 'This instance did not exist at that time.';
+  // An earlier instance can have had this name. Events are sorted newest first.
+  const createdAtMs =
+    spans.findLast(({ state, toMs }) => state === 'absent' && toMs <= last.fromMs)?.toMs ?? 0;
+  const latest = events.find(({ action }) => /^instance-(?:created|deleted|renamed)$/.test(action));
+  const deletion = latest?.action === 'instance-deleted' && latest.atMs >= createdAtMs ? latest : undefined;
   return (
     <>
-      This instance {live ? 'was' : 'had been'} deleted or renamed. It was last seen{onMember(last.member)} at{' '}
-      <Timestamp atMs={last.toMs} nowMs={nowMs} />.{' '}
+      This instance {live ? 'was' : 'had been'} deleted
+      {deletion === undefined ? (
+        <> or renamed. It was last seen{onMember(last.member)}</>
+      ) : (
+        <>
+          {onMember(last.member)}
+          <UntrustedText prefix=" by " text={actorOf(deletion)} />
+        </>
+      )}{' '}
+      at <Timestamp atMs={deletion?.atMs ?? last.toMs} nowMs={nowMs} />.{' '}
       <TextLink to={{ search: withAt(params, last.toMs - 1).toString() }} look="subtle">
-        View it at that time
+        View it {deletion === undefined ? 'at that time' : 'before that'}
       </TextLink>
     </>
   );

@@ -4,7 +4,7 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import { useNow } from '#web/core/api/live-context.tsx';
 import { renamesQuery } from '#web/core/api/member-queries.ts';
-import { ActivityFeed } from '#web/core/components/activity/ActivityFeed.tsx';
+import { SubjectActivity, scopeOfMember } from '#web/core/components/activity/SubjectActivity.tsx';
 import { NoHistory } from '#web/core/components/moment/NoHistory.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
 import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
@@ -66,8 +66,13 @@ export function MemberNotFound({ name, board: { view, nowMs }, at, changes }: Me
         )}
       </p>
       {changes.length > 0 && (
-        <div className="rounded-md border border-line bg-surface text-base text-ink">
-          <ActivityFeed changes={changes} nowMs={nowMs} member={name} className="max-h-96" />
+        <div className="text-base text-ink">
+          <SubjectActivity
+            snapshot={view.snapshot}
+            scope={scopeOfMember(cluster.key, name)}
+            nowMs={nowMs}
+            className="max-h-96"
+          />
         </div>
       )}
       <p className="flex flex-wrap gap-x-5">

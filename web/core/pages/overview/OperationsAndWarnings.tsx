@@ -5,6 +5,9 @@ import { groupWarnings } from '~domain/activity/warning.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { OperationList } from '#web/core/components/activity/OperationList.tsx';
 import { WarningList } from '#web/core/components/activity/WarningList.tsx';
+import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
+import { isInAccessNotice } from '#web/lib/access/access-topics.ts';
+import { explainingOutage } from '#web/lib/status/explaining-outage.ts';
 import { Panel } from '#web/ui/Panel.tsx';
 import { hideCutRow } from '#web/ui/whole-rows.ts';
 
@@ -22,27 +25,29 @@ const ListPanel = ({ children, ...panel }: ComponentProps<typeof Panel>) => (
   </Panel>
 );
 
-/** Shows the current operations and warnings. Each panel is hidden when empty. */
+const SOURCES = ['events', 'operations', 'warnings'] as const;
+
+function needsNote(topic: (typeof SOURCES)[number], snapshot: ClusterSnapshot): boolean {
+  const part = snapshot.rings[topic];
+  return part.status !== 'pending' && !isInAccessNotice(topic, part) && !explainingOutage(part, snapshot);
+}
+
+/** Shows the running operations, the warnings, and which sources of activity are unavailable. An empty panel is hidden. */
 export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const { warnings, members, actions } = snapshot;
   const shared = { cluster: snapshot.cluster.key, nowMs };
-  // The activity already shows what succeeded.
-  const operations = snapshot.operations.filter(({ status_code }) => status_code !== 200);
+  // The activity has those that have ended.
+  const operations = snapshot.operations.filter((each) => !isFinal(each));
   const running = countRunningOperations(operations);
-  const ended = operations.filter(isFinal).length;
   // A full list may have been cut.
   const more = snapshot.operations.length < MAX_OPERATIONS ? '' : '+';
   const moreWarnings = warnings.length < MAX_WARNINGS ? '' : '+';
-  const counts = [
-    running === 0 ? '' : `${running}${more} running`,
-    ended === 0 ? '' : `${ended}${more} just ended`,
-  ];
   const { low, other } = Object.groupBy(warnings, ({ severity }) => (severity === 'low' ? 'low' : 'other'));
   return (
     <>
       {operations.length > 0 && (
-        <ListPanel title="Operations" count={counts.filter(Boolean).join(', ')}>
-          <OperationList operations={operations} runs={actions} {...shared} />
+        <ListPanel title="Operations" count={running === 0 ? '' : `${running}${more} running`}>
+          <OperationList operations={snapshot.operations} runs={actions} {...shared} />
         </ListPanel>
       )}
       {other && (
@@ -58,6 +63,16 @@ export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSn
           <WarningList warnings={low} members={members} {...shared} />
         </details>
       )}
+      {SOURCES.filter((topic) => needsNote(topic, snapshot)).map((topic) => (
+        <PollStatusNote
+          key={topic}
+          topic={topic}
+          part={snapshot.rings[topic]}
+          cluster={snapshot.cluster}
+          nowMs={nowMs}
+          className="col-span-full text-sm text-soft"
+        />
+      ))}
     </>
   );
 }

@@ -1,7 +1,6 @@
 import { lazy } from 'react';
 import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
 import { Suspense } from '#web/ui/Suspense.tsx';
-import { ActivityPanel } from './ActivityPanel.tsx';
 
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
 const OperationsAndWarnings = lazy(async () => ({
@@ -11,12 +10,11 @@ const OperationsAndWarnings = lazy(async () => ({
 /** The first major version of LXD and Incus that can have the features in `ServicesPanel`. */
 const MIN_SERVICES_VERSION = 6;
 
-/** The activity, services, operations and warnings. */
+/** The services, running operations and warnings. */
 export function OverviewLists({ board: { view, nowMs } }: { board: ClusterDashboard }) {
   const { snapshot, moment } = view;
   return (
-    <div className="board-lists">
-      <ActivityPanel view={view} nowMs={nowMs} />
+    <div className="board-lists empty:hidden">
       {moment === null && parseInt(snapshot.cluster.serverVersion ?? '') >= MIN_SERVICES_VERSION && (
         <Suspense>
           <ServicesPanel snapshot={snapshot} nowMs={nowMs} />

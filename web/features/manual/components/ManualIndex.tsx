@@ -14,6 +14,7 @@ export const GUIDE: readonly ManualEntry[] = [
   ['incidents', 'Messages, planned downtime and silences'],
   ['incident-review', 'From an alert to its cause and a report'],
   ['usage', 'Find the instance behind a slow night or a full pool'],
+  ['activity', 'Who did what, and what failed'],
   ['wall', 'An unattended status screen'],
   ['maintenance', 'Reboot members one at a time'],
   ['history', 'Backups, upgrades and retention'],

@@ -4,7 +4,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { IncidentTotals } from '~wire/incident-totals.ts';
 import { TrackTextures } from '#web/core/components/lanes/Track.tsx';
 import { StackedTable } from '#web/core/components/StackedTable.tsx';
-import { useHeldOrder, usePanelInUse } from '#web/core/pages/overview/held-order.ts';
+import { useHeldOrder } from '#web/core/pages/overview/held-order.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { keepUnits } from '#web/lib/text/keep-units.ts';
 import { formatCount } from '#web/lib/text/units.ts';
@@ -12,6 +12,7 @@ import type { Bounds } from '#web/lib/time/intervals.ts';
 import { rangeParams } from '#web/lib/url.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { usePanelInUse } from '#web/ui/usePanelInUse.ts';
 import { IncidentTrack, TrackAxis } from './IncidentTrack.tsx';
 import { byTrouble, describeInstances, timeWithoutData } from './totals.ts';
 

@@ -3,7 +3,7 @@ import { labelsOf } from '#web/core/pages/fleet/labels.ts';
 import type { FleetFilter } from '#web/core/url/fleet.ts';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import { compareNatural } from '#web/lib/text/natural.ts';
-import { Select } from '#web/ui/Field.tsx';
+import { FilterSelect } from '#web/ui/FilterSelect.tsx';
 
 /** Most severe first. */
 const LEVELS = ['critical', 'unknown', 'degraded', 'ok'] as const;
@@ -44,36 +44,5 @@ export function FleetFilterTools({ clusters, filter, onChange }: FleetFilterTool
         />
       )}
     </div>
-  );
-}
-
-type FilterSelectProps = {
-  label: string;
-  value: string;
-  /** Label of the first option, which clears the filter. */
-  all: string;
-  options: readonly (readonly [value: string, words: string])[];
-  onChange(value: string): void;
-};
-
-function FilterSelect({ label, value, all, options, onChange }: FilterSelectProps) {
-  // The URL may contain a value that no longer exists. Add an option for it so that the user can clear it.
-  const isKnown = value === '' || options.some(([each]) => each === value);
-  return (
-    <Select
-      compact
-      aria-label={label}
-      value={value}
-      onChange={({ target }) => onChange(target.value)}
-      className="sm:max-w-52"
-    >
-      <option value="">{all}</option>
-      {!isKnown && <option value={value}>{value}</option>}
-      {options.map(([each, words]) => (
-        <option key={each} value={each}>
-          {words}
-        </option>
-      ))}
-    </Select>
   );
 }

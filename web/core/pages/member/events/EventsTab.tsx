@@ -1,25 +1,22 @@
 import { MAX_OPERATIONS, MAX_WARNINGS } from '~domain/activity/limits.ts';
-import { ActivityFeed } from '#web/core/components/activity/ActivityFeed.tsx';
+import { isFinal } from '~domain/activity/operation.ts';
 import { OperationList } from '#web/core/components/activity/OperationList.tsx';
+import { SubjectActivity, scopeOfMember } from '#web/core/components/activity/SubjectActivity.tsx';
 import { WarningList } from '#web/core/components/activity/WarningList.tsx';
 import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
-import { RecordedSince } from '#web/core/components/time/RecordedSince.tsx';
-import { usePaths } from '#web/core/url/paths.ts';
 import { Panel } from '#web/ui/Panel.tsx';
-import { TextLink } from '#web/ui/TextLink.tsx';
 import { useMember } from '../member-context.tsx';
-import { changesOf, operationsOn, warningsOn } from './member-filters.ts';
+import { operationsOn, warningsOn } from './member-filters.ts';
 
 /** Shows the member's recent activity, running operations and warnings. */
 export function EventsTab() {
   const { cluster, member, view, nowMs } = useMember();
-  const paths = usePaths();
   const { snapshot } = view;
   const { rings: slowPolls, cluster: identity } = snapshot;
   const name = member.server_name;
-  const operations = operationsOn(snapshot.operations, name);
+  const operations = operationsOn(snapshot.operations, name).filter((each) => !isFinal(each));
   const warnings = warningsOn(snapshot.warnings, snapshot.members, name);
-  const note = (topic: 'operations' | 'warnings' | 'events') => (
+  const note = (topic: 'operations' | 'warnings') => (
     <PollStatusNote
       topic={topic}
       part={slowPolls[topic]}
@@ -29,25 +26,13 @@ export function EventsTab() {
     />
   );
   return (
-    <div className="grid items-start gap-4 md:grid-cols-2">
-      <Panel title="Activity">
-        <ActivityFeed
-          changes={changesOf(view.changes, name)}
-          events={view.events}
-          members={view.snapshot.members}
-          nowMs={nowMs}
-          member={name}
-          className="max-h-[75dvh]"
-        />
-        {note('events')}
-        <p className="border-t border-line px-5 py-2 text-sm text-faint">
-          <RecordedSince snapshot={snapshot} nowMs={nowMs} />
-          {' · '}
-          <TextLink to={paths.timeline(cluster, { period: 'all', as: 'table', member: name })} look="subtle">
-            View all on the timeline
-          </TextLink>
-        </p>
-      </Panel>
+    <div className="grid items-start gap-4 lg:grid-cols-[minmax(0,2fr)_minmax(0,1fr)]">
+      <SubjectActivity
+        snapshot={snapshot}
+        scope={scopeOfMember(cluster, name)}
+        nowMs={nowMs}
+        className="max-h-[75dvh]"
+      />
       <div className="flex min-w-0 flex-col gap-4">
         <Panel
           title="Operations"

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { NOW_MS, online, operation, warning } from '~domain/testing/snapshots.ts';
-import type { RecordedChange } from '~wire/change.ts';
-import { changesOf, operationsOn, warningsOn } from './member-filters.ts';
+import { online, operation, warning } from '~domain/testing/snapshots.ts';
+import { operationsOn, warningsOn } from './member-filters.ts';
 
 const ODD = 'rack 1/ü';
 const ODD_PATH = '/1.0/cluster/members/rack%201%2F%C3%BC';
@@ -18,24 +17,4 @@ it('finds warnings reported by or about the member', () => {
   const about = warning('b', { location: 'node-2', entity_url: ODD_PATH });
   const members = [online(ODD), online('node-2')];
   expect(warningsOn([noticed, about, warning('c')], members, ODD)).toEqual([noticed, about]);
-});
-
-it("finds the member's changes, including a leadership handover", () => {
-  const change = (id: number, differs: Partial<RecordedChange>): RecordedChange => ({
-    id,
-    atMs: NOW_MS,
-    kind: 'status',
-    member: 'node-2',
-    before: 'Online',
-    after: 'Offline',
-    note: null,
-    sinceMs: null,
-    ...differs,
-  });
-  const own = change(1, { member: ODD });
-  const handedOver = change(2, { kind: 'leader', before: ODD, after: 'node-2' });
-  expect(changesOf([own, handedOver, change(3, {}), change(4, { before: ODD })], ODD)).toEqual([
-    own,
-    handedOver,
-  ]);
 });

@@ -1,7 +1,6 @@
-/** Filters a cluster's operations, warnings and changes by member. */
+/** Filters a cluster's operations and warnings by member. */
 
 import { memberOfWarning } from '~domain/activity/warning.ts';
-import type { RecordedChange } from '~wire/change.ts';
 import type { Operation } from '~wire/operation.ts';
 import type { Member } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
@@ -19,7 +18,3 @@ export const warningsOn = (
   name: string,
 ): Warning[] =>
   warnings.filter((warning) => warning.location === name || memberOfWarning(warning, members) === name);
-
-/** Returns the member's changes, including leadership transfers to and from it. */
-export const changesOf = (changes: readonly RecordedChange[], name: string): RecordedChange[] =>
-  changes.filter(({ kind, member, before }) => member === name || (kind === 'leader' && before === name));

@@ -6,7 +6,7 @@ import { Swatch } from '#web/core/components/charts/Swatch.tsx';
 import { Unknown } from '#web/core/components/FactList.tsx';
 import { InstanceLink } from '#web/core/components/instances/InstanceLink.tsx';
 import { InstanceShape } from '#web/core/components/instances/InstanceStatus.tsx';
-import { useHeldOrder, usePanelInUse } from '#web/core/pages/overview/held-order.ts';
+import { useHeldOrder } from '#web/core/pages/overview/held-order.ts';
 import { chosenRange } from '#web/core/url/chart-range.ts';
 import { useChartLink } from '#web/core/url/chart-window.ts';
 import { INSTANCE_SORT } from '#web/core/url/instances.ts';
@@ -16,6 +16,7 @@ import { formatBytes, formatCount } from '#web/lib/text/units.ts';
 import { formatRelative } from '#web/lib/time/relative.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { usePanelInUse } from '#web/ui/usePanelInUse.ts';
 import { useMember } from '../member-context.tsx';
 import {
   type HolderRow,

@@ -6,9 +6,11 @@ import {
   memberOfAction,
   partsOfAction,
 } from '~domain/activity/action.ts';
+import { actionOfOperation } from '~domain/activity/entries/operation-actions.ts';
 import { describeRepeats, isFinal } from '~domain/activity/operation.ts';
 import { actorOf, actorOfOperation } from '~domain/activity/operator.ts';
 import { EVENT_LAG_MS } from '~domain/edits/edit-events.ts';
+import { STOP_EVENTS } from '~domain/instances/instance-events.ts';
 import { hasSucceeded, instanceNamesOf } from '~domain/instances/instance-requests.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { LifecycleEvent } from '~wire/event.ts';
@@ -40,9 +42,16 @@ export function operationSpans(
   ): TimelineEvent | null => {
     const span = toSpan(operation, endMs, member);
     if (span === null || endMs === null || !hasSucceeded(operation)) return span;
-    const [name] = instanceNamesOf(operation);
+    const [[name], action] = [instanceNamesOf(operation), actionOfOperation(operation.description)];
     const isRepetition = (byInstance.get(`${operation.project ?? 'default'} ${name}`) ?? []).some(
-      (each) => actorOf(each) === span.by && each.atMs >= span.atMs && each.atMs <= endMs + EVENT_LAG_MS,
+      (each) =>
+        actorOf(each) === span.by &&
+        each.atMs >= span.atMs &&
+        each.atMs <= endMs + EVENT_LAG_MS &&
+        // The stop and the start around a rebuild do not report it.
+        (action === null ||
+          action === each.action ||
+          (STOP_EVENTS.has(action) && STOP_EVENTS.has(each.action))),
     );
     return isRepetition ? { ...span, isRepetition } : span;
   };
