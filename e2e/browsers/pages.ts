@@ -17,6 +17,8 @@ export const PAGES: Readonly<Record<string, ExpectedPage>> = {
   '/*': NOT_FOUND,
   '/clusters/:cluster': { title: 'prod', shows: '[role=rowheader]' },
   '/clusters/:cluster/*': NOT_FOUND,
+  '/clusters/:cluster/activity': { title: 'Activity · prod' },
+  '/activity': { title: 'Activity · All clusters' },
   '/clusters/:cluster/compare': { title: 'Compare · prod' },
   '/clusters/:cluster/instances': { title: 'Instances · prod', shows: 'tbody tr' },
   '/clusters/:cluster/instances/:project/:instance': { title: 'db-1 · prod' },

@@ -1,9 +1,22 @@
 import { randomUUID } from 'node:crypto';
-import { checkedStep, expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
+import { readFile } from 'node:fs/promises';
+import {
+  type Dashboard,
+  checkedStep,
+  expect,
+  expectAccessible,
+  expectAccessibleInBothThemes,
+  expectNoHorizontalScroll,
+  test,
+} from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } }, certificate: 'admin' });
 
-test('the overview lists operations, events and changes', { tag: '@slow' }, async ({ board, page, sim }) => {
+const ACTIVITY = '/clusters/prod/activity';
+const rowsOf = ({ activity }: Dashboard) =>
+  activity.getByRole('list', { name: /^Activity on/ }).locator('> li');
+
+test('lists operations, events and changes', { tag: '@slow' }, async ({ board, page, sim }) => {
   await checkedStep(page, 'shows a running operation and its result', async () => {
     await board.open();
 
@@ -28,10 +41,11 @@ test('the overview lists operations, events and changes', { tag: '@slow' }, asyn
     await expect(operation).toContainText(/\d+%/);
     await expect(operation).toContainText(/(?<!not )cancelable/);
     await expect(operation).toContainText(/since \d\d:\d\d:\d\d UTC/);
-    const failed = panel.getByRole('listitem').filter({ hasText: 'Creating snapshot' });
-    await expect(failed).toContainText('Failure');
-    await expect(failed).toContainText('no space left on device');
-    await expect(panel).toContainText('1 running, 1 just ended');
+    await expect(page.getByRole('region', { name: /^Activity/ })).toContainText(
+      '“Creating snapshot” failed: “no space left on device”',
+    );
+    await expect(panel).toContainText('1 running');
+    await expect(panel).not.toContainText('Creating snapshot');
     for (const width of [390, 1440]) {
       await page.setViewportSize({ width, height: 900 });
       await expectNoHorizontalScroll(page, `operations and warnings, ${width} wide`);
@@ -41,40 +55,53 @@ test('the overview lists operations, events and changes', { tag: '@slow' }, asyn
     await expect(board.title).toHaveText('node-2');
   });
 
-  await checkedStep(page, 'lists events and changes, and filters them by type', async () => {
-    await board.open();
-
+  await checkedStep(page, 'lists events and changes, and filters them', async () => {
     const { control } = sim;
     await control.setDescription('node-2', 'seen by us');
     for (const name of ['a', 'b', 'c']) await control.createInstance({ name, member: 'node-1' });
     await control.startInstance({ name: 'b' });
     await control.sendLifecycle({ action: 'gizmo-turned', source: '/1.0/gizmos/wheel', member: 'node-3' });
+    await board.expectEntry('seen by us');
+    await board.expectEntry('wheel');
+    await page.goto(ACTIVITY);
 
-    const lines = board.activity.getByRole('listitem');
-    await expect(lines.filter({ hasText: '3 instances created on node-1' })).toContainText('a, b and c');
-    await expect(board.activity).toContainText('b started');
-    await expect(board.activity).toContainText('gizmo wheel turned');
+    const created = rowsOf(board).filter({ hasText: /Created a.* c/ });
+    await created.getByRole('button', { name: 'Entries' }).click();
+    await expect(created.getByRole('listitem').first()).toContainText('Created c');
+    await expect(board.activity).toContainText('the gizmo wheel');
     await expect(board.activity).toContainText('description none → seen by us');
-    await expectAccessible(page, 'events');
+    await expectAccessibleInBothThemes(page, 'activity');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expectNoHorizontalScroll(page, 'activity on a phone');
 
-    await board.open('/clusters/prod?activity=changes');
-    await expect(board.activity).toContainText('description none → seen by us');
-    await expect(board.activity).not.toContainText('b started');
-    await page.getByRole('group', { name: 'Activity type' }).getByRole('button', { name: 'Events' }).click();
-    await expect(page).toHaveURL(/[?&]activity=events\b/);
-    await expect(board.activity).toContainText('b started');
-    await expect(board.activity).not.toContainText('description');
+    await board.activity.getByRole('button', { name: 'Edits 1' }).click();
+    await expect(page).toHaveURL(/[?&]kind=edit\b/);
+    await expect(rowsOf(board)).toHaveText([/seen by us/]);
+    await board.activity.getByRole('searchbox').fill('gizmo');
+    await board.activity.getByRole('button', { name: 'Clear filters' }).click();
+    await board.activity.getByRole('searchbox').fill('gizmo');
+    await expect(rowsOf(board)).toHaveText([/wheel/]);
 
-    await board.activity.getByRole('link', { name: 'node-1' }).first().click();
-    await expect(board.title).toHaveText('node-1');
+    await page.getByRole('button', { name: 'Export' }).click();
+    const download = page.waitForEvent('download');
+    await page.getByRole('link', { name: 'Download CSV' }).click();
+    const lines = (await readFile(await (await download).path(), 'utf8')).trim().split('\n');
+    expect(lines.slice(1)).toEqual([expect.stringContaining('gizmo-turned')]);
+  });
+
+  await checkedStep(page, 'a count in the digest opens exactly that many rows', async () => {
+    await board.open();
+    const count = page.getByRole('link', { name: /^\d+ other events$/ });
+    const text = await count.innerText();
+    await count.click();
+    await expect(rowsOf(board)).toHaveCount(parseInt(text));
   });
 
   await checkedStep(page, 'shows an evacuation that was started outside Rollcall as one entry', async () => {
-    await board.open();
+    await page.goto(`${ACTIVITY}?kind=host`);
     await sim.control.evacuate('node-3');
-    const activity = board.page.getByRole('list', { name: 'Activity, newest first' });
-    await expect(activity.getByRole('listitem').filter({ hasText: 'node-3 evacuation' })).toHaveText([
-      /evacuation finished/,
+    await expect(rowsOf(board).filter({ hasText: 'node-3' })).toHaveText([
+      /Evacuated node-3|node-3 was evacuated/,
     ]);
   });
 });
@@ -96,7 +123,7 @@ for (const version of ['incus-6', 'incus-7'] as const) {
     healedTest.use({ plans: { prod: { members: 3, speed: 10, instances: 0, version } } });
 
     healedTest(
-      'lists a power cut, its healing and the return as one line each',
+      'lists the healing after a power cut once, and not as maintenance',
       { tag: '@slow' },
       async ({ board, sim }) => {
         await board.open();
@@ -105,15 +132,12 @@ for (const version of ['incus-6', 'incus-7'] as const) {
         await expect(board.title).toContainText(/node-3 is (?:offline|unreachable)/);
         await expect(board.verdict.getByRole('definition')).toContainText('gitlab');
         await sim.control.heal('node-3');
-        await expect(board.activity).toContainText('Incus restarted gitlab and wiki on other members');
+        const healing = await board.expectEntry('Healing restarted the instances of node-3: gitlab, wiki');
+        expect(healing.by).toBeNull();
         await sim.control.start('node-3');
-        await expect(
-          board.activity.getByRole('listitem').filter({ hasText: /gitlab|wiki|node-3 (?!.*database)/ }),
-        ).toHaveText([
-          /node-3 is back after a reboot$/,
-          /Incus restarted gitlab and wiki on other members$/,
-          /node-3 stopped responding$/,
-        ]);
+        await board.expectEntry('node-3 rebooted');
+        await board.page.goto(ACTIVITY);
+        await expect(rowsOf(board).filter({ hasText: 'Healing restarted' })).toHaveCount(1);
         await expect(board.activity).not.toContainText(/maintenance|evacuation|GET/);
       },
     );
@@ -193,9 +217,10 @@ preparedTest.describe('with actions', () => {
       await page.getByText('Low-severity warnings').click();
       const warnings = page.getByRole('list', { name: 'Warnings' }).getByRole('listitem');
       await expect(warnings.filter({ hasText: 'Missing swap' })).toHaveText([/all members/]);
-      const rows = board.activity.getByRole('listitem').filter({ hasText: 'db-1' });
+      await page.goto(`${ACTIVITY}?kind=start-stop`);
+      const rows = rowsOf(board).filter({ hasText: 'db-1' });
       await sim.control.exitInstance(DB);
-      await expect(rows).toHaveText([/db-1 stopped without a request/]);
+      await board.expectEntry('db-1 stopped without a request');
       await page.request.post('/api/clusters/prod/actions', {
         headers: { 'X-Rollcall': '1' },
         data: {
@@ -204,7 +229,7 @@ preparedTest.describe('with actions', () => {
         },
       });
       await expect(page).toHaveTitle(/OK/);
-      await expect(rows).toHaveText([/db-1 started by a Rollcall operator/, /db-1 stopped/]);
+      await expect(rows.filter({ hasText: 'Started' })).toHaveText([/a Rollcall operator\s*Started db-1/]);
       await expect
         .poll(async () => (await page.request.get('/api/clusters/prod/export')).text())
         .toContain('db-1 is running again');

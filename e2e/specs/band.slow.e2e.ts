@@ -21,7 +21,7 @@ test('the table moves up only at the recovery and at the end of the incident', a
   await expect(board.verdict).toContainText('instances are running');
   await sim.control.kill(FAILED);
   await expect(incident).toBeVisible();
-  await expect(page.getByRole('region', { name: 'The last 7 days' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Activity in the last 7 days' })).toBeVisible();
   const rises = await page.evaluateHandle<string[]>(`{
     const rises = [];
     let last = 0;

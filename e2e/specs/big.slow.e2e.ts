@@ -24,7 +24,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
   page.on('response', (response) => responses.push(response));
 
   await test.step('the page loads within the request budget', async () => {
-    await board.open('/clusters/prod?sort=name');
+    await board.open('/clusters/prod?sort=name&columns=name,status,database,load,memory,description');
     await page.waitForLoadState('load');
     // The app starts independently of the load event, so the number of its API requests by then varies.
     const files = responses.filter((response) => !new URL(response.url()).pathname.startsWith('/api/'));
@@ -62,7 +62,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
     const before = await scrollTopOf(board.scroller);
     expect(before).toBeGreaterThan(0);
     await sim.control.setDescription('node-140', 'changed');
-    await expect(board.activity).toContainText('description none → changed');
+    await expect(board.row('node-140')).toContainText('changed');
     await expect(board.row('node-140')).toBeInViewport();
     expect(await scrollTopOf(board.scroller)).toBe(before);
   });

@@ -1,4 +1,4 @@
-/** The panels "Worth a look" and "The last 7 days". */
+/** The panels "Worth a look" and "Activity in the last 7 days". */
 
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
@@ -38,10 +38,10 @@ test('a short digest moves nothing, stays text and links to its evidence', async
 
 test('the browser remembers the range, and Report opens it', async ({ board, page }) => {
   await board.open();
-  await panelOf(page, 'The last 7 days').getByRole('button', { name: '3 d' }).click();
-  await expect(panelOf(page, 'The last 3 days')).toBeVisible();
+  await panelOf(page, 'Activity in the last 7 days').getByRole('button', { name: '3 d' }).click();
+  await expect(panelOf(page, 'Activity in the last 3 days')).toBeVisible();
   await board.open();
-  await panelOf(page, 'The last 3 days').getByRole('link', { name: 'Report' }).click();
+  await panelOf(page, 'Activity in the last 3 days').getByRole('link', { name: 'Report' }).click();
   await expect(board.title).toHaveText('Timeline');
   const { searchParams } = new URL(page.url());
   const timeOf = (name: string): number => Date.parse(searchParams.get(name) ?? '');

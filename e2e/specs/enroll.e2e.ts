@@ -30,6 +30,13 @@ const tokenField = (page: Page) => page.getByRole('textbox', { name: 'Trust toke
 const enrollButton = (page: Page) => page.getByRole('button', { name: 'Add cluster' });
 const outcomeOn = (page: Page) => page.getByRole('region', { name: 'Result' });
 
+const openClusterMenu = (page: Page) => page.getByRole('button', { name: /^Cluster: / }).click();
+
+async function openEnrollment(page: Page): Promise<void> {
+  await openClusterMenu(page);
+  await page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: 'Add cluster' }).click();
+}
+
 async function enroll(page: Page, token: string, name = 'prod-eu'): Promise<void> {
   await tokenField(page).fill(token);
   await page.getByRole('textbox', { name: 'Cluster name' }).fill(name);
@@ -100,7 +107,7 @@ test.describe('with no cluster configured', () => {
       await expect(wall.page).toHaveURL(/\/wall$/);
       await expect(wall.page.getByText('DEMO')).toHaveCount(0);
 
-      await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Add cluster' }).click();
+      await openEnrollment(page);
       await enroll(page, await strange.token([]), 'Prod EU');
       await expect(page.getByRole('alert')).toContainText('already configured as "Büro Süd"');
       await enroll(page, await second.token([]), 'Prod EU');
@@ -200,7 +207,7 @@ test.describe('with no cluster configured', () => {
 test('adds a cluster alongside an already configured one', async ({ board, strange }) => {
   const { page } = board;
   await board.open();
-  await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Add cluster' }).click();
+  await openEnrollment(page);
   await enroll(page, await strange.token([]));
   await expectLiveDashboard(board);
   await page.getByRole('button', { name: /prod-eu/ }).click();
@@ -223,7 +230,7 @@ test.describe('with a login', () => {
       const { page } = board;
       await page.goto('/clusters/prod');
       await loginPageOf(page).fill('ana', 'correct horse');
-      await menuOf(page).getByRole('link', { name: 'Add cluster' }).click();
+      await openEnrollment(page);
       await enroll(page, await strange.token([]));
       await expectLiveDashboard(board);
       await page.goto('/settings/audit');
@@ -241,6 +248,7 @@ test.describe('with a login', () => {
       await page.goto('/clusters/prod');
       await loginPageOf(page).fill('cleo', 'correct horse');
       await expect(menuOf(page).getByRole('link', { name: 'Settings' })).toBeVisible();
+      await openClusterMenu(page);
       await expect(page.getByRole('link', { name: 'Add cluster' })).toHaveCount(0);
       await page.goto('/enrol');
       await expect(

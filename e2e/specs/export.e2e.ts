@@ -7,7 +7,7 @@ test('exports the visible or the selected range', { tag: '@slow' }, async ({ boa
   await checkedStep(page, 'exports the visible range in each format', async () => {
     await board.open();
     await sim.control.setDescription('node-2', 'rack B2');
-    await expect(board.activity).toContainText('rack B2');
+    await board.expectEntry('rack B2');
     await presetDisplay(page, 'zone=Europe/Berlin');
     await page.goto('/clusters/prod/timeline?range=all');
     const linkTo = async (format: string) =>

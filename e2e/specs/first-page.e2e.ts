@@ -129,6 +129,7 @@ test("hydrates the server-rendered page in the user's theme and time zone", asyn
     expect(movedPx).toBeLessThan(3);
   }
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await page.goto('/clusters/prod/activity');
   await expect(page.getByRole('region', { name: 'Activity' })).toContainText(/\d\d:\d\d:\d\d GMT-[45]/);
 });
 

@@ -29,7 +29,7 @@ fakeClustersTest(
       'linz',
       'salzburg',
       'Worth a look',
-      'The last 7 days',
+      'Activity in the last 7 days',
     ]);
     await expect(main.getByRole('region', { name: 'graz' })).toContainText('2 clusters degraded.');
     await expect(main.getByRole('table', { name: 'graz' }).getByRole('rowheader')).toHaveCount(25);

@@ -76,6 +76,7 @@ test('hostile cluster text stays in its container on every page', async ({ board
     part('/events'),
     part('/raw'),
     `/clusters/prod/members/${encodeURIComponent(MARKUP)}`,
+    '/clusters/prod/activity',
     '/clusters/prod/timeline',
     '/clusters/prod/compare?from=now&to=now',
     '/wall',
@@ -86,8 +87,8 @@ test('hostile cluster text stays in its container on every page', async ({ board
   ];
   await board.open('/clusters/prod');
   // Check the last values only, because earlier ones may be overwritten within one poll.
-  await expect(board.activity).toContainText('HYPERLINK');
-  await expect(board.activity).toContainText('**bold**');
+  await board.expectEntry('HYPERLINK');
+  await board.expectEntry('**bold**');
   for (const path of pages) {
     await page.goto(path);
     await expect(board.title).toBeVisible();

@@ -163,9 +163,13 @@ async function checkVerdicts(board: Dashboard): Promise<void> {
   await page.setViewportSize(WIDE);
   await board.open();
   await expect(board.title).toContainText('xxx');
-  await expect(board.activity).toContainText('stopped responding');
   await expectInside(board.title, board.verdict);
   await expectOnlyText(board, 'a name without end in the verdict');
+
+  await board.expectEntry('stopped responding');
+  await page.goto('/clusters/prod/activity');
+  await expect(board.activity).toContainText('xxx');
+  await expectOnlyText(board, 'a name without end in the activity');
 
   const { tiles, title } = wallOf(page);
   await page.goto('/wall');

@@ -66,12 +66,11 @@ test.describe('with access to operations', () => {
           'Overview',
           'Instances',
           'Usage',
+          'Activity',
+          'Incidents',
           'Timeline',
           'Resilience',
-          'Maintenance',
           'Wall',
-          'Incidents',
-          'Add cluster',
           'Settings',
           'Help',
         ],
@@ -79,7 +78,7 @@ test.describe('with access to operations', () => {
       const tools = [/Cluster details/, /Filter members/, /Options/, /Columns/];
       const heads = [/Name/, /Status/, /Database/, /Load/, /Memory/, /Storage/, /Instances/];
       const below = [...tools, ...heads, 'node-3'];
-      const lists = ['All activity', /Activity, newest first/, /node-/];
+      const lists = ['All activity', 'All incidents', 'Report'];
       const stops = await tabThrough(page);
       expectStops(stops.slice(0, header.length), header);
       // The number of links in the verdict and the activity list varies with member state and events.

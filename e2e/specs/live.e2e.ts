@@ -35,9 +35,7 @@ test("a member's hang and recovery appear automatically", async ({ board, sim })
   await expect(board.names.last()).toHaveText('node-6');
   await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
 
-  const story = board.activity
-    .getByRole('listitem')
-    .filter({ has: board.page.getByRole('link', { name: 'node-6', exact: true }) });
-  await expect(story).toHaveText([/node-6 is responding again$/, /node-6 stopped responding$/]);
   expect(requests).toEqual([]);
+  await board.expectEntry('node-6 stopped responding');
+  await board.expectEntry('node-6 responded again');
 });

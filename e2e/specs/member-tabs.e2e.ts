@@ -174,8 +174,8 @@ test.describe('with full read access', () => {
         await expect(operation).toContainText(/\d+%/);
         await expect(region(page, 'Warnings').getByRole('listitem')).toContainText(['AppArmor is away']);
         await expect(region(page, 'Warnings')).not.toContainText('Not ours');
-        const activity = page.getByRole('list', { name: 'Activity, newest first' });
-        await expect(activity).toContainText('here created');
+        const activity = region(page, 'Activity');
+        await expect(activity).toContainText('Created here');
         await expect(activity).not.toContainText('there');
         await expectAccessible(page, 'operations and warnings');
       },

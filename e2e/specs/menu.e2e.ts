@@ -5,17 +5,16 @@ import { type Dashboard, expect, expectNoOverlap, test } from '../fixtures.ts';
 const NAV_ITEMS = [
   ['Instances', 'Instances'],
   ['Usage', 'Usage'],
+  ['Activity', 'Activity'],
+  ['Incidents', 'Incidents'],
   ['Timeline', 'Timeline'],
   ['Resilience', 'Resilience'],
-  ['Maintenance', 'Maintenance'],
-  ['Incidents', 'Incidents'],
-  ['Add cluster', 'Add a cluster'],
   ['Settings', 'Settings'],
   ['Help', 'Help'],
 ] as const;
 
-const UNDER_MORE = new Set(['Add cluster', 'Settings', 'Help']);
-const UNDER_MORE_ON_PHONES = new Set(['Usage', 'Resilience', 'Maintenance', 'Wall', ...UNDER_MORE]);
+const UNDER_MORE = new Set(['Settings', 'Help']);
+const UNDER_MORE_ON_PHONES = new Set(['Usage', 'Activity', 'Resilience', 'Wall', ...UNDER_MORE]);
 
 const PHONE = { width: 390, height: 844 };
 
@@ -24,15 +23,14 @@ const HELP_LINKS = {
   Overview: 'All 3 members are online',
   Instances: 'Instances',
   Usage: 'Usage',
+  Activity: 'Activity',
+  Incidents: 'Incidents',
   Timeline: 'Timeline',
   Resilience: 'Resilience',
-  Maintenance: 'Maintenance',
   Wall: 'All 3 members are online',
   Compare: 'Compare two times',
   Clusters: 'All 3 members are online',
   'Set up a wall display': 'Set up a wall display',
-  Incidents: 'Incidents',
-  'Add cluster': 'Add a cluster',
   Settings: 'Settings',
   Help: 'Help',
 };
@@ -116,12 +114,11 @@ const NAV_HREFS = {
   Overview: '/clusters/prod',
   Instances: '/clusters/prod/instances',
   Usage: '/clusters/prod/usage',
+  Activity: '/clusters/prod/activity',
+  Incidents: '/incidents',
   Timeline: '/clusters/prod/timeline',
   Resilience: '/clusters/prod/resilience',
-  Maintenance: '/clusters/prod/maintenance',
   Wall: '/wall/prod',
-  Incidents: '/incidents',
-  'Add cluster': '/enrol',
   Settings: '/settings',
   Help: '/help',
 };
@@ -162,15 +159,16 @@ test.describe('direct page loads', () => {
         await page.goto('/');
         await expect(board.title).toContainText('node-3');
         // Pages that cover all clusters offer only pages that do so too.
-        const {
-          Instances: _instances,
-          Usage: _usage,
-          Resilience: _resilience,
-          Maintenance: _maintenance,
-          ...others
-        } = NAV_HREFS;
-        const ofAll = { ...others, Overview: '/', Timeline: '/timeline', Wall: '/wall' };
-        for (const path of ['/', '/timeline']) await expectNavItems(board, path, ofAll, 'All clusters');
+        const { Instances: _instances, Usage: _usage, Resilience: _resilience, ...others } = NAV_HREFS;
+        const ofAll = {
+          ...others,
+          Overview: '/',
+          Activity: '/activity',
+          Timeline: '/timeline',
+          Wall: '/wall',
+        };
+        for (const path of ['/', '/activity', '/timeline'])
+          await expectNavItems(board, path, ofAll, 'All clusters');
         // One path of each kind: global page, unknown page, unknown cluster, unknown member and cluster page.
         const kinds = [
           '/settings',

@@ -16,13 +16,13 @@ test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
 const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as const;
 
-const FIRST = 'description none → first';
+const WITH_DESCRIPTIONS = '/clusters/prod?columns=name,status,description';
 
 const rfc = (atMs: number): string => new Date(atMs).toISOString();
 const timeBanner = ({ page }: Dashboard) => page.getByRole('region', { name: 'Selected time' });
 const steps = (board: Dashboard) => timeBanner(board).getByRole('navigation', { name: 'Time navigation' });
 /** An open dialog hides the rest of the page from role queries. */
-const behindDialog = ({ page }: Dashboard) => page.locator('body');
+const behindDialog = ({ page }: Dashboard) => page.locator('tr', { hasText: 'node-2' });
 
 /** Runs `die` and waits until LXD reports node-3 as offline. */
 async function loseMember(board: Dashboard, die: () => Promise<void>): Promise<void> {
@@ -35,19 +35,19 @@ test(
   { tag: '@slow' },
   async ({ board, page, newVisitor, rollcall, sim }) => {
     await page.context().grantPermissions(['clipboard-write']);
-    await board.open('/clusters/prod');
+    await board.open(WITH_DESCRIPTIONS);
     const wellMs = await waitUntilHealthy(rollcall);
     await expect(board.title).toHaveText(HEALTHY);
     await board.header.getByRole('button', { name: 'Go to time' }).click();
     const copyLink = page.getByRole('button', { name: 'Copy permalink' });
     await expect(copyLink).toBeVisible();
     await sim.control.setDescription('node-2', 'first');
-    await expect(behindDialog(board)).toContainText(FIRST);
+    await expect(behindDialog(board)).toContainText('first');
     await copyLink.click();
     await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
     await page.keyboard.press('Escape');
     const linkToThen = await readClipboard(page);
-    expect(linkToThen).toMatch(/\/clusters\/prod\?at=/);
+    expect(linkToThen).toMatch(/\/clusters\/prod\?(?:.*&)?at=/);
     await loseMember(board, () => sim.control.freeze('node-3'));
 
     await test.step('a shared link shows the state at that time, without later changes', async () => {
@@ -55,7 +55,7 @@ test(
       await other.page.goto(linkToThen);
       await expect(timeBanner(other)).toContainText(/Viewing \d+ \w+ \d{4}/);
       await expect(other.title).toHaveText(HEALTHY);
-      await expect(other.activity).toContainText(FIRST);
+      await expect(other.cell('node-2', 'Description')).toHaveText('first');
       await expect(other.statusCell('node-3')).toContainText('Online');
     });
 
@@ -75,7 +75,7 @@ test(
     await test.step('links step to the next and previous change', async () => {
       const step = (name: RegExp) => steps(board).getByRole('link', { name });
       await step(/^Next change: node-2 description none → first, /).click();
-      await expect(board.activity.getByRole('listitem').first()).toContainText(FIRST);
+      await expect(page.getByRole('region', { name: /^Activity/ })).toContainText('1 edit');
       await expect(board.title).toHaveText(HEALTHY);
       await step(/^Next change: node-3 /).click();
       await expect(board.title).not.toHaveText(HEALTHY);
@@ -204,7 +204,8 @@ test.describe('after proxy downtime', () => {
       const backMs = Date.now();
       await rollcall.start();
       await expect(board.statusCell('node-3')).toContainText('Offline');
-      await expect(board.activity).toContainText(/between .* and .* UTC, during a data gap/);
+      const { sinceMs } = await board.expectEntry(/node-3 (?:stopped responding|became Offline)/);
+      expect(sinceMs).toBeLessThanOrEqual(stoppedAtMs);
 
       await page.goto(`/clusters/prod?at=${rfc(backMs)}`);
       await expect(timeBanner(board)).toContainText(
@@ -279,13 +280,13 @@ test.describe('choosing a time', () => {
 
     await checkedStep(page, 'a permalink copied from the palette includes the latest change', async () => {
       await page.context().grantPermissions(['clipboard-write']);
-      await board.open('/clusters/prod');
+      await board.open(WITH_DESCRIPTIONS);
       await awaitKeyboard(page);
       await page.keyboard.press('Control+k');
       await page.getByRole('dialog').getByRole('combobox').fill('permalink');
       await expect(page.getByRole('option').first()).toContainText('Copy permalink');
       await sim.control.setDescription('node-2', 'first');
-      await expect(behindDialog(board)).toContainText(FIRST);
+      await expect(behindDialog(board)).toContainText('first');
       await page.keyboard.press('Enter');
       await expect(page.getByRole('dialog')).toContainText('Copied');
       await pressAll(page, 'Escape');
@@ -293,7 +294,7 @@ test.describe('choosing a time', () => {
 
       await page.goto(await readClipboard(page));
       await expect(timeBanner(board)).toContainText('Viewing');
-      await expect(board.activity).toContainText(FIRST);
+      await expect(board.cell('node-2', 'Description')).toHaveText('first');
     });
   });
 });

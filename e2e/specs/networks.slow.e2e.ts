@@ -65,7 +65,7 @@ test.describe('a cluster whose certificate is renewed', () => {
     await board.open(WITH_PROBES);
     await expect(board.title).toHaveText(WELL);
     const after = await sim.control.updateCertificate();
-    await expect(board.activity).toContainText('pinned certificate changed');
+    await board.expectEntry(/pinned certificate changed/i);
     await expect(board.title).toHaveText(WELL);
     await expect(page.getByRole('region', { name: 'Certificate changed' })).toHaveCount(0);
     expect((await rollcall.cluster('prod')).snapshot.trust.pin).toBe(after);

@@ -8,15 +8,6 @@ async function expectInView(...parts: Locator[]): Promise<void> {
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
 }
 
-/** Returns the distance between the end of a list's visible rows and the nearest row boundary. */
-async function cutDepth(list: Locator): Promise<number> {
-  const { y = 0, height = 0 } = (await list.boundingBox()) ?? {};
-  const cover = Number(/--cover: ([\d.]+)px/.exec((await list.getAttribute('style')) ?? '')?.[1]);
-  const rows = await list.getByRole('listitem').all();
-  const boxes = await Promise.all(rows.map((row) => row.boundingBox()));
-  return Math.min(...boxes.map((box) => Math.abs((box?.y ?? 0) + (box?.height ?? 0) - (y + height - cover))));
-}
-
 test('fits the verdict, the next step, 7 members and the digest in 1440x900', async ({
   board,
   page,
@@ -33,12 +24,9 @@ test('fits the verdict, the next step, 7 members and the digest in 1440x900', as
   await expect(board.statusCell('node-3')).toContainText('Offline');
   await expect(board.verdict).toContainText('since');
   await expect(board.cell('node-3', 'Load')).toHaveText('–');
-  const digest = page.getByRole('region', { name: /^(?:Worth a look|The last 7 days)$/ });
+  const digest = page.getByRole('region', { name: /^(?:Worth a look|Activity in the last 7 days)$/ });
   await expect(digest).toHaveCount(2);
   await expectInView(board.verdict, ...(await board.rows.all()), ...(await digest.all()));
-  for (const { name } of await sim.control.members()) await sim.control.setFailureDomain(name, 'rack-2');
-  await expect(board.activity).toHaveAttribute('data-more');
-  await expect.poll(() => cutDepth(board.activity)).toBeLessThan(1);
 });
 
 test.describe('with a restricted certificate', () => {

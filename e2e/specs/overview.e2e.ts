@@ -40,7 +40,9 @@ test(
     await expect(board.table).toHaveAttribute('aria-rowcount', '6');
     for (const { name } of await sim.control.members())
       await expect(board.statusCell(name)).toHaveText(/^Online(at least )?\d/);
-    await expect(page.getByRole('region', { name: 'The last 7 days' })).toContainText('No incidents.');
+    await expect(page.getByRole('region', { name: 'Activity in the last 7 days' })).toContainText(
+      'No incidents.',
+    );
     await expectAccessible(page, 'all is well');
 
     const notice = page.getByRole('note', { name: 'Limited access' });
@@ -147,7 +149,7 @@ test.describe('with a short alert delay', () => {
   test.use({ settings: { alerts: { after: '1s' } } });
 
   test('lists an incident once it is resolved', { tag: '@slow' }, async ({ board, page, sim }) => {
-    const recent = page.getByRole('region', { name: 'The last 7 days' });
+    const recent = page.getByRole('region', { name: 'Activity in the last 7 days' });
     await board.open();
     await sim.control.kill('node-5');
     await expect(board.verdict.getByRole('link', { name: 'View incident' })).toBeVisible();
@@ -167,7 +169,7 @@ historyTest.describe('a cluster with 95 days of history', () => {
     async ({ board, page }) => {
       // The history ends with a 10-minute data gap, which must not hide the availability figures.
       await board.open();
-      await expect(page.getByRole('region', { name: 'The last 7 days' })).toContainText(
+      await expect(page.getByRole('region', { name: 'Activity in the last 7 days' })).toContainText(
         /Database available [\d.]+% over 24 h \(no data for 0\.\d\d%\), [\d.]+% over 30 days.*, [\d.]+% over 90 days/,
       );
       await expectNoLeakedValues(page);

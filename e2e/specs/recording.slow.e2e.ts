@@ -17,8 +17,8 @@ test('a full disk is reported on the overview, which stays live', async ({ board
     revision += 1;
     await sim.control.setDescription('node-1', `v${revision}`);
   };
-  await board.open('/clusters/prod');
-  await expect(page.getByRole('region', { name: 'Activity' })).toContainText('Recorded since');
+  await board.open('/clusters/prod?columns=name,status,description');
+  await expect(page.getByRole('region', { name: /^Activity/ })).toContainText('The history covers only');
   await expect(note).toBeHidden();
 
   await disk.fill();
@@ -30,7 +30,7 @@ test('a full disk is reported on the overview, which stays live', async ({ board
   await expect(note).toContainText('Recording resumes automatically.');
   await expect(board.header).toContainText(/live · \d s ago/);
   await change();
-  await expect(board.activity).toContainText(`→ v${revision}`);
+  await expect(board.cell('node-1', 'Description')).toHaveText(`v${revision}`);
   await expectAccessibleInBothThemes(page, 'not recording');
   await page.setViewportSize({ width: 390, height: 844 });
   await expectNoHorizontalScroll(page, 'not recording');

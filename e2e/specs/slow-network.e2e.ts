@@ -60,7 +60,7 @@ test('the page stays usable while its code loads', { tag: '@slow' }, async ({ bo
     await expect(page.getByText(/^live · /).first()).toBeVisible();
     await expect(board.names).toHaveCount(3);
     await loadParts();
-    await expect(page.getByText('No activity yet.')).toBeVisible();
+    await expect(page.getByText('No incidents.')).toBeVisible();
   });
 
   await checkedStep(page, 'the time dialogs open on the first click', async () => {

@@ -24,8 +24,7 @@ test('the overview is the page of the server', async ({ board, page }) => {
     'Trends',
     'Worth a look',
     'Instances',
-    'The last 7 days',
-    'Activity',
+    'Activity in the last 7 days',
     'Outages',
     'Details',
   ])
@@ -65,7 +64,7 @@ test('the tabs keep their place and the focus', async ({ board, page }) => {
     await expect(tab).toBeFocused();
     expect(await tabsOf(page).boundingBox()).toEqual(before);
   }
-  await expect(panelOf(page, 'The last 7 days')).toBeVisible();
+  await expect(panelOf(page, 'Activity in the last 7 days')).toBeVisible();
 });
 
 test('the tabs stay on one row on a phone, with the current one in view', async ({ page }) => {

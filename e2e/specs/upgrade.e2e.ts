@@ -28,8 +28,7 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
   await expectWaitingRows();
   await expect(board.cell('node-1', 'Load')).toContainText('%');
   // A row says Waiting before its probe times out, but the reports need the failed probe of each member.
-  for (const member of WAITING)
-    await expect(board.activity).toContainText(`${member} stopped responding and is now waiting`);
+  for (const member of WAITING) await board.expectEntry(`${member} stopped responding`);
   // The status above the table still changes its height, which could move the button away during a click.
   await board.statusFilter.getByRole('button', { name: 'Waiting 2' }).press('Enter');
   await expect(board.names).toHaveText(WAITING);

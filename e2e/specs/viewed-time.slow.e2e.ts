@@ -82,7 +82,7 @@ test('each click on a time step counts', async ({ board, page, rollcall, sim }) 
   await waitUntilHealthy(rollcall);
   for (const text of ['one', 'two', 'three', 'four']) {
     await sim.control.setDescription('node-2', text);
-    await expect(board.activity).toContainText(`→ ${text}`);
+    await board.expectEntry(`→ ${text}`);
   }
   const times = [...new Set((await rollcall.cluster('prod')).changes.map(({ atMs }) => atMs))];
   await page.goto(`/clusters/prod?at=${new Date(times[0] ?? 0).toISOString()}`);

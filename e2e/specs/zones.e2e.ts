@@ -30,9 +30,9 @@ test('a time zone is found by city and applies to every page', { tag: '@slow' },
   await expect(menu.getByRole('button', { name: 'New York' })).toHaveAttribute('aria-pressed', 'true');
   await expectAccessible(page, 'the user menu');
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('region', { name: 'Activity' })).toContainText(
-    /since .*\d\d:\d\d:\d\d GMT-[45]/,
-  );
+  await page.getByRole('link', { name: 'All activity' }).click();
+  await expect(board.activity).toContainText(/begins at .*\d\d:\d\d:\d\d GMT-[45]/);
+  await page.goBack();
 
   await board.row('node-1').getByRole('link').click();
   await expect(page).toHaveURL('/clusters/prod/members/node-1');
@@ -55,8 +55,8 @@ test(
   async ({ board, newVisitor, page }) => {
     await checkedStep(page, 'an unknown time zone falls back to UTC', async () => {
       await presetDisplay(page, 'zone=Mars/Olympus');
-      await board.open();
-      await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText(/since .* UTC/);
+      await page.goto('/clusters/prod/activity');
+      await expect(board.activity).toContainText(/begins at .* UTC/);
     });
 
     await checkedStep(page, 'a typed time uses the selected zone, including at DST changes', async () => {
