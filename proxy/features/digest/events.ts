@@ -46,10 +46,12 @@ function createTopics({
       ({ atMs }) => entry.atMs - beforeMs <= atMs && atMs <= entry.atMs + afterMs,
     );
   const byName = new Map(instances.map((each) => [qualifiedName(each), each]));
-  /** A new instance is still being set up, and may be a job. */
+  /** The creator of a new instance is still setting it up, and it may be a job. */
   const changesRunning = (entry: Entry): boolean =>
     entry.edit?.differences.some(isDecisive) === true &&
-    around(entry, SHORT_LIFE_MS, 0).every(({ action }) => action !== 'instance-created') &&
+    around(entry, SHORT_LIFE_MS, 0).every(
+      ({ action, people }) => action !== 'instance-created' || people.join() !== entry.people.join(),
+    ) &&
     netDifferences(
       around(entry, REVERTED_MS, REVERTED_MS).flatMap(({ edit }) => edit?.differences ?? []),
     ).some(isDecisive);

@@ -122,7 +122,10 @@ export function describeGroup(whole: EntryGroup, options: SentenceOptions): Dige
     main = sentence`${main}${after ? ` ${after}` : ''}${edit?.inherited ? ' through a profile' : ''}`;
   } else {
     const { lead = '', predicate, plural = predicate, path } = phrase;
-    const text = count === 1 ? predicate : plural;
+    const full = count === 1 ? predicate : plural;
+    // The sentence of an action in Rollcall begins with its user.
+    const isOwn = by !== null && !options.isProse && subject === null && full.startsWith(`${by} `);
+    const text = isOwn ? capitalize(full.slice(by.length + 1)) : full;
     const ending = { text, ...(path && { path }), ...(text === 'failed' && { isStrong: true as const }) };
     const words = [lead ? [{ text: lead }] : [], subjects, text ? [ending] : []].filter(
       (each) => each.length > 0,
@@ -134,7 +137,7 @@ export function describeGroup(whole: EntryGroup, options: SentenceOptions): Dige
     const requester = by !== null && options.isProse && !first.action.startsWith('rollcall-');
     main = sentence`${capitalized(joined, isName)}${requester ? ` (requested by ${by})` : ''}`;
   }
-  const times = count === 1 && group.length > 1 ? ` ${formatCount(group.length)} times` : '';
+  const times = count === 1 && group.length > 1 ? ` (${formatCount(group.length)} times)` : '';
   const unseen =
     atMs - sinceMs >= LONG_GAP_MS ? ` at some time in the ${formatDuration(atMs - sinceMs)} before` : '';
   const [quote, otherQuote] = uniqueOf(group.map((each) => each.quote ?? null));
