@@ -202,9 +202,9 @@ export function sizeLimitTests(makeLocation: () => StoreLocation | Promise<Store
       expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0, atMs: NOW_MS });
     });
 
-    test('deletes summaries before any record, and builds them again once there is room', async () => {
+    test('deletes summaries beyond their reserve before any record, and builds them again once there is room', async () => {
       const usage = Array.from({ length: 12 * 6 }, (_, step) =>
-        Array.from({ length: 40 }, (_each, index) =>
+        Array.from({ length: 160 }, (_each, index) =>
           usageSample(NOW_MS - DAY / 2 + step * 10 * MINUTE, {
             name: `web-${index}`,
             cpuCores: randomInt(8000) / 1000,
@@ -226,6 +226,16 @@ export function sizeLimitTests(makeLocation: () => StoreLocation | Promise<Store
 
       await runUpkeep(store, NOW_MS);
       expect(await countSummaries()).toBe(built);
+    });
+
+    test('keeps the summary of a recent hour in a full store', async () => {
+      await writeWithJobs();
+      await limitTo(0.9);
+      const newestMs = await readHistory(location, async (db) => {
+        const rows = await db.selectFrom('summaries').select('to_ms').execute();
+        return Math.max(...rows.map((row) => row.to_ms));
+      });
+      expect(newestMs).toBeGreaterThan(NOW_MS - 3 * HOUR);
     });
 
     test('deletes the oldest short-lived instances first, until the store fits', async () => {

@@ -115,11 +115,17 @@ export async function discardSummariesAfter(db: Sql, batch: Batch): Promise<void
 
 const DROPPED_AT_ONCE = 16;
 
-/** Makes room for records. Returns false if no summary is left. */
-export async function dropOldestSummaries(db: Sql): Promise<boolean> {
+export async function readSummaryBytes(db: Sql): Promise<number> {
+  const bytes = sql<number | null>`sum(length(data))`.as('bytes');
+  return Number((await db.selectFrom('summaries').select(bytes).executeTakeFirstOrThrow()).bytes ?? 0);
+}
+
+/** Makes room for records. Returns false if the summaries take at most `keptBytes`. */
+export async function dropOldestSummaries(db: Sql, keptBytes: number): Promise<boolean> {
+  if ((await readSummaryBytes(db)) <= keptBytes) return false;
   const oldest = db.selectFrom('summaries').select('id').orderBy('to_ms').limit(DROPPED_AT_ONCE);
-  const deleted = await db.deleteFrom('summaries').where('id', 'in', oldest).returning('id').execute();
-  return deleted.length > 0;
+  await db.deleteFrom('summaries').where('id', 'in', oldest).execute();
+  return true;
 }
 
 const readRecorded = (db: Sql) => db.selectFrom('recorded').selectAll().orderBy('cluster').execute();

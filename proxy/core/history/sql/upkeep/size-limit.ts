@@ -1,5 +1,5 @@
 /**
- * Keeps the store within its size limit. It first deletes summaries, which can be computed again, then old
+ * Keeps the store within its size limit. It first deletes most summaries, which can be computed again, then old
  * short-lived instances, and then moves the start of the whole history. Incidents, notes, the audit log and the current
  * state are never deleted to free space.
  */
@@ -15,6 +15,12 @@ import { expireLists } from './expire-lists.ts';
 import { dropSamplesBefore } from './expire-samples.ts';
 import { pruneFacts } from './prune.ts';
 import { dropShortLived } from './short-lived.ts';
+
+/**
+ * The share of the limit up to which a full store builds and keeps summaries. Without any, each digest would read a
+ * week of records. The difference keeps a new summary from being deleted at once, and built again without end.
+ */
+export const SUMMARY_RESERVE = { built: 0.03, kept: 0.08 };
 
 const SHORT_LIVED_KEPT_MS = DAY_MS;
 /** If what must stay exceeds the limit by itself, deleting the present would not help. */
@@ -49,7 +55,7 @@ export function createSizeLimit(
   return async (maxBytes, nowMs) => {
     if (cut !== null) return continueCut(cut);
     if (!(await exceeds(maxBytes))) return false;
-    if (await dropOldestSummaries(db)) return true;
+    if (await dropOldestSummaries(db, SUMMARY_RESERVE.kept * maxBytes)) return true;
     // Rounding lets each stage finish although the clock advances.
     const presentMs = floorTo(nowMs, CUT.minMs);
     const [searchEndMs, cutEndMs] = [presentMs - SHORT_LIVED_KEPT_MS, presentMs - ALWAYS_KEPT_MS];

@@ -3,15 +3,15 @@
 import type { Retention } from '#core/history/store.ts';
 import { expireAudit } from '../audit-and-sessions.ts';
 import { expireUsage } from '../samples/usage-writes.ts';
-import { buildMissingSummary, expireSummaries } from '../summaries/stored-summaries.ts';
+import { buildMissingSummary, expireSummaries, readSummaryBytes } from '../summaries/stored-summaries.ts';
 import type { Sql } from '../tables.ts';
 import { expireLists, expireRuns } from './expire-lists.ts';
 import { expireSamples } from './expire-samples.ts';
 import { createPruner } from './prune.ts';
 import { rollUpDue } from './roll-up-due.ts';
-import { createSizeLimit } from './size-limit.ts';
+import { SUMMARY_RESERVE, createSizeLimit } from './size-limit.ts';
 
-/** In a fuller store, the size limit would delete a new summary at once, and it would be built again without end. */
+/** A fuller store has room only for the reserve of summaries. */
 const MAX_SHARE_FOR_SUMMARIES = 0.95;
 
 export type StoreSpace = {
@@ -28,6 +28,9 @@ export function createUpkeep(
 ): (retention: Retention, nowMs: number) => Promise<boolean> {
   const prune = createPruner(db);
   const enforceSizeLimit = createSizeLimit(db, (maxBytes) => space.exceeds(maxBytes));
+  const hasRoom = async (maxBytes: number): Promise<boolean> =>
+    !(await space.exceeds(MAX_SHARE_FOR_SUMMARIES * maxBytes)) ||
+    (await readSummaryBytes(db)) < SUMMARY_RESERVE.built * maxBytes;
 
   return async (retention, nowMs) => {
     const changesFromMs = nowMs - retention.changesMs;
@@ -43,8 +46,9 @@ export function createUpkeep(
     await expireSummaries(db, retention, nowMs);
     // What expires anyway may free enough space.
     const isDeleting = isExpiring || (await enforceSizeLimit(retention.maxBytes, nowMs));
-    const hasRoom = !isDeleting && !(await space.exceeds(MAX_SHARE_FOR_SUMMARIES * retention.maxBytes));
-    const hasMore = isDeleting || (hasRoom && (await buildMissingSummary(db, retention, nowMs)));
+    const hasMore =
+      isDeleting ||
+      ((await hasRoom(retention.maxBytes)) && (await buildMissingSummary(db, retention, nowMs)));
     return space.shrink(retention.maxBytes) || hasMore;
   };
 }
