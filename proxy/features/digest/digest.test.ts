@@ -305,6 +305,17 @@ it('names the instance behind an overload only if it used most of the threads', 
   expect(await withCores(3)).toEqual(['node-1 was overloaded for 2 of the last 24 hours.']);
 });
 
+it('names the instance behind an overload whose peak has no usage', async () => {
+  const peakMs = Math.floor(ago(2 * HOUR) / (10 * MINUTE)) * 10 * MINUTE;
+  const isPeak = (atMs: number) => atMs >= peakMs && atMs < peakMs + 10 * MINUTE;
+  const lines = await look({
+    facts: [placed('backup', { limits: {} })],
+    usage: used('backup', ago(DAY), NOW_MS, { cpuCores: 7.5 }).filter(({ atMs }) => !isPeak(atMs)),
+    samples: measured('load1', ago(3 * HOUR), ago(HOUR), (atMs) => (isPeak(atMs) ? 40 : 9)),
+  });
+  expect(lines).toContainEqual(expect.stringContaining('backup used most'));
+});
+
 it.each([
   ['backup', 1],
   ['build', 7.5],

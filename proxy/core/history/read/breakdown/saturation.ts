@@ -62,7 +62,7 @@ function findLimits(
   });
 }
 
-/** Names the instance that leads the member's CPU chart at the peak, so the linked page has the same name. */
+/** Names no instance if another leads the member's CPU chart at the peak, because the linked page would name that. */
 async function findOverload(
   cluster: BreakdownSources,
   member: string,
@@ -83,8 +83,10 @@ async function findOverload(
     cpuCores ? { history, amount: integrate((step) => valueAt(cpuCores, step)) } : [],
   );
   const leader = rankChart(steps, instances, 'cpu').leaders[peak]?.instance.history;
-  const usedMost = leader && leader === topUsers(users, { amount: threads * ms }).largest?.history;
-  return [{ member, ms, peakAtMs: startOfStep(steps, peak), ...(usedMost && { topUser: leader.ref }) }];
+  const largest = topUsers(users, { amount: threads * ms }).largest?.history;
+  // An overloaded host can fail to report its usage at the peak.
+  const usedMost = largest && (leader ?? largest) === largest;
+  return [{ member, ms, peakAtMs: startOfStep(steps, peak), ...(usedMost && { topUser: largest.ref }) }];
 }
 
 function findMeasuredSteps({ steps, histories }: BreakdownSources): Set<number> {
