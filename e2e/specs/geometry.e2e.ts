@@ -67,7 +67,7 @@ const memberPages = (member: string): PageCase[] =>
     ['/hardware', 'text=/Network cards|Hardware(:| could) not/'],
     ['/instances', 'role=rowheader'],
     ['/storage', 'text=Space'],
-    ['/events', 'text=/(Monitoring|Recorded) since/'],
+    ['/events', 'role=list[name=/^Activity on/]'],
     ['/raw', 'pre'],
   ].map(([tab = '', contents = '']) => ({
     path: `${CLUSTER}/members/${member}${tab}`,

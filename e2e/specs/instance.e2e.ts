@@ -58,7 +58,7 @@ instanceTest(
 
     await sim.control.deleteInstance(DB);
     await page.goto('/clusters/prod/instances/shop/db-1');
-    await expect(state).toContainText('deleted or renamed');
+    await expect(state).toContainText('was deleted on node-2');
   },
 );
 

@@ -17,13 +17,12 @@ async function expectSelectedView(board: Dashboard): Promise<void> {
 }
 
 async function expectDisplay(
-  { page }: Dashboard,
+  { page, table }: Dashboard,
   colours: 'dark' | 'light',
   zone: 'UTC' | 'GMT\\+9',
 ): Promise<void> {
   await expect(page.locator('html')).toHaveCSS('color-scheme', colours === 'dark' ? 'dark' : 'light dark');
-  const since = new RegExp(`(?:Monitoring|Recorded) since \\S+( \\w+ \\d+,)? ?.*${zone}`);
-  await expect(page.getByRole('main')).toContainText(since);
+  await expect(table.getByRole('time').first()).toHaveAttribute('title', new RegExp(`^since .*${zone}`));
 }
 
 test.describe('a user in Tokyo', () => {

@@ -1,20 +1,9 @@
 /** Schemas for `/api/activity`. Texts can contain untrusted names and messages from the cluster. */
 
 import * as z from 'zod/mini';
+import { ACTIVITY_KINDS } from './activity-kinds.ts';
 import { DigestPart } from './digest.ts';
 
-/** The most important kind comes first. */
-export const ACTIVITY_KINDS = [
-  'failed',
-  'data-removed',
-  'less-protection',
-  'access',
-  'edit',
-  'start-stop',
-  'host',
-  'other',
-  'routine',
-] as const;
 export const ActivityKind = z.enum(ACTIVITY_KINDS);
 export type ActivityKind = z.infer<typeof ActivityKind>;
 

@@ -83,8 +83,7 @@ function selectEntries(
   const matches = createMatcher({ projects });
   const titles = new Map(incidents.map(({ id, pastTitle }) => [entryIdOfIncident(id), pastTitle]));
   return entries.flatMap(({ note, ...entry }): Entry[] => {
-    if (entry.action !== 'incident')
-      return matches(entry) || entry.action === 'data-gap' ? [{ ...entry, ...(note && { note }) }] : [];
+    if (entry.action !== 'incident') return matches(entry) ? [{ ...entry, ...(note && { note }) }] : [];
     const predicate = titles.get(entry.id);
     return predicate === undefined ? [] : [{ ...entry, phrase: { ...entry.phrase, predicate } }];
   });

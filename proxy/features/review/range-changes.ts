@@ -7,7 +7,8 @@ import { groupEntries, timeOfGroup } from '#core/domain/activity/entries/rows.ts
 import { describeGroup, plainText } from '#core/domain/activity/entries/sentence.ts';
 import { counted } from '#core/domain/summary/phrases.ts';
 import type { Range } from '#core/http/request/range.ts';
-import { ACTIVITY_KINDS, type ActivityKind } from '#core/wire/activity.ts';
+import { ACTIVITY_KINDS } from '#core/wire/activity-kinds.ts';
+import type { ActivityKind } from '#core/wire/activity.ts';
 import { type IncidentChanges, lineOf } from './lead-up/change-line.ts';
 
 const MAX_LINES = 200;

@@ -1,6 +1,7 @@
 /** URL state of the Activity page, and the URLs of its API. */
 
-import { ACTIVITY_KINDS, type ActivityKind } from '~wire/activity.ts';
+import { ACTIVITY_KINDS } from '~wire/activity-kinds.ts';
+import type { ActivityKind } from '~wire/activity.ts';
 import { type Query, urlOf } from '#web/lib/url.ts';
 import { withBasePath } from './base-path.ts';
 import { formatList, parseList } from './lists.ts';

@@ -1,5 +1,6 @@
 import { formatCount } from '~domain/text/quantities.ts';
-import { ACTIVITY_KINDS, type ActivityKind, type ActivityResponse } from '~wire/activity.ts';
+import { ACTIVITY_KINDS } from '~wire/activity-kinds.ts';
+import type { ActivityKind, ActivityResponse } from '~wire/activity.ts';
 import { KIND_LABELS } from '#web/core/components/activity/kind-labels.ts';
 import { StatusShape } from '#web/core/components/StatusShape.tsx';
 import { TextFilter } from '#web/core/components/TextFilter.tsx';

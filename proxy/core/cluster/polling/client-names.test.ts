@@ -38,3 +38,12 @@ it("names a listed user at once, but never a member's certificate", async () => 
   await expect.poll(() => names.userName(id)).toBe('contractor');
   expect(names.userName(member.id)).toBeUndefined();
 });
+
+it('finds a client by the beginning of its fingerprint, unless another has it too', async () => {
+  const names = createClientNames(async () => [CONTRACTOR, { ...CONTRACTOR, id: `3e3f${id.slice(4)}` }]);
+  const nameOf = (subject: string) =>
+    names.withName({ ...about('certificate-deleted'), subject }).subjectName;
+  names.reload();
+  await expect.poll(() => nameOf(id.slice(0, 12))).toBe('contractor');
+  expect(nameOf('3e')).toBeUndefined();
+});

@@ -38,13 +38,19 @@ export function createClientNames(fetch: () => Promise<TrustedClient[]>): Client
     if (state === 'idle') void read();
     else state = 'outdated';
   };
+  /** The event of a certificate has the fingerprint as the user typed it, which can be its beginning. */
+  const find = ({ action, subject }: LifecycleEvent): TrustedClient | undefined => {
+    if (!action.startsWith('certificate-')) return known.get(subject);
+    const [only, other] = [...known.values()].filter(({ id }) => id.startsWith(subject));
+    return other === undefined ? only : undefined;
+  };
   return {
     reload,
     onEvent(event) {
       if (changesClient(event)) reload();
     },
     withName(event) {
-      const client = changesClient(event) ? known.get(event.subject) : undefined;
+      const client = changesClient(event) ? find(event) : undefined;
       if (client === undefined) return event;
       // The ID of an OIDC identity is its email address, which says more than its name.
       const isOpaque = isFingerprint(client.id) || isBearerId(client.id);

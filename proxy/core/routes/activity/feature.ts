@@ -28,7 +28,8 @@ import {
 } from '#core/http/request/query.ts';
 import { parseZoneParam } from '#core/http/request/zone.ts';
 import { err, ok } from '#core/util/result.ts';
-import { ACTIVITY_KINDS, ActivityResponse, type ActivityRow } from '#core/wire/activity.ts';
+import { ACTIVITY_KINDS } from '#core/wire/activity-kinds.ts';
+import { ActivityResponse, type ActivityRow } from '#core/wire/activity.ts';
 import { createReadQueue } from '../clusters/read-queue.ts';
 import { type ActivityListQuery, type Position, listActivity } from './list.ts';
 

@@ -20,12 +20,8 @@ import { nameList } from '#core/domain/problems/phrases.ts';
 import { uniqueOf } from '#core/domain/summary/phrases.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
-import {
-  ACTIVITY_KINDS,
-  type ActivityKind,
-  type ActivityResponse,
-  type ActivityRow,
-} from '#core/wire/activity.ts';
+import { ACTIVITY_KINDS } from '#core/wire/activity-kinds.ts';
+import type { ActivityKind, ActivityResponse, ActivityRow } from '#core/wire/activity.ts';
 import { type Day, listDays } from './days.ts';
 
 /** Sorts newest first. */

@@ -17,7 +17,7 @@ import { isFingerprint } from '../operator.ts';
 import { instancePhrase, withOutcome } from '../problem-changes.ts';
 import type { Entry, StatePhrase, Subject } from './entry.ts';
 import type { JoinedAction } from './join.ts';
-import { type ActivityRecord, EVACUATED, RESTORED, eventIn, operationIn } from './records.ts';
+import { type ActivityRecord, EVACUATED, RESTORED, eventIn, isTransfer, operationIn } from './records.ts';
 
 /** Returns `LXD` or `Incus` for a version that the cluster has run. */
 export type ProductOfVersion = (version: string) => string | undefined;
@@ -160,10 +160,16 @@ function describeDeed(joined: JoinedAction): Wording {
   const { before, name, after: predicate } = describeEvents([event]);
   const isLaunch =
     action === 'instance-created' && records.some((each) => each.action === 'instance-started');
+  // The refresh of a copy has the operation of a creation, and the event of an edit.
+  const isRefresh =
+    action === 'instance-created' &&
+    !eventIn(main) &&
+    records.some((each) => each.action === 'instance-updated');
   const isRegular = name !== '' && parsed !== null && before === parsed.noun;
   const verb =
     IN_INSTANCE.get(action) ??
     CLIENT_VERBS.get(action) ??
+    (isRefresh ? 'refreshed' : undefined) ??
     (isLaunch ? 'launched' : action === 'replicator-run' ? 'ran' : isRegular ? parsed.verb : undefined);
   const more = { ...(edit && { edit }), ...(sinceMs !== undefined && { sinceMs }) };
   if (verb !== undefined && subject !== null) {
@@ -197,7 +203,8 @@ function describeOperation(joined: JoinedAction, operation: Operation): Wording 
       quote: description,
     };
   const [subject] = parseSubject(main);
-  const isKnown = main.action !== description && subject !== null;
+  const mayBeCopy = isTransfer(main) && !joined.records.some(({ action }) => action.endsWith('-deleted'));
+  const isKnown = main.action !== description && subject !== null && !mayBeCopy;
   if (isKnown && main.result === 'done') return describeDeed(joined);
   const note = describeRepeats(operation);
   return (

@@ -257,6 +257,83 @@ it('shares a row among the equal actions of one person', () => {
   ]);
 });
 
+describe('transfers, as LXD 6.10 reports them', () => {
+  const transfer = (period: [number, number], what: string, subject: string) =>
+    ran(period, `Migrating ${what}`, subject, 'ana', { class: 'websocket' });
+  const move = () => [
+    transfer([0.1, 1], 'instance', 'db'),
+    sent(1, 'instance-migrated', 'db', null, { movedTo: 'node-2' }),
+    ran([0.2, 1.01], 'Creating instance', 'db', 'member', { location: 'node-2' }),
+  ];
+  const volume = (seconds: number, action: string, description: string) => [
+    sent(seconds, `storage-volume-${action}`, `${VOLUME}/default_data`, 'ana'),
+    ran([seconds - 0.2, seconds], `${description} storage volume`, `${VOLUME}/data`, 'ana'),
+  ];
+
+  it.each<[string, Row[], string[]]>([
+    ['a move', move(), ['start-stop | ana | Moved db from node-1 to node-2']],
+    [
+      "somebody else's start after a move",
+      [...move(), sent(9, 'instance-started', 'db', 'ben')],
+      ['start-stop | ana | Moved db from node-1 to node-2', 'start-stop | ben | Started db'],
+    ],
+    [
+      'a copy to another member',
+      [
+        sent(0.2, 'instance-created', 'copy', 'ana'),
+        transfer([0, 1], 'instance', 'db'),
+        ran([0.1, 1], 'Creating instance', 'copy', 'ana'),
+        sent(9, 'instance-started', 'db', 'ana'),
+      ],
+      ['other | ana | Created copy', 'start-stop | ana | Started db'],
+    ],
+    [
+      'a copy of a running instance',
+      [
+        sent(0.2, 'instance-created', 'copy', 'ana'),
+        sent(0.5, 'instance-paused', 'db', 'ana'),
+        sent(0.9, 'instance-resumed', 'db', 'ana'),
+        ran([0, 1], 'Copying instance', 'copy', 'ana'),
+      ],
+      ['other | ana | Created copy'],
+    ],
+    [
+      'a transfer to another server',
+      [transfer([0, 1], 'instance', 'db')],
+      ['start-stop | ana | “Migrating instance” for db finished'],
+    ],
+    [
+      'the refresh and deletion of an old copy',
+      [
+        sent(0.2, 'instance-updated', 'copy', 'ana'),
+        ran([0, 1], 'Copying instance', 'copy', 'ana'),
+        sent(5, 'instance-deleted', 'copy', 'ana'),
+      ],
+      ['other | ana | Refreshed copy', 'data-removed | ana | Deleted copy'],
+    ],
+    [
+      'the move of a volume',
+      [
+        ...volume(1, 'created', 'Creating'),
+        transfer([0.7, 1.03], 'storage volume', `${VOLUME}/data`),
+        ...volume(1.4, 'deleted', 'Deleting'),
+      ],
+      ['other | ana | Moved the volume data in pool local'],
+    ],
+  ])('%s', (_title, rows, expected) => {
+    expect(rowsOf(...rows)).toEqual(expected);
+  });
+});
+
+it('lists the stop of a forced deletion that the server refuses', () => {
+  expect(
+    rowsOf(
+      sent(0.9, 'instance-stopped', 'db', 'ben'),
+      ran([0, 1], 'Deleting instance', 'db', 'ben', { err: 'protected' }),
+    ),
+  ).toEqual(['start-stop | ben | Stopped db', 'failed | ben | The deletion of db failed: “protected”']);
+});
+
 describe('routine work', () => {
   const kindsOf = (...rows: Row[]) => [...new Set(rowsOf(...rows).map((row) => row.split(' ')[0]))];
 
@@ -280,6 +357,14 @@ describe('routine work', () => {
     [
       'a new instance that somebody else deletes',
       [sent(0, 'instance-created', 'db', 'ana'), sent(60, 'instance-deleted', 'db', 'ben')],
+    ],
+    [
+      'an old instance that has taken the name of a new one',
+      [
+        sent(0, 'instance-created', 'db', 'ana'),
+        sent(2, 'instance-renamed', 'db', 'ana', { previousName: 'old' }),
+        sent(3, 'instance-deleted', 'db', 'ana'),
+      ],
     ],
     [
       'an instance that lasted more than an hour',

@@ -18,6 +18,7 @@ import {
   RESTORED,
   changeIn,
   eventIn,
+  isTransfer,
   operationIn,
 } from './records.ts';
 
@@ -111,7 +112,7 @@ const STOP = `stopped|shutdown|${FREEZE}`;
 /** The events, after `instance-`, that each action can send on its way. */
 const STEPS: ReadonlyMap<string, RegExp> = new Map(
   Object.entries({
-    'instance-created': `started|${FREEZE}|snapshot-created`,
+    'instance-created': `started|${FREEZE}|updated|snapshot-created`,
     'instance-started': 'stopped|shutdown|ready',
     'instance-stopped': FREEZE,
     'instance-shutdown': FREEZE,
@@ -129,6 +130,7 @@ const STEPS: ReadonlyMap<string, RegExp> = new Map(
 function isStepOf(part: JoinedAction, whole: JoinedAction): boolean {
   const [{ action, isSideEffect }, family] = [part.main, familyOf(part)];
   if (!STEPS.get(whole.main.action)?.test(action) || whole.main.isSideEffect) return false;
+  if (isTransfer(whole.main) && !hasFailed(whole)) return false;
   if (hasFailed(part)) return hasFailed(whole) && whole.main.action === MIGRATED && overlap(part, whole);
   // Somebody has asked for a pause that has an operation.
   if (/-(?:paused|resumed)$/.test(action) && hasOperation(part)) return false;
@@ -136,18 +138,55 @@ function isStepOf(part: JoinedAction, whole: JoinedAction): boolean {
   // A stop after a successful start is a crash.
   if (whole.main.action === 'instance-started')
     return hasFailed(whole) && overlap(part, whole) && !hasOperation(part);
-  if (hasFailed(whole)) return overlap(part, whole) && !hasOperation(part);
-  const reachMs = whole.main.action === MIGRATED ? MINUTE_MS : SAME_COMMAND_MS;
+  // A forced deletion stops the instance before it finds that it is protected.
+  if (hasFailed(whole))
+    return whole.main.action !== 'instance-deleted' && overlap(part, whole) && !hasOperation(part);
+  const isMove = whole.main.action === MIGRATED;
+  // The receiving member's operation can end just after the move.
+  if (isMove && action === 'instance-created' && isOperation(part)) return overlap(part, whole);
+  const reachMs = isMove ? MINUTE_MS : SAME_COMMAND_MS;
+  // The event of a move names nobody.
+  const isOwn = isMove
+    ? eventIn(part.main)?.maintenanceOf !== undefined ||
+      part.main.people.every((name) => whole.records.some(({ people }) => people.includes(name)))
+    : mayShareUser(part, whole);
   const isInOrder =
     family === 'stop' ? part.toMs <= whole.toMs : action === 'instance-started' && part.toMs >= whole.fromMs;
   const isInside = part.fromMs >= whole.fromMs && part.toMs <= whole.toMs;
-  return isInside || (isInOrder && gapBetween(part, whole) <= reachMs && mayShareUser(part, whole));
+  return isInside || (isInOrder && gapBetween(part, whole) <= reachMs && isOwn);
 }
 
 const STEP: Rule = {
   keysOf: instancesOf,
   isPart: (each) => (isEvent(each) || isOperation(each)) && !hasDifferences(each),
   belongsTo: isStepOf,
+};
+
+/** A client moves a volume with a transfer, a creation and then a deletion, all under one name. */
+const stepOfVolumeMove = (action: string, previous: string): Rule => ({
+  keysOf: ({ records }) => records.filter(operationIn).map(({ project, path }) => `${project} ${path}`),
+  isPart: (each) => each.main.action === action && !hasFailed(each),
+  belongsTo: (part, whole) =>
+    isTransfer(whole.main) &&
+    !hasFailed(whole) &&
+    whole.records.some((each) => each.action === previous) &&
+    mayShareUser(part, whole) &&
+    gapBetween(part, whole) <= SAME_COMMAND_MS,
+});
+
+/** A copy transfers or freezes its source, which has another name. */
+const SOURCE_OF_COPY: Rule = {
+  keysOf: ({ main }) => [main.user ?? ''],
+  isPart: (each) =>
+    isTransfer(each.main)
+      ? each.records.length === 1 && !hasFailed(each)
+      : /^instance-(?:paused|resumed)$/.test(each.main.action) && !hasOperation(each),
+  belongsTo: (part, whole) =>
+    /^(?:instance|storage-volume)-created$/.test(whole.main.action) &&
+    (isTransfer(part.main)
+      ? Math.abs(part.toMs - whole.toMs) <= EVENT_LAG_MS
+      : whole.records.some((each) => operationIn(each)?.description.startsWith('Copying')) &&
+        gapBetween(part, whole) <= 0),
 };
 
 /** LXD moves an instance through a copy with a temporary name. */
@@ -308,6 +347,9 @@ const RULES: readonly Rule[] = [
   ECHO,
   STEP,
   TEMPORARY_COPY,
+  stepOfVolumeMove('storage-volume-created', 'storage-volume-migrated'),
+  stepOfVolumeMove('storage-volume-deleted', 'storage-volume-created'),
+  SOURCE_OF_COPY,
   UNREQUESTED_STOP,
   MERGED_EDIT,
   REJECTED_EDIT,

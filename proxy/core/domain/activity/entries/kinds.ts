@@ -44,7 +44,7 @@ const KINDS: readonly (readonly [ActivityKind, (entry: Unclassified) => boolean]
   ['less-protection', ({ edit }) => edit?.differences.some(lowersProtection) === true],
   [
     'access',
-    is(/^(?:certificate|identity|auth-group|cluster-(?:link|token|certificate)|storage-bucket-key)-/),
+    is(/^(?:certificate|identity|token|auth-group|cluster-(?:link|token|certificate)|storage-bucket-key)-/),
   ],
   [
     'edit',

@@ -56,6 +56,10 @@ export const operationIn = ({ source }: ActivityRecord): Operation | undefined =
 export const changeIn = ({ source }: ActivityRecord): RecordedChange | undefined =>
   source.kind === 'change' ? source.change : undefined;
 
+/** The sending end of a transfer to another member or server, which is a step of a copy as well as of a move. */
+export const isTransfer = (record: ActivityRecord): boolean =>
+  operationIn(record)?.class === 'websocket' && record.action.endsWith('-migrated');
+
 const INSTANCE_PATH = /^\/1\.0\/(?:instances|containers)\/([^/]+)/;
 /** Servers send the events of other objects in the default project, although they concern all. */
 const IN_PROJECT =
@@ -100,7 +104,7 @@ function fromOperation(operation: Operation, atMs: number): Specific {
       : memberPath(member);
   const names = member === undefined ? instanceNamesOf(operation) : [];
   return {
-    action: actionOfOperation(description) ?? description,
+    action: operation.class === 'token' ? 'token-ended' : (actionOfOperation(description) ?? description),
     path: path.replace(/^\/1\.0\/containers\//, '/1.0/instances/'),
     project: member === undefined ? projectOf(path, project) : null,
     instances: uniqueOf(names.map((name) => qualify(project, name))),

@@ -21,7 +21,10 @@ function findJobs(actions: readonly AuthoredAction[]): Map<AuthoredAction, Routi
     let created: AuthoredAction | undefined;
     for (const action of own) {
       if (action.main.result !== 'done') continue;
-      if (action.main.action === 'instance-created') created = action;
+      // The refresh of a copy has the operation of a creation, but not its event.
+      if (action.main.action === 'instance-created' && eventIn(action.main)) created = action;
+      // Another instance has taken the name.
+      if (action.main.action === 'instance-renamed') created = undefined;
       if (action.main.action !== 'instance-deleted' || created === undefined) continue;
       const [{ main, people, fromMs }, { atMs }] = [created, action.main];
       created = undefined;

@@ -15,8 +15,12 @@ const FACETS = ['people', 'projects', 'members', 'instances'] as const;
 export function createMatcher(filter: EntryFilter): (item: Entry | RoutineWork) => boolean {
   const words = filter.text?.toLowerCase().match(/\S+/g) ?? [];
   const hasWords = (text: string): boolean => words.every((word) => text.includes(word));
+  const hasFacet = (item: Entry | RoutineWork, name: keyof Facets): boolean =>
+    // A data gap concerns every project.
+    (name === 'projects' && 'action' in item && item.action === 'data-gap') ||
+    (filter[name]?.some((value) => item[name].includes(value)) ?? true);
   return (item) =>
-    FACETS.every((name) => filter[name]?.some((value) => item[name].includes(value)) ?? true) &&
+    FACETS.every((name) => hasFacet(item, name)) &&
     (words.length === 0 || hasWords('text' in item ? item.text : searchText(item)));
 }
 

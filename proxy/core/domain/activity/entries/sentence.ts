@@ -134,6 +134,7 @@ export function describeGroup(whole: EntryGroup, options: SentenceOptions): Dige
     // The title of an incident and the sentence of an action in Rollcall can begin with a name.
     const isName =
       lead === '' && (subject === null ? /^(?:incident|rollcall-)/.test(first.action) : startsWithName);
+    if (lead !== '') link = count === 1 ? 'and it' : 'and they';
     const requester = by !== null && options.isProse && !first.action.startsWith('rollcall-');
     main = sentence`${capitalized(joined, isName)}${requester ? ` (requested by ${by})` : ''}`;
   }
