@@ -29,7 +29,9 @@ export function discardDraftsOfOthers({ by, name }: SessionViewer): boolean {
     const previous = sessionStorage.getItem(AUTHOR_KEY);
     if (previous === author) return false;
     const hadDrafts = previous !== null && discardDrafts();
-    sessionStorage.setItem(AUTHOR_KEY, author);
+    // A display writes no drafts, and leaves nothing in the browser.
+    if (by === 'display') sessionStorage.removeItem(AUTHOR_KEY);
+    else sessionStorage.setItem(AUTHOR_KEY, author);
     return hadDrafts;
   } catch {
     return false;
