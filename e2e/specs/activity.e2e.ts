@@ -65,9 +65,10 @@ test('lists operations, events and changes', { tag: '@slow' }, async ({ board, p
     await board.expectEntry('wheel');
     await page.goto(ACTIVITY);
 
-    const created = rowsOf(board).filter({ hasText: /Created a.* c/ });
+    const created = rowsOf(board).filter({ hasText: 'a and c were created' });
     await created.getByRole('button', { name: 'Entries' }).click();
-    await expect(created.getByRole('listitem').first()).toContainText('Created c');
+    await expect(created.getByRole('listitem').first()).toContainText('c was created');
+    await expect(board.activity).toContainText('b was launched');
     await expect(board.activity).toContainText('the gizmo wheel');
     await expect(board.activity).toContainText('description none → seen by us');
     await expectAccessibleInBothThemes(page, 'activity');

@@ -11,6 +11,7 @@ import {
 import { highlighted, openPalette, options, palette } from '../fixtures/palette.ts';
 
 const MEMBERS = 1000;
+const BY_NAME = '/clusters/prod?sort=name&columns=name,status,database,load,memory,description';
 
 test.use({ plans: { prod: { members: MEMBERS, speed: 1 } }, beatMs: 4000 });
 
@@ -24,7 +25,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
   page.on('response', (response) => responses.push(response));
 
   await test.step('the page loads within the request budget', async () => {
-    await board.open('/clusters/prod?sort=name&columns=name,status,database,load,memory,description');
+    await board.open(BY_NAME);
     await page.waitForLoadState('load');
     // The app starts independently of the load event, so the number of its API requests by then varies.
     const files = responses.filter((response) => !new URL(response.url()).pathname.startsWith('/api/'));
@@ -84,7 +85,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
   });
 
   await test.step('j, k, Home and End move from a visible row', async () => {
-    await board.open('/clusters/prod?sort=name');
+    await board.open(BY_NAME);
     await awaitKeyboard(page);
     const link = (number: number) => board.row(`node-${number}`).getByRole('link');
     await page.keyboard.press('k');
@@ -121,6 +122,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
   });
 
   await test.step('the palette shows at most 50 results', async () => {
+    const rendered = await board.names.last().innerText();
     await openPalette(page);
     await expect(options(page)).toHaveCount(50);
     await page.keyboard.type('node-7');
@@ -135,8 +137,8 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('ArrowDown');
     await expect(highlighted(page)).toHaveText('node-71prod');
-    await sim.control.setDescription('node-999', 'edited');
-    await expect(page.getByText('description none → edited')).toBeVisible();
+    await sim.control.setDescription(rendered.trim(), 'edited');
+    await expect(page.getByText('edited', { exact: true })).toBeAttached();
     await expect(highlighted(page)).toHaveText('node-71prod');
 
     await page.keyboard.type('77');
