@@ -58,6 +58,7 @@ const CLUSTER_PAGES: readonly PageCase[] = [
     controls: inSummary,
   },
   { path: `${CLUSTER}/instances`, contents: 'role=rowheader', controls: inMain },
+  { path: `${CLUSTER}/activity`, contents: 'text=The history begins', controls: inMain },
 ];
 
 const memberPages = (member: string): PageCase[] =>
@@ -67,7 +68,10 @@ const memberPages = (member: string): PageCase[] =>
     ['/hardware', 'text=/Network cards|Hardware(:| could) not/'],
     ['/instances', 'role=rowheader'],
     ['/storage', 'text=Space'],
-    ['/events', 'role=list[name=/^Activity on/]'],
+    [
+      '/events',
+      'role=group[name="Activity of the last 30 days"] >> text=/, \\d+ \\w+ \\d{4}$|Nothing was recorded/',
+    ],
     ['/raw', 'pre'],
   ].map(([tab = '', contents = '']) => ({
     path: `${CLUSTER}/members/${member}${tab}`,

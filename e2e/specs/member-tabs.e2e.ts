@@ -175,7 +175,7 @@ test.describe('with full read access', () => {
         await expect(region(page, 'Warnings').getByRole('listitem')).toContainText(['AppArmor is away']);
         await expect(region(page, 'Warnings')).not.toContainText('Not ours');
         const activity = region(page, 'Activity');
-        await expect(activity).toContainText('Created here');
+        await expect(activity).toContainText('here was created');
         await expect(activity).not.toContainText('there');
         await expectAccessible(page, 'operations and warnings');
       },

@@ -189,6 +189,8 @@ test('charts offer a table and follow the range and theme', { tag: '@slow' }, as
       await expect(slider).toHaveAttribute('aria-valuetext', /^latest, /);
     }
     await expect(page).toHaveURL(/\?chart=latency$/);
+    // Home has no earlier time to go to while the chart has one point.
+    await expect(slider).not.toHaveAttribute('max', '0');
     await slider.focus();
     await page.keyboard.press('Home');
     await expect(slider).toHaveAttribute('aria-valuetext', /^\S+ UTC, mean .*, max /);
