@@ -17,7 +17,8 @@ import { makeApp } from '#testing/app.ts';
 import { createTestClusters } from '#testing/clusters.ts';
 
 const DAYS = 3;
-const REQUESTS = [
+type Request = readonly [action: string, description: string];
+const REQUESTS: readonly [Request, ...Request[]] = [
   ['instance-started', 'Starting instance'],
   ['instance-shutdown', 'Stopping instance'],
   ['instance-paused', 'Freezing instance'],
@@ -32,7 +33,7 @@ const REQUESTS = [
   ['cluster-member-evacuated', 'Evacuating cluster member'],
   ['instance-teleported', 'Teleporting instance'],
   ['constructor', 'toString'],
-] as const;
+];
 
 /** Requests come in bursts, lose their event or their operation, and fail. Some are of invented types. */
 function simulate(seed: number) {
