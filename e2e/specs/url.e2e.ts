@@ -81,7 +81,7 @@ test(
       await board.open('/clusters/prod?sort=nope&q=%20&columns=__proto__,name,seen,nope');
       await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6']);
       await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Reachable']);
-      await expect(page.getByRole('main')).toContainText('UTC');
+      await expect(page.getByRole('main')).toContainText('No incidents.');
 
       await page.goto('/clusters/prod?sort=-&columns=__proto__&status=%00&q=%E0%A4');
       await expect(page.getByRole('main')).toContainText('No matching members.');

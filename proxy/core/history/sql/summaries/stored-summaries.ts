@@ -116,7 +116,7 @@ export async function discardSummariesAfter(db: Sql, batch: Batch): Promise<void
 const DROPPED_AT_ONCE = 16;
 
 export async function readSummaryBytes(db: Sql): Promise<number> {
-  const bytes = sql<number | null>`sum(length(data))`.as('bytes');
+  const bytes = sql<number | string | null>`sum(length(data))`.as('bytes');
   return Number((await db.selectFrom('summaries').select(bytes).executeTakeFirstOrThrow()).bytes ?? 0);
 }
 
