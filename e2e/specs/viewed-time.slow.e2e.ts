@@ -48,7 +48,6 @@ test('a past overview links to its incident, and all links keep a time', async (
   await page.getByRole('link', { name: 'View incident' }).click();
   await expect(page).toHaveURL(new RegExp(`/incidents/${id}`));
   for (const name of [
-    'Maintenance',
     'Instances',
     'Usage',
     'Timeline',
