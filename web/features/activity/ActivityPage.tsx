@@ -121,6 +121,7 @@ function Activity({ cluster, clusters = [], placeOf, children }: ActivityProps) 
         <ActivityFilters filter={filter} onChange={setFilter} found={state.first} clusters={clusters} />
         <div ref={ref}>
           <ActivityRows
+            heading="h2"
             state={state}
             scope={scope}
             placeOf={placeOf}

@@ -39,8 +39,9 @@ export const describeMembers = ({ members }: ActivityRow): string =>
 export function ActivityRows({
   state,
   empty,
+  heading: Heading = 'h3',
   ...shared
-}: Shared & { state: ActivityState; empty: ReactNode }) {
+}: Shared & { state: ActivityState; empty: ReactNode; heading?: 'h2' | 'h3' }) {
   const zone = useZone();
   const { first, rows, isOutdated, failure } = state;
   const days = Map.groupBy(rows, ({ atMs }) => formatDate(atMs, zone));
@@ -56,9 +57,9 @@ export function ActivityRows({
         const atMs = own[0]?.atMs ?? 0;
         return (
           <div key={date} className="border-t border-line first:border-t-0">
-            <h3 className="bg-hover px-5 py-1.5 text-sm font-semibold text-soft">
+            <Heading className="bg-hover px-5 py-1.5 text-sm font-semibold text-soft">
               {WEEKDAY.format(atMs + zoneOffsetMs(atMs, zone))}, {date}
-            </h3>
+            </Heading>
             <ol aria-label={`Activity on ${date}, newest first`}>
               {own.map((row) => (
                 <Row key={row.id} row={row} {...shared} />
