@@ -86,5 +86,6 @@ export async function periodicQueries(
   while (valueOf(await store.upkeep(DEFAULT_RETENTION, nowMs)));
   valueOf(await store.endings());
   valueOf(await store.tokens());
-  return queries;
+  // The upkeep repeats its queries for each summary that it builds.
+  return [...new Map(queries.map((query) => [query.sql, query])).values()];
 }
