@@ -194,8 +194,9 @@ function retirementsMatch(
   const changes = (markdown.split('\n## Changes\n')[1] ?? '').split('\n');
   const ids = names.map((name) => idOf(frames, name.split('/').at(-1) ?? name));
   for (const [index, name] of names.entries()) {
-    const isTrue = retired.some((each) => each.id === ids[index]);
-    assert(isTrue, `digest-false/${kind}`, digest.toMs, `${name} is not ${kind}`);
+    // Every deletion removes data, but only a watched instance is expected to run.
+    const isTrue = retired.some((each) => each.id === ids[index] && (kind === 'deleted' || isWatched(each)));
+    assert(isTrue, `digest-false/${kind}`, digest.toMs, `${name} is not ${kind}, or not worth a line`);
     if (kind === 'deleted') {
       const line = lines.find(({ parts }) => parts.some(({ text }) => text === name));
       const exists = frames.slice(-1).some((last) => instanceIn(last, ids[index] ?? '') !== undefined);
