@@ -83,9 +83,10 @@ export async function periodicQueries(
 
   const nowMs = DAY_0 + DAY;
   await write(2, nowMs);
-  while (valueOf(await store.upkeep(DEFAULT_RETENTION, nowMs)));
+  // Summaries come last. Only the newest is periodic, because the older ones are built once.
+  const hasSummarized = (): boolean => queries.some((query) => /^update \S*summaries/.test(query.sql));
+  while (valueOf(await store.upkeep(DEFAULT_RETENTION, nowMs)) && !hasSummarized());
   valueOf(await store.endings());
   valueOf(await store.tokens());
-  // The upkeep repeats its queries for each summary that it builds.
-  return [...new Map(queries.map((query) => [query.sql, query])).values()];
+  return queries;
 }
