@@ -150,7 +150,7 @@ function describeDetails({ records }: JoinedAction, event: LifecycleEvent, pool:
     .join(' ');
 }
 
-function describeDeed(joined: JoinedAction): Wording {
+function describeSuccess(joined: JoinedAction): Wording {
   const { main, records } = joined;
   const event = asEvent(main);
   const { action, edit, sinceMs, subjectName } = event;
@@ -205,7 +205,7 @@ function describeOperation(joined: JoinedAction, operation: Operation): Wording 
   const [subject] = parseSubject(main);
   const mayBeCopy = isTransfer(main) && !joined.records.some(({ action }) => action.endsWith('-deleted'));
   const isKnown = main.action !== description && subject !== null && !mayBeCopy;
-  if (isKnown && main.result === 'done') return describeDeed(joined);
+  if (isKnown && main.result === 'done') return describeSuccess(joined);
   const note = describeRepeats(operation);
   return (
     (isKnown ? describeAttempt(joined, err) : null) ?? {
@@ -322,7 +322,7 @@ export function describe(joined: JoinedAction, productOf: ProductOfVersion): Wor
   if (maintenance !== null) return maintenance;
   switch (source.kind) {
     case 'lifecycle':
-      return describeDeed(joined);
+      return describeSuccess(joined);
     case 'operation':
       return describeOperation(joined, source.operation);
     case 'change':

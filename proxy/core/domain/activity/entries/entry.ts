@@ -13,7 +13,7 @@ export const ENTRY_RULES_VERSION = 1;
 export type Subject = { noun: string; name: string };
 
 /** What somebody did to the subject, as in "deleted db". `after` follows the subject. */
-export type DeedPhrase = { verb: string; after?: string };
+export type VerbPhrase = { verb: string; after?: string };
 
 /**
  * What happened to the subject, as in "the start of db failed". Without `plural`, the entries of different subjects
@@ -47,7 +47,7 @@ export type Entry = Facets & {
   action: string;
   result: ActivityResult;
   subject: Subject | null;
-  phrase: DeedPhrase | StatePhrase;
+  phrase: VerbPhrase | StatePhrase;
   edit?: Edit;
   /** A text from the server, such as an error. */
   quote?: string;
