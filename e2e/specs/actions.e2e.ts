@@ -78,8 +78,8 @@ test('evacuates by mouse, restores by keyboard and shows who acted', async ({
 
   await page.goto('/clusters/prod/timeline?as=table');
   const timeline = page.getByRole('table', { name: 'Timeline' });
-  await expect(timeline).toContainText('An operator evacuated node-2');
-  await expect(timeline).toContainText('An operator restored node-2');
+  for (const action of [/Evacuated node-2/, /Restored node-2/])
+    await expect(timeline.getByRole('row', { name: action })).toContainText('by a Rollcall operator');
 });
 
 test.describe('a slow evacuation', () => {
@@ -119,7 +119,7 @@ test.describe('a slow evacuation', () => {
       await expect(menu).toContainText('An operator evacuated node-2: 5 instances moved');
       await page.goto('/clusters/prod/timeline?as=table');
       await expect(page.getByRole('table', { name: 'Timeline' })).toContainText(
-        'An operator evacuated node-2: 5 instances moved',
+        'Evacuated node-2: 5 instances moved',
       );
     },
   );
@@ -305,8 +305,8 @@ test.describe('two operators', () => {
         await expect(actionsPanel(each)).toContainText(`${second} evacuated node-3`);
       await board.page.goto('/clusters/prod/timeline?as=table');
       const timeline = board.page.getByRole('table', { name: 'Timeline' });
-      await expect(timeline).toContainText(`${first} evacuated node-2`);
-      await expect(timeline).toContainText(`${second} evacuated node-3`);
+      await expect(timeline.getByRole('row', { name: /Evacuated node-2/ })).toContainText(`by ${first}`);
+      await expect(timeline.getByRole('row', { name: /Evacuated node-3/ })).toContainText(`by ${second}`);
     },
   );
 });

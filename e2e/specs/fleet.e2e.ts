@@ -104,10 +104,12 @@ test.describe('two clusters', () => {
       await expect(page).toHaveURL(/\/timeline$/);
       await expect(board.title).toHaveText('Timeline');
       await page.getByText('All changes', { exact: true }).click();
-      const lines = page.getByRole('list', { name: 'Activity, newest first' }).getByRole('listitem');
+      const lines = page.getByRole('list', { name: /^Activity on/ }).getByRole('listitem');
       await clusters.get('prod')?.control.kill('node-3');
       await clusters.get('lab')?.control.setDescription('node-1', 'a new one');
-      await expect(lines.filter({ hasText: 'prod' }).filter({ hasText: 'Online → Offline' })).toHaveCount(1);
+      await expect(
+        lines.filter({ hasText: 'prod' }).filter({ hasText: 'node-3' }).filter({ hasText: 'not resolved' }),
+      ).toHaveCount(1, { timeout: 30_000 });
       await expect(lines.filter({ hasText: 'lab' }).filter({ hasText: 'a new one' })).toHaveCount(1);
       const prod = page.getByRole('table', { name: 'Clusters' }).getByRole('row', { name: /^prod/ });
       await expect(prod.getByRole('link', { name: '1', exact: true })).toBeVisible({ timeout: 40_000 });

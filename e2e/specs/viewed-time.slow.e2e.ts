@@ -50,6 +50,7 @@ test('a past overview links to its incident, and all links keep a time', async (
   for (const name of [
     'Instances',
     'Usage',
+    'Activity',
     'Timeline',
     'Resilience',
     'Settings',

@@ -73,7 +73,9 @@ function linksOf(
     ...earlierChanges.map((entry): Link => ({
       says: entry.text,
       atMs: entry.visibleAtMs,
-      holds: ({ changes, events }) => [...changes, ...events].some(({ atMs }) => atMs === entry.atMs),
+      holds: ({ changes, events, snapshot }) =>
+        [...changes, ...events].some(({ atMs }) => atMs === entry.atMs) ||
+        snapshot.operations.some(({ updatedAtMs }) => updatedAtMs === entry.atMs),
     })),
     ...log.map((entry): Link => ({
       says: entry.text,

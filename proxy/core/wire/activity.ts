@@ -18,6 +18,8 @@ export const ActivityRow = z.object({
   atMs: z.number(),
   /** Set if the row's entries began earlier, or if the time was not observed and lies between this one and `atMs`. */
   sinceMs: z.exactOptional(z.number()),
+  /** When it was requested, if it has an operation or is an action in Rollcall. */
+  startedAtMs: z.exactOptional(z.number()),
   kind: ActivityKind,
   /** Null unless the server or Rollcall has recorded who requested it. */
   by: z.nullable(z.string()),
@@ -27,6 +29,8 @@ export const ActivityRow = z.object({
   subjects: z.array(z.string()),
   projects: z.array(z.string()),
   members: z.array(z.string()),
+  /** The member whose evacuation or restore caused it. */
+  maintenanceOf: z.exactOptional(z.string()),
   result: ActivityResult,
   /** The texts make up a sentence without `by`. The wording can change. */
   parts: z.array(DigestPart),
@@ -43,13 +47,15 @@ export const ActivityResponse = z.object({
   rows: z.array(ActivityRow),
   next: z.nullable(z.string()),
   /** The number of folded rows of each kind that match the other filters. */
-  counts: z.record(ActivityKind, z.number()),
+  counts: z.partialRecord(ActivityKind, z.number()),
   /** The values that occur in the range, whatever the filters. */
   people: z.array(z.string()),
   projects: z.array(z.string()),
   members: z.array(z.string()),
   /** How many stored records in the range this version cannot read. */
   unreadable: z.number(),
+  /** Set while the history fails. The latest rows then come from memory, and earlier ones can be missing. */
+  historyError: z.exactOptional(z.string()),
   /** Set if the history of a cluster begins within the range. It is the latest such time. */
   recordedFromMs: z.exactOptional(z.number()),
 });

@@ -18,7 +18,7 @@ export const DigestFinding = z.extend(DigestLine, { topic: z.string() });
 export type DigestFinding = z.infer<typeof DigestFinding>;
 
 export const DigestEvent = z.extend(DigestLine, {
-  /** `failed`, `data-removed`, `less-protection` and `access` are those kinds of activity that no other value describes. */
+  /** The most specific value applies: a deleted instance is `deleted`, and a rebuilt one `data-removed`. */
   kind: z.enum([
     'incident',
     'failed',

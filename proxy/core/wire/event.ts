@@ -57,6 +57,8 @@ export const LifecycleEvent = z.object({
   sinceMs: z.exactOptional(z.number()),
   /** The old instance name. Set only on `instance-renamed` events. */
   previousName: z.exactOptional(z.string()),
+  /** When the instance was created. Set only on `instance-deleted` events. */
+  createdAtMs: z.exactOptional(z.number()),
   /** The snapshot that an instance or a volume was restored from. */
   snapshot: z.exactOptional(z.string()),
   /** The name of the client or identity that the event is about, if Rollcall could look it up. */

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { buildEntries } from '#core/domain/activity/entries/build.ts';
 import { ciJob, ran, sent } from '#core/domain/testing/activity.ts';
 import { change } from '#core/domain/testing/history.ts';
-import { NOW_MS, snapshotOf } from '#core/domain/testing/snapshots.ts';
+import { NOW_MS, lifecycle, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { createHistoryReader } from '#core/history/read/reader.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import { openSqlite } from '#core/history/sqlite.ts';
@@ -10,6 +10,7 @@ import { DAY, batch } from '#core/history/testing/batches.ts';
 import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
 import { ActivityResponse, type ActivityRow } from '#core/wire/activity.ts';
 import { ChangeKind } from '#core/wire/change.ts';
+import type { ClusterView } from '#core/wire/delta.ts';
 import { Digest } from '#core/wire/digest.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import { pick, seededRandom } from '#sim/random.ts';
@@ -67,13 +68,14 @@ function simulate(seed: number) {
   return { occurrences: occurrences.toSorted((a, b) => a.atMs - b.atMs), changes };
 }
 
-async function serve(rows: ReturnType<typeof simulate>) {
+async function serve(rows: ReturnType<typeof simulate>, live: Partial<ClusterView> = {}) {
   const store = await unwrap(openSqlite(':memory:'));
   onTestFinished(() => store.close());
   await unwrap(store.write(batch(1, NOW_MS - DAYS * DAY)));
   const occurrences = rows.occurrences.map(({ id: _id, ...each }) => each);
-  await unwrap(store.write(batch(2, NOW_MS, { changes: rows.changes, occurrences })));
-  const snapshot = snapshotOf();
+  await unwrap(store.write(batch(2, NOW_MS - 1000, { changes: rows.changes, occurrences })));
+  const { snapshot = snapshotOf() } = live;
+  const view = () => ({ seq: 1, changes: [], events: [], flapping: [], ...live, snapshot });
   const history = createHistoryReader({
     store,
     cluster: 'prod',
@@ -82,7 +84,7 @@ async function serve(rows: ReturnType<typeof simulate>) {
     onUnreadable: (unreadable) => expect(unreadable).toEqual([]),
     now: () => NOW_MS,
   });
-  const app = await makeApp({ store, clusters: createTestClusters([snapshot], () => ({ history })) });
+  const app = await makeApp({ store, clusters: createTestClusters([snapshot], () => ({ history, view })) });
   onTestFinished(() => app.close());
   async function list(query: string): Promise<ActivityRow[]> {
     const all: ActivityRow[] = [];
@@ -129,6 +131,28 @@ describe.each([1, 2, 3])('activity (seed %i)', (seed) => {
     expect(idsOf(opened.flat())).toEqual(idsOf(entries));
   });
 
+  it('lists the same entries for any range after it has remembered the jobs of the latest hours', async () => {
+    const jobs = Array.from({ length: 300 }, (_, index) => ciJob(-14_000 + 45 * index, `runner-${index}`));
+    const all = {
+      ...rows,
+      occurrences: [...rows.occurrences, ...jobs.flat()].toSorted((a, b) => a.atMs - b.atMs),
+    };
+    const [{ list }, whole] = [await serve(all), buildEntries(all).map(({ entry }) => entry)];
+    const random = seededRandom(seed);
+    for (const minutes of [60, 59, 200, 30, 31, 150]) {
+      const [fromMs, toMs] = [
+        NOW_MS - minutes * 60_000,
+        minutes > 100 ? NOW_MS - Math.round(random() * 5e6) : NOW_MS,
+      ];
+      const range = `from=${new Date(fromMs).toISOString()}&to=${new Date(toMs).toISOString()}`;
+      const [listed, expected] = [
+        await list(`${range}&unfold=all&limit=1000`),
+        whole.filter(({ atMs }) => fromMs <= atMs && atMs < toMs),
+      ].map((each) => each.map(({ atMs, action, kind }) => `${atMs} ${action} ${kind}`).toSorted());
+      expect(listed).toEqual(expected);
+    }
+  });
+
   it("adds up to the digest's lines and counts", async () => {
     const { app, list } = await serve(rows);
     const { happened } = Digest.parse((await app.inject(`/api/digest?days=${DAYS}`)).json());
@@ -150,5 +174,34 @@ describe.each([1, 2, 3])('activity (seed %i)', (seed) => {
     expect(await peopleOf('by=ana')).toEqual(new Set(['ana']));
     expect(await peopleOf('text=ANA')).toEqual(new Set(['ana', 'grafana']));
     expect(await peopleOf('text=job-')).toEqual(new Set(['ci']));
+  });
+});
+
+describe('while the history cannot be written', () => {
+  const recording = { state: 'failing', sinceMs: NOW_MS, reason: 'the disk is full', firstMs: 0 } as const;
+  const events = [NOW_MS, NOW_MS - 60_000].map((atMs) => lifecycle(atMs, { atMs }));
+  const start = () =>
+    serve(
+      { occurrences: [sent(-60, 'instance-started', 'web-1')], changes: [] },
+      { snapshot: { ...snapshotOf(), recording }, events },
+    );
+
+  it('the live events continue it, and the response says why', async () => {
+    const { app } = await start();
+    expect((await app.inject('/api/activity?unfold=groups')).json()).toMatchObject({
+      rows: [{ atMs: NOW_MS }, { atMs: NOW_MS - 60_000 }],
+      historyError: 'the disk is full',
+    });
+  });
+
+  it('the live events replace it if it cannot be read either', async () => {
+    const { store, list } = await start();
+    await store.close();
+    expect(await list('unfold=groups')).toHaveLength(2);
+  });
+
+  it('no file is exported', async () => {
+    const { app } = await start();
+    expect((await app.inject('/api/activity?format=csv')).statusCode).toBe(503);
   });
 });

@@ -130,17 +130,22 @@ function happened(
       at: atMs,
     }),
   });
+  const matches = createMatcher({ projects: projects ?? undefined });
+  // The failure of a host can concern a team, although the filter for its projects does not find it.
+  const { found = [], ofHosts = [] } = Object.groupBy(rows, ({ group }) =>
+    matches(group[0]) ? 'found' : 'ofHosts',
+  );
   const counts = ACTIVITY_KINDS.flatMap((kind) => {
-    const own = rows.filter(({ group }) => group[0].kind === kind);
+    const own = found.filter(({ group }) => group[0].kind === kind);
     const named = own.filter((row) => chosen.has(row));
     const count = own.length - named.length;
     return kind === 'routine' || count === 0
       ? []
       : link(`${formatCount(count)} ${NOUNS[kind][count === 1 ? 0 : 1]}`, kind, named);
   });
-  const routine = all
-    .flatMap(({ activity }) => activity.routine)
-    .filter(createMatcher({ projects: projects ?? undefined }));
+  const unnamed = ofHosts.filter((row) => !chosen.has(row)).length;
+  if (unnamed > 0) counts.push({ text: counted(unnamed, 'incident'), path: pathOf(['incidents']) });
+  const routine = all.flatMap(({ activity }) => activity.routine).filter(matches);
   const notes = counts.length === 0 ? [] : [sentence`${chosen.size === 0 ? '' : 'Also '}${listOf(counts)}.`];
   if (routine.length > 0) notes.push(sentence`Routine: ${link(describeRoutine(routine), 'routine')}.`);
   if (!rows.some(({ topic }) => topic === 'incident')) notes.push(withoutIncidents(all, toMs));

@@ -4,7 +4,7 @@ import type { Entry, EntryGroup } from '#core/domain/activity/entries/entry.ts';
 import { entryIdOfIncident } from '#core/domain/activity/entries/incidents.ts';
 import { createMatcher, groupEntries, timeOfGroup } from '#core/domain/activity/entries/rows.ts';
 import { LONG_GAP_MS, describeGroup } from '#core/domain/activity/entries/sentence.ts';
-import { SHORT_LIFE_MS } from '#core/domain/activity/short-lived.ts';
+import { SHORT_LIFE_MS } from '#core/domain/activity/limits.ts';
 import { isDecisive, netDifferences } from '#core/domain/edits/differences.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { isWatched } from '#core/domain/instances/instance-watch.ts';

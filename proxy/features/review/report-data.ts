@@ -9,6 +9,7 @@ import type { Verdict } from '#core/wire/verdict.ts';
 import type { CapacityGrowth } from './capacity-growth.ts';
 import type { Findings } from './findings.ts';
 import type { IncidentChanges } from './lead-up/change-line.ts';
+import type { RangeChanges } from './range-changes.ts';
 import type { Visibility } from './visibility.ts';
 
 /** The changes are read only for the review and the Markdown report of an incident. */
@@ -33,6 +34,8 @@ export type Report = Partial<IncidentChanges> & {
   moments?: IncidentMoments;
   /** Read only for an incident and for a review. */
   visibility?: Visibility;
+  /** Read only for a Markdown report. */
+  rangeChanges?: RangeChanges;
   /** Read only for the Markdown report of an incident. */
   leadUp?: LeadUpResponse;
   /** Read only for the Markdown report of a range that has begun. The digest's paths are relative to `rootUrl`. */

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { accountOfEpisode } from '#core/domain/account/recorded.ts';
 import { CLUSTER } from '#core/domain/problems/kind.ts';
 import { episodesOf } from '#core/domain/summary/episodes.ts';
+import { entriesOf } from '#core/domain/testing/activity.ts';
 import { change, happened, note, operationEnded, warned } from '#core/domain/testing/history.ts';
 import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
 import {
@@ -19,6 +20,7 @@ import { ok } from '#core/util/result.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import { type Findings, investigate } from './findings.ts';
+import { chooseRangeChanges } from './range-changes.ts';
 import type { Report } from './report-data.ts';
 import { incidentReport } from './report.ts';
 
@@ -131,6 +133,7 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
   };
   return incidentReport({
     ...whole,
+    rangeChanges: chooseRangeChanges(entriesOf(rangeHistory.occurrences, rangeHistory.changes)),
     findings: await investigate(past, rangeHistory.statusHistory, { fromMs, toMs }, TO_MS, null),
   });
 }
@@ -174,8 +177,8 @@ Details:
 
 | UTC | Europe/Berlin | Member | Change | Details |
 | --- | --- | --- | --- | --- |
-| 2026-11-20 03:05:00 | 2026-11-20 04:05:00 +01:00 | node-1 | Migrating instance: Failure |  |
-| 2026-11-20 03:12:00 | 2026-11-20 04:12:00 +01:00 | node-3 | Online → Offline | Last heartbeat 03:07:46 UTC |
+| 2026-11-20 03:05:00 | 2026-11-20 04:05:00 +01:00 | node-1 | The move of web-1 failed |  |
+| 2026-11-20 03:12:00 | 2026-11-20 04:12:00 +01:00 | node-3 | Online → Offline | Last heartbeat 2026-11-20 03:07:46 UTC (2026-11-20 04:07:46 +01:00) |
 | 2026-11-20 03:25:00 | 2026-11-20 04:25:00 +01:00 | cluster | no data for 3 min | Rollcall was stopped |
 | 2026-11-20 03:28:00 | 2026-11-20 04:28:00 +01:00 | node-2 | is no longer database voter | detected at this time; occurred after 2026-11-20 03:25:00 UTC |
 

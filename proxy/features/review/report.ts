@@ -2,8 +2,9 @@
 
 import { type ChronicleEntry, chronicle } from '#core/domain/activity/chronicle.ts';
 import { distinctChanges } from '#core/domain/activity/distinct.ts';
+import { mergeFacets } from '#core/domain/activity/entries/rows.ts';
 import { withOutcome } from '#core/domain/activity/problem-changes.ts';
-import { foldMoveOccurrences } from '#core/domain/instances/instance-events.ts';
+import { selectStateChanges } from '#core/domain/activity/state-changes.ts';
 import { productName } from '#core/domain/members/member-status.ts';
 import { type Terms, termsOf } from '#core/domain/members/terms.ts';
 import { indexByKey, isReported, problemsWithin } from '#core/domain/problems/interval.ts';
@@ -18,8 +19,8 @@ import {
   formatDurationShare,
   formatUpShare,
 } from '#core/domain/summary/availability.ts';
-import { type EventCategory, categoryOf } from '#core/domain/summary/event-counts.ts';
 import { formatSpan } from '#core/domain/summary/incident-span.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
 import { formatPeriod } from '#core/domain/summary/problem-lines.ts';
 import { summaryList } from '#core/domain/summary/rank.ts';
 import { type RangeHistory, summarize } from '#core/domain/summary/summary.ts';
@@ -164,27 +165,23 @@ function verdicts({ cluster, start, end, fromMs, toMs, madeAtMs }: Report, clock
   );
 }
 
-const LISTED_EVENTS: ReadonlySet<EventCategory> = new Set(['action', 'move', 'operation-failed']);
-
 /** Other entries are counted in the summary, and listed in the CSV and JSON formats. */
 function changes(report: Report, clock: Clock): string {
-  const { rangeHistory, fromMs, toMs, cut, laterChanges = [], otherLaterChanges } = report;
-  const occurrences = foldMoveOccurrences(rangeHistory.occurrences).filter((each) =>
-    LISTED_EVENTS.has(categoryOf(each)),
-  );
-  // The line of a member's edit also has its author.
-  const stated = new Set(laterChanges.map(({ changeId }) => changeId));
-  const distinct = distinctChanges(rangeHistory.changes)
-    .filter(({ id }) => !stated.has(id))
-    .map(withOutcome);
-  const entries = chronicle({ ...rangeHistory, changes: distinct, occurrences, notes: [] }, fromMs, toMs);
+  const { rangeHistory, fromMs, toMs, cut, otherLaterChanges } = report;
+  const { lines: listed = [], omitted = 0 } = report.rangeChanges ?? {};
+  const ids = new Set(listed.flatMap(({ group }) => group.map(({ id }) => id)));
+  const states = selectStateChanges(distinctChanges(rangeHistory.changes), ids).map(withOutcome);
+  const entries = chronicle({ ...rangeHistory, changes: states, occurrences: [], notes: [] }, fromMs, toMs);
   const lines = [
-    ...entries.map((entry) => ({ atMs: entry.atMs, member: entry.member, cells: changeCells(entry) })),
-    ...laterChanges.map(({ line, member }) => ({
-      atMs: line.atMs,
-      member,
-      cells: [fullTextOf(line), line.afterMs === undefined ? '' : describeUnseenTime(line.afterMs)],
-    })),
+    ...entries.map((entry) => ({ atMs: entry.atMs, member: entry.member, cells: changeCells(entry, clock) })),
+    ...listed.map(({ line, group }) => {
+      const [member = null, other] = mergeFacets(group).members;
+      return {
+        atMs: line.atMs,
+        member: other === undefined ? member : null,
+        cells: [fullTextOf(line), line.afterMs === undefined ? '' : describeUnseenTime(line.afterMs)],
+      };
+    }),
   ];
   if (lines.length === 0) return 'None.';
   const terms = termsFor(report);
@@ -194,16 +191,21 @@ function changes(report: Report, clock: Clock): string {
       ...clock.cells(atMs),
       ...[member ?? terms.cluster, ...cells].map(markdownText),
     ]);
-  const rest = otherLaterChanges ? `\n\n${countOf(otherLaterChanges)}` : '';
-  const whole = table([...clock.titles, terms.Member, 'Change', 'Details'], rows) + rest;
+  const whole = [
+    table([...clock.titles, terms.Member, 'Change', 'Details'], rows),
+    omitted > 0 && countOf({ label: counted(omitted, 'less important change'), detail: null }),
+    otherLaterChanges && countOf(otherLaterChanges),
+  ]
+    .filter(Boolean)
+    .join('\n\n');
   return cut
     ? `**The oldest changes are omitted because there are too many for one report. The summary counts all of them.**\n\n${whole}`
     : whole;
 }
 
-function changeCells(entry: ChronicleEntry): [what: string, why: string] {
+function changeCells(entry: ChronicleEntry, clock: Clock): [what: string, why: string] {
   const { text, atMs, untilMs } = entry;
-  const evidence = entry.evidence === null ? null : plainMessage(entry.evidence);
+  const evidence = entry.evidence === null ? null : plainMessage(entry.evidence, (ms) => clock.both(ms));
   if (entry.source === 'blind') {
     const long =
       untilMs === null ? 'until the end of the range' : `for ${formatPreciseDuration(untilMs - atMs)}`;

@@ -2,6 +2,7 @@
 
 import type { FastifyBaseLogger, FastifyInstance, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
+import { readClusterActivity } from '#core/cluster/activity.ts';
 import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Clusters } from '#core/cluster/clusters.ts';
 import { situationOf } from '#core/domain/problems/situation.ts';
@@ -23,11 +24,10 @@ import { ReviewResponse } from '#core/wire/review.ts';
 import { readCapacityGrowth } from './capacity-growth.ts';
 import { collectExportData } from './collect.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
-import type { IncidentChanges } from './lead-up/change-line.ts';
 import { readLeadUp } from './lead-up/charts.ts';
 import { readIncidentChanges } from './lead-up/incident-changes.ts';
 import { readIncidentScope } from './moments.ts';
-import { readRangeChanges } from './range-changes.ts';
+import { chooseRangeChanges } from './range-changes.ts';
 import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report-data.ts';
 import { ExportResponse } from './wire/export.ts';
@@ -149,16 +149,17 @@ async function loadReport(
   const [account] = collected.value.findings.accounts;
   const problems = account ? [...account.open, ...account.ended] : [];
   const [{ history }, watch] = [cluster.value, cluster.value.monitoring()?.watch];
-  const changes = (incident ? hasChart : hasFigures)
-    ? await catchStoreErrors<Partial<IncidentChanges>>(() =>
-        incident
-          ? readIncidentChanges(history, incident, { toMs, zone, problems, watch })
-          : readRangeChanges(cluster.value, { fromMs, toMs: Math.min(toMs, nowMs) }),
-      )
-    : null;
+  const changes =
+    incident && hasChart
+      ? await catchStoreErrors(() => readIncidentChanges(history, incident, { toMs, zone, problems, watch }))
+      : null;
   if (changes?.ok === false) return err({ status: 503, body: historyUnavailable(changes.error) });
   const rootUrl = originFor(request) + deps.root;
   const endMs = Math.min(toMs, nowMs);
+  const listed = hasFigures
+    ? await catchStoreErrors(() => readClusterActivity(cluster.value, { fromMs, toMs: endMs, atMs: endMs }))
+    : null;
+  if (listed?.ok === false) return err({ status: 503, body: historyUnavailable(listed.error) });
   const overview =
     hasFigures && incident === null && fromMs < endMs
       ? await catchStoreErrors(async () => ({
@@ -175,6 +176,7 @@ async function loadReport(
     ...scope.value,
     ...collected.value,
     ...changes?.value,
+    ...(listed && { rangeChanges: chooseRangeChanges(listed.value.entries, changes?.value.laterChanges) }),
     ...(incident &&
       hasFigures && { leadUp: await readLeadUp(cluster.value, deps.store, incident, 'fit', nowMs) }),
     zone,

@@ -9,6 +9,8 @@ export const installationQuery = () =>
     queryFn: ({ signal }) => get<Installation>(withBasePath('/api/installation'), signal),
     staleTime: Infinity,
     gcTime: Infinity,
+    // The user may have turned on actions in a terminal.
+    refetchOnWindowFocus: 'always',
   });
 
 const NOT_LOADED: Installation = {

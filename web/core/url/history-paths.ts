@@ -1,7 +1,6 @@
 /** History API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 
-import { urlOf, rangeParams, type Query } from '#web/lib/url.ts';
-import { withBasePath } from './base-path.ts';
+import { rangeParams, type Query } from '#web/lib/url.ts';
 import { apiPaths } from './paths.ts';
 
 /** Times are in ms since the epoch. A null `toMs` means up to now. */
@@ -20,9 +19,6 @@ export const historyApiPaths = {
       kind: 'member-renamed',
       limit: 1000,
     }),
-  /** Changes in all clusters. */
-  allChanges: (range: TimeRange, limit: number, filter: Query): string =>
-    urlOf(withBasePath('/api/changes'), { ...rangeParams(range), limit, ...filter }),
   events: (
     cluster: string,
     range: TimeRange,

@@ -86,7 +86,7 @@ export function ActivityFilters({ filter, onChange, found, clusters }: ActivityF
               <StatusShape shape="offline" past={!found?.counts.failed} className="size-3" />
             )}
             {KIND_LABELS[kind]}{' '}
-            <span className="min-w-[1ch] text-faint">{found && formatCount(found.counts[kind])}</span>
+            <span className="min-w-[1ch] text-faint">{found && formatCount(found.counts[kind] ?? 0)}</span>
           </Button>
         ))}
       </div>

@@ -5,7 +5,7 @@ import { worstLook } from '~domain/verdict/look.ts';
 import type { ActivityRow } from '~wire/activity.ts';
 import { type ActivityRange, useActivity } from '#web/core/api/activity.ts';
 import { useNow } from '#web/core/api/live-context.tsx';
-import { ActivityRows, describeMembers } from '#web/core/components/activity/ActivityRows.tsx';
+import { ActivityRows, describeMembers, describePlace } from '#web/core/components/activity/ActivityRows.tsx';
 import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
 import { ParamLinks } from '#web/core/components/ParamLinks.tsx';
 import { PollStatusNote } from '#web/core/components/PollStatusNote.tsx';
@@ -64,14 +64,7 @@ export function ClusterActivityPage() {
 export function FleetActivityPage() {
   const { clusters } = useClusters(useAt());
   useLevelTitle(worstLook(clusters) ?? 'unknown', 'Activity', 'All clusters');
-  const byKey = new Map(clusters.map((each) => [each.key, each]));
-  const placeOf = (row: ActivityRow): string => {
-    const cluster = byKey.get(row.cluster ?? '');
-    return [cluster?.name ?? row.cluster, !cluster?.standalone && describeMembers(row)]
-      .filter(Boolean)
-      .join(', ');
-  };
-  return <Activity clusters={clusters} placeOf={placeOf} />;
+  return <Activity clusters={clusters} placeOf={describePlace(clusters)} />;
 }
 
 type ActivityProps = {

@@ -1,10 +1,10 @@
 /** Batches updates to a cluster's unpublished snapshot, adds the derived data and publishes the result. */
 
-import { MAX_EVENTS } from '#core/domain/activity/limits.ts';
 import { isFinal } from '#core/domain/activity/operation.ts';
 import { PROFILE_RENAMED, isEdit } from '#core/domain/edits/edit-events.ts';
 import type { Comparison, EditRecord } from '#core/domain/edits/evidence.ts';
 import { staleAfterMs } from '#core/domain/freshness.ts';
+import { withCreationTime } from '#core/domain/instances/instance-events.ts';
 import type { ObservedSnapshot } from '#core/domain/instances/instance-evidence.ts';
 import { indexOperations, mayStop } from '#core/domain/instances/instance-requests.ts';
 import { type Clock, isWithin } from '#core/util/clock.ts';
@@ -106,7 +106,6 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     ping: deps.pingEvents,
   });
   let pendingEvents: LifecycleEvent[] = [];
-  /** Unlike `pendingEvents`, these have no limit: the edit of a profile sends one for each of its instances. */
   const pendingEdits: EditRecord[] = [];
   let unnamed: LifecycleEvent[] = [];
   let comparisons: Comparison[] = [];
@@ -183,7 +182,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     addEvent(event, receivedAtMs = now()) {
       if (changesSettings(event))
         pendingEdits.push(edits.add(event, deps.sentAtMs(event, receivedAtMs), receivedAtMs));
-      pendingEvents = [...pendingEvents, event].slice(-MAX_EVENTS);
+      pendingEvents.push(withCreationTime(event, details.instances.list()));
     },
     delayProbeChange: (member, before) => probeDelay.add(member, before, current.get()),
     publish,

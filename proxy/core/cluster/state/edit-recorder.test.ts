@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { groupInherited } from '#core/domain/edits/echoes.ts';
+import { groupEntries } from '#core/domain/activity/entries/rows.ts';
+import { entriesOf, storedEvents } from '#core/domain/testing/activity.ts';
 import { type Config, type Spec, startEditRecording as start } from '../testing/edit-recording.ts';
 
 const memory = (size: string): Config => ({ 'limits.memory': size });
@@ -220,7 +221,8 @@ describe("a profile's edit", () => {
       settle(all(size));
     }
     expect(events()).toHaveLength(3 * 501);
-    expect(groupInherited(events()).map(({ length }) => length)).toEqual([500, 500, 500]);
+    const inherited = entriesOf(storedEvents(events())).filter((each) => each.edit?.inherited);
+    expect(groupEntries(inherited).map(({ length }) => length)).toEqual([500, 500, 500]);
   });
 });
 

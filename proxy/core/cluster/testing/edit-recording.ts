@@ -1,10 +1,10 @@
 /** Feeds events and readings to the recorder of edits, on a virtual clock. */
 
-import { actorOf } from '#core/domain/activity/operator.ts';
 import { describeEdit } from '#core/domain/edits/differences.ts';
-import { withoutEchoes } from '#core/domain/edits/echoes.ts';
 import type { ObservedEvent } from '#core/domain/edits/evidence.ts';
 import { joinEdits } from '#core/domain/edits/join.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { entriesOf, storedEvents } from '#core/domain/testing/activity.ts';
 import { instance, lifecycle } from '#core/domain/testing/snapshots.ts';
 import { reduceSettings, withSavedSettings, withSettings } from '#core/lxd/read/instance-settings.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
@@ -130,8 +130,9 @@ export function startEditRecording(first: Specs, ping: ListeningSocket['ping'] =
     },
     events: () => shownOf(records),
     lines: () =>
-      withoutEchoes(shownOf(records)).map(
-        (each) => `${actorOf(each)} ${each.subject}: ${describeEdit(each.edit)}`,
+      entriesOf(storedEvents(shownOf(records))).map(
+        ({ people, subject, edit }) =>
+          `${people.length === 0 ? null : nameList(people)} ${subject?.name}: ${describeEdit(edit)}`,
       ),
   };
 }

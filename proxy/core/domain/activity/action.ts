@@ -73,6 +73,15 @@ export function instanceNames(instances: readonly { project: string; name: strin
   return nameList(labels, { max: 2 });
 }
 
+/** An action is stored with its instances only as the text of `partsOfAction`, which names the first few. */
+export const listNamedInstances = ({ verb, what }: Pick<DescribedAction, 'verb' | 'what'>): string[] =>
+  ['start', 'stop', 'restart', 'freeze', 'unfreeze', 'move'].includes(verb)
+    ? what
+        .split(/, | and | to .*/)
+        .filter((name) => /^\S+$/.test(name))
+        .map((name) => name.replace(/^default\//, ''))
+    : [];
+
 /** The fields needed to describe a started action. `by` is null for an anonymous user. */
 export type DescribedAction = {
   verb: string;
@@ -86,27 +95,26 @@ export type DescribedAction = {
 const isVerb = (verb: string): verb is Verb => Object.hasOwn(VERBS, verb);
 
 /** Returns a sentence such as `ana evacuated node-3: 5 instances moved, 2 stopped`. */
-export function describeAction({
-  verb,
-  what,
-  by,
-  state,
-  instances = null,
-  aborted,
-}: DescribedAction): string {
-  const actor = by ?? 'An operator';
+export const describeAction = (action: DescribedAction): string =>
+  `${action.by ?? 'An operator'} ${describeDeed(action)}`;
+
+/** Returns that sentence without its person. */
+export function describeDeed(action: DescribedAction): string {
+  const { verb, what, state, aborted } = action;
   const [infinitive, progressive, done] = isVerb(verb) ? VERBS[verb] : [verb, verb, verb];
-  if (state === 'running') return `${actor} ${progressive} ${what}`;
-  if (aborted) return `${actor} ${done} ${what}, which was aborted`;
-  const left = instances === null ? '' : describeInstanceOutcomes(instances, verb);
+  if (state === 'running') return `${progressive} ${what}`;
+  if (aborted) return `${done} ${what}, which was aborted`;
+  const left = describeInstanceOutcomes(action);
   const after = (prefix: string): string => (left === '' ? '' : `${prefix} ${left}`);
-  if (state === 'done') return `${actor} ${done} ${what}${after(':')}`;
-  const tried = `${actor} tried to ${infinitive} ${what}`;
+  if (state === 'done') return `${done} ${what}${after(':')}`;
+  const tried = `tried to ${infinitive} ${what}`;
   if (state === 'failed') return `${tried}, which failed${after(' after')}`;
   return `${tried}, but the result is unknown${after(':')}`;
 }
 
-function describeInstanceOutcomes({ moved, stopped, started }: InstanceOutcomeCounts, verb: string): string {
+export function describeInstanceOutcomes({ instances, verb }: DescribedAction): string {
+  if (!instances) return '';
+  const { moved, stopped, started } = instances;
   const parts = [
     { count: moved, word: verb === 'restore' ? 'moved back' : 'moved' },
     { count: stopped, word: 'stopped' },

@@ -1,7 +1,6 @@
 import type { Change } from '#core/wire/change.ts';
 import { shortFingerprint } from '../access/trust.ts';
 import { describeMemberEdit } from '../edits/member-config.ts';
-import { WAITING_LABEL } from '../members/member-status.ts';
 import { plainMessage } from '../text/plain-message.ts';
 import { instancePhrase } from './problem-changes.ts';
 
@@ -67,27 +66,16 @@ export function describeChange(
 }
 
 /**
- * Like `describeChange`, in the words of the activity list. A restart has `after` if `distinctActivity` merged
- * it with the member's return, and a failed probe has `waiting` if an upgrade explains it.
- */
-export function summarizeChange(change: Pick<Change, 'kind' | 'before' | 'after' | 'sinceMs'>): string {
-  const { kind, after } = change;
-  if (kind === 'status') return `is now ${or(after, '?')}`;
-  if (kind === 'reboot' && after !== null) return 'is back after a reboot';
-  if (kind === 'daemon-restart' && after !== null) return 'is back after a daemon restart';
-  if (kind !== 'answering') return describeChange(change);
-  if (after === 'answering') return 'is responding again';
-  if (after === 'waiting') return `stopped responding and is now ${WAITING_LABEL}`;
-  return after === 'wrong' ? 'gave an unexpected response' : 'stopped responding';
-}
-
-/**
  * Describes a probe change without the word "unreachable". Use it on pages that lack the status history, which is
  * needed to distinguish an outage from a wait for an upgrade.
  */
-export const describeObservedChange = (
+export function describeObservedChange(
   change: Pick<Change, 'kind' | 'before' | 'after' | 'sinceMs'>,
-): string => (change.kind === 'answering' ? summarizeChange(change) : describeChange(change));
+): string {
+  if (change.kind !== 'answering') return describeChange(change);
+  if (change.after === 'answering') return 'responded again';
+  return change.after === 'wrong' ? 'gave an unexpected response' : 'stopped responding';
+}
 
 const ROLE_LABELS: ReadonlyMap<string, string> = new Map([
   ['database', 'database voter'],

@@ -7,7 +7,7 @@ import { changedCertificate } from '../access/trust.ts';
 import { rolesWithoutLeader } from '../database/roles.ts';
 import { listsOfEdit } from '../edits/member-config.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from '../freshness.ts';
-import { MAINTENANCE_PHASES } from '../maintenance/maintenance.ts';
+import { MAINTENANCE_PHASES, formatStartNote } from '../maintenance/maintenance.ts';
 import { predecessorsOf } from '../members/predecessors.ts';
 import { hasSameListing, jsonEqual } from '../members/same-listing.ts';
 import { isStandalone } from '../members/standalone.ts';
@@ -172,7 +172,7 @@ function diffMember(
     (maintenance.id !== old.maintenance?.id || maintenance.state !== old.maintenance.state)
   ) {
     const { kind, state, by, error } = maintenance;
-    const note = state === 'running' && by !== null ? `by ${by}` : error;
+    const note = state === 'running' && by !== null ? formatStartNote(by) : error;
     emit('maintenance', name, null, MAINTENANCE_PHASES[kind][state], { note, sinceMs });
   }
   // Skip the message if the status also changed, because the status change already includes it.

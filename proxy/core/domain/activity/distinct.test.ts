@@ -1,28 +1,27 @@
 import { expect, it } from 'vitest';
+import type { Change } from '#core/wire/change.ts';
 import { change, turned } from '../testing/history.ts';
-import { lifecycle } from '../testing/snapshots.ts';
-import { summarizeChange } from './change.ts';
-import { distinctActivity, distinctChanges } from './distinct.ts';
+import { distinctChanges, findRepetitions } from './distinct.ts';
 import { INSTANCE_PROBLEM_PHASES } from './problem-changes.ts';
 
-const DB = { source: '/1.0/instances/db', subject: 'db', project: 'default' };
-const exit = lifecycle(1, { ...DB, atMs: 0, action: 'instance-shutdown', requestor: null });
 const degraded = change(2000, { kind: 'verdict', member: null, before: 'ok', after: 'degraded' });
 const silent = change(2000, { kind: 'answering', before: 'answering', after: 'silent', note: null });
 
-it('lists an unexpected stop once, distinguishing instances by project', () => {
-  const stop = change(2000, {
+function distinct(changes: Change[], startsMs: number[] = []): Change[] {
+  const repeated = findRepetitions(
+    changes.toSorted((a, b) => a.atMs - b.atMs),
+    () => startsMs,
+  );
+  return changes.filter((each) => !repeated.has(each));
+}
+
+it('omits the end of a problem that the start of its instance explains', () => {
+  const ended = change(90_000, {
     kind: 'instance-problem',
     before: 'db',
-    after: INSTANCE_PROBLEM_PHASES.stopped,
+    after: INSTANCE_PROBLEM_PHASES.ended,
   });
-  const other = { ...exit, project: 'shop' };
-  expect(distinctActivity([degraded, stop], [exit, other])).toEqual({ changes: [stop], events: [other] });
-});
-
-it('keeps the stop event that has the requestor', () => {
-  const requested = lifecycle(2, { ...DB, atMs: 100, action: 'instance-stopped' });
-  expect(distinctActivity([], [requested, exit]).events).toEqual([requested]);
+  expect([distinct([ended], [85_000]), distinct([ended], [0])]).toEqual([[], [ended]]);
 });
 
 it.each([
@@ -30,36 +29,29 @@ it.each([
   ['long before the status', 300_000],
   ['after the status', 500],
 ])('lists the failure of a member once if the probe fails %s', (_when, statusAtMs) => {
-  expect(distinctActivity([change(statusAtMs), degraded, silent], []).changes).toEqual([silent]);
+  expect(distinct([change(statusAtMs), degraded, silent])).toEqual([silent]);
 });
 
 it('keeps an Offline status that no probe confirms', () => {
   const changes = [change(200_000), turned(100_000, 'Offline', 'Online'), silent];
-  expect(distinctActivity(changes, []).changes).toEqual(changes);
+  expect(distinct(changes)).toEqual(changes);
 });
 
 it('lists the return of a member once, with its reboot', () => {
   const back = change(90_000, { kind: 'answering', before: 'silent', after: 'answering' });
   const reboot = change(92_000, { kind: 'reboot', before: null, after: null });
-  const { changes } = distinctActivity([turned(99_000, 'Offline', 'Online'), reboot, back, silent], []);
-  expect(changes.map((each) => [each.atMs, summarizeChange(each)])).toEqual([
-    [90_000, 'is back after a reboot'],
-    [2000, 'stopped responding'],
-  ]);
+  expect(distinct([turned(99_000, 'Offline', 'Online'), reboot, back, silent])).toEqual([reboot, silent]);
 });
 
 it('does not take a reboot during a data gap for the cause of an observed return', () => {
   const back = change(90_000, { kind: 'answering', before: 'silent', after: 'answering' });
   const reboot = change(92_000, { kind: 'reboot', before: null, after: null, sinceMs: 0 });
-  expect(distinctActivity([reboot, back], []).changes.map(summarizeChange)).toEqual([
-    'rebooted',
-    'is responding again',
-  ]);
+  expect(distinct([reboot, back])).toEqual([reboot, back]);
 });
 
 it('omits the status that healing has set', () => {
   const healing = change(60_001, { kind: 'healing', before: null });
-  expect(distinctActivity([healing, turned(60_000, 'Offline', 'Evacuated')], []).changes).toEqual([healing]);
+  expect(distinct([healing, turned(60_000, 'Offline', 'Evacuated')])).toEqual([healing]);
 });
 
 it('keeps a cluster status that is critical or has no other entry', () => {
@@ -73,13 +65,4 @@ it('ends with OK if it lists the status that preceded it', () => {
   const ok = { ...degraded, atMs: 9100, before: 'degraded', after: 'ok' };
   expect(distinctChanges([ok, recovering, back])).toEqual([ok, recovering, back]);
   expect(distinctChanges([ok, back, degraded, silent])).toEqual([back, silent]);
-});
-
-it('attributes only the latest failed probe of a waiting member to the upgrade', () => {
-  const back = change(3000, { kind: 'answering', before: 'silent', after: 'answering' });
-  const changes = [{ ...silent, atMs: 9000 }, back, silent];
-  const outcomes = (waiting: string) =>
-    distinctActivity(changes, [], [waiting]).changes.map(({ after }) => after);
-  expect(outcomes(silent.member ?? '')).toEqual(['waiting', 'answering', 'silent']);
-  expect(outcomes('another')).toEqual(['silent', 'answering', 'silent']);
 });

@@ -1,11 +1,6 @@
 /** Several sources log the same fact. Lists for people show it once, while the API and exports keep them all. */
 
 import type { Change, ChangeKind } from '#core/wire/change.ts';
-import type { LifecycleEvent } from '#core/wire/event.ts';
-import { withoutEchoes } from '../edits/echoes.ts';
-import { STOP_EVENTS, instanceOf } from '../instances/instance-events.ts';
-import { qualifiedName } from '../instances/instance-name.ts';
-import { hasRequestor } from '../instances/instance-requests.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../time.ts';
 import { INSTANCE_PROBLEM_PHASES, PROBLEM_CHANGES } from './problem-changes.ts';
@@ -63,70 +58,38 @@ function isExplained(status: Change, own: readonly Change[]): boolean {
   );
 }
 
-/** Leaves one change for the start of each outage and one for its end, which also names a restart. */
-function foldOutages<T extends Change>(changes: readonly T[], waiting: readonly string[]): T[] {
-  const replacements = new Map<T, T[]>();
-  const oldestFirst = changes.toReversed().toSorted((a, b) => a.atMs - b.atMs);
-  for (const [name, own] of Map.groupBy(oldestFirst, ({ member }) => member)) {
-    const latest = own.findLast(({ kind }) => kind === 'answering');
-    if (latest !== undefined && isFailure(latest) && name !== null && waiting.includes(name))
-      replacements.set(latest, [{ ...latest, after: 'waiting' }]);
-    for (const change of own) {
-      const { kind, sinceMs } = change;
-      if (kind === 'status' && isExplained(change, own)) replacements.set(change, []);
-      if ((kind !== 'reboot' && kind !== 'daemon-restart') || sinceMs !== null) continue;
-      // The uptime and the probe result are published in either order.
-      const probe = own.findLast(
-        (each) => each.kind === 'answering' && each.atMs <= change.atMs + SAME_MOMENT_MS,
-      );
-      if (probe !== undefined && isReturn(probe) && isNear(probe, change) && !replacements.has(probe))
-        replacements.set(probe, [{ ...probe, kind }]).set(change, []);
-    }
-  }
-  return changes.flatMap((change) => replacements.get(change) ?? change);
+/** The reboot or restart says more than the return of its member. `own` is sorted oldest first. */
+function findReturn(restart: Change, own: readonly Change[]): Change | undefined {
+  // The uptime and the probe result are published in either order.
+  const probe = own.findLast(
+    ({ kind, atMs }) => kind === 'answering' && atMs <= restart.atMs + SAME_MOMENT_MS,
+  );
+  return probe && isReturn(probe) && isNear(probe, restart) ? probe : undefined;
 }
 
-/** Returns one entry for each stop or start of an instance or a member. `waiting` names the members that wait for an upgrade. */
-export function distinctActivity<C extends Change, E extends LifecycleEvent>(
-  changes: readonly C[],
-  events: readonly E[],
-  waiting: readonly string[] = [],
-): { changes: C[]; events: E[] } {
-  const repeated = new Set<Change | LifecycleEvent>();
-  const byInstance = Map.groupBy(
-    events
-      .filter(({ action }) => STOP_EVENTS.has(action) || action === 'instance-started')
-      .toSorted((a, b) => a.atMs - b.atMs),
-    (event) => {
-      const instance = instanceOf(event);
-      return instance && qualifiedName(instance);
-    },
+/**
+ * Returns the changes that only repeat another record. `changes` are sorted oldest first, and `startsMs` has the times
+ * at which each instance started.
+ */
+export function findRepetitions(
+  changes: readonly Change[],
+  startsMs: (instance: string) => readonly number[],
+): Set<Change> {
+  const distinct = new Set(distinctChanges(changes));
+  const endsWithStart = ({ kind, before, after, atMs }: Change): boolean =>
+    kind === 'instance-problem' &&
+    after === INSTANCE_PROBLEM_PHASES.ended &&
+    startsMs(before ?? '').some((startMs) => startMs <= atMs && atMs - startMs <= CONFIRMATION_MS);
+  const repeated = new Set(
+    changes.filter((each) => !distinct.has(each) || each.kind === 'message' || endsWithStart(each)),
   );
-  for (const own of byInstance.values()) {
-    for (const [index, event] of own.entries()) {
-      const next = own[index + 1];
-      if (next === undefined || next.atMs - event.atMs > SAME_MOMENT_MS) continue;
-      // One stop can send two events, of which only one has the requestor.
-      if (STOP_EVENTS.has(event.action) && STOP_EVENTS.has(next.action))
-        repeated.add(hasRequestor(event) ? next : event);
+  for (const own of Map.groupBy(changes, ({ member }) => member).values())
+    for (const change of own) {
+      const { kind, sinceMs } = change;
+      if (kind === 'status' && isExplained(change, own)) repeated.add(change);
+      const isRestart = (kind === 'reboot' || kind === 'daemon-restart') && sinceMs === null;
+      const probe = isRestart && findReturn(change, own);
+      if (probe) repeated.add(probe);
     }
-  }
-  for (const change of changes.filter(({ kind }) => kind === 'instance-problem')) {
-    const event = byInstance
-      .get(change.before)
-      ?.findLast((each) => each.atMs <= change.atMs && !repeated.has(each));
-    if (event === undefined || change.atMs - event.atMs > CONFIRMATION_MS) continue;
-    const isStop = STOP_EVENTS.has(event.action);
-    if (!isStop && change.after === INSTANCE_PROBLEM_PHASES.ended) repeated.add(change);
-    if (isStop && change.after === INSTANCE_PROBLEM_PHASES.stopped) {
-      if (!hasRequestor(event) && event.maintenanceOf === undefined) repeated.add(event);
-    }
-  }
-  return {
-    changes: foldOutages(
-      distinctChanges(changes).filter((change) => change.kind !== 'message' && !repeated.has(change)),
-      waiting,
-    ),
-    events: withoutEchoes(events).filter((event) => !repeated.has(event)),
-  };
+  return repeated;
 }

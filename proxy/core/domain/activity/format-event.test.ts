@@ -2,19 +2,19 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LifecycleEvent } from '#core/wire/event.ts';
 import { lifecycle } from '../testing/snapshots.ts';
-import { describeEvents } from './format-event.ts';
+import { describeEvent } from './format-event.ts';
 import { actorOf, requestorLabel } from './operator.ts';
 
 const FINGERPRINT = '5aefa2e81b155f8e295575b16611e111895db2c96d12f831e165d62a3391ad7c';
 
 const at = (action: string, source: string): LifecycleEvent =>
   lifecycle(1, { action, source, subject: decodeURIComponent(source.slice(source.lastIndexOf('/') + 1)) });
-const say = (first: LifecycleEvent, ...more: LifecycleEvent[]): string => {
-  const { before, name, after } = describeEvents([first, ...more]);
+const say = (event: LifecycleEvent): string => {
+  const { before, name, after } = describeEvent(event);
   return [before, name, after].filter((part) => part !== '').join(' ');
 };
 
-describe('describeEvents', () => {
+describe('describeEvent', () => {
   it.each([
     ['instance-started', '/1.0/instances/web-1', 'web-1 started'],
     ['instance-shutdown', '/1.0/instances/web-1', 'web-1 shut down'],
@@ -37,38 +37,15 @@ describe('describeEvents', () => {
     ['instance-frobnicated', '/1.0/instances/web-1', 'web-1 frobnicated'],
     ['instance-ready', '/1.0/instances/web-1', 'web-1 finished booting'],
     ['gizmo-created', '/1.0/gizmos/a', 'gizmo a created'],
-    ['constructor', '/1.0/gizmos/a', 'constructor a'],
-    ['created', '/1.0/gizmos/a', 'created a'],
   ])('describes %s of %s', (action, source, words) => {
     expect(say(at(action, source))).toBe(words);
-  });
-
-  it('counts repeated events', () => {
-    const started = ['a', 'b', 'c'].map((name) => at('instance-started', `/1.0/instances/${name}`));
-    const [first = at('', ''), ...others] = started;
-    expect(say(first, ...others)).toBe('3 instances started');
-    expect(say(first, first)).toBe('a started 2 times');
-    const exec = at('instance-exec', '/1.0/instances/a');
-    expect(say(exec, exec, exec)).toBe('command run in a 3 times');
-    expect(say(exec, at('instance-exec', '/1.0/instances/b'))).toBe('command run in 2 instances');
-    const snapshots = ['a/snapshots/s', 'b/snapshots/s'].map((path) =>
-      at('instance-snapshot-created', `/1.0/instances/${path}`),
-    );
-    expect(say(snapshots[0] ?? first, ...snapshots.slice(1))).toBe('2 snapshots created');
-    const config = at('config-updated', '/1.0');
-    expect(say(config, config)).toBe('server configuration changed 2 times');
-    const odd = at('gizmo-turned', '/1.0/gizmos/a');
-    expect(say(odd, odd)).toBe('gizmo a turned 2 times');
   });
 
   it('returns text for arbitrary events', async () => {
     const events = fc.record({ action: fc.string(), source: fc.string(), subject: fc.string() });
     await fc.assert(
-      fc.property(fc.array(events, { minLength: 1, maxLength: 3 }), ([first, ...rest]) => {
-        const words = describeEvents([
-          lifecycle(1, first),
-          ...rest.map((differs) => lifecycle(2, { ...differs, action: first?.action ?? '' })),
-        ]);
+      fc.property(events, (event) => {
+        const words = describeEvent(lifecycle(1, event));
         expect(Object.values(words).every((part) => typeof part === 'string')).toBe(true);
       }),
     );

@@ -1,9 +1,7 @@
 /** Describes LXD lifecycle events. */
 
 import type { LifecycleEvent } from '#core/wire/event.ts';
-import type { Instance } from '#core/wire/instance.ts';
 import { shortFingerprint } from '../access/trust.ts';
-import { MIGRATED, describeMove } from '../instances/instance-events.ts';
 import { instanceLabel } from '../instances/instance.ts';
 import { decodePathSegment } from '../text/path-segment.ts';
 import { isFingerprint } from './operator.ts';
@@ -12,13 +10,7 @@ import { isFingerprint } from './operator.ts';
  * An event description, split around the resource name so that the name can be rendered as untrusted text.
  * The name may be empty.
  */
-export type EventDescription = { before: string; name: string; after: string };
-
-/**
- * The other instances in the same list. If several of them have the same name, that name is shown with its
- * project.
- */
-export type NearbyInstances = readonly Pick<Instance, 'project' | 'name'>[];
+type EventDescription = { before: string; name: string; after: string };
 
 /** Replaces the last part of an action name where it is not the usual verb. */
 const VERBS: ReadonlyMap<string, string> = new Map([
@@ -77,7 +69,8 @@ const IN_INSTANCE_PHRASES = new Map<string, readonly [before: string, after: str
 /** Shortens certificate and image fingerprints as the LXD CLI does. Other names are unchanged. */
 const shortName = (name: string): string => (isFingerprint(name) ? shortFingerprint(name) : name);
 
-export const hasNoEffect = ({ edit }: LifecycleEvent): boolean => edit?.differences.length === 0;
+export const hasNoEffect = ({ edit }: Pick<LifecycleEvent, 'edit'>): boolean =>
+  edit?.differences.length === 0;
 
 /** Servers also report an edit of a network or a profile that they reject. */
 const mayHaveNoEffect = (event: LifecycleEvent): boolean =>
@@ -96,51 +89,21 @@ export function parseAction(event: LifecycleEvent): { verb: string; noun: string
 }
 
 /** The event's subject as the LXD CLI names it: `web-1`, `shop/db`, or `web-1/daily` for a snapshot. */
-export function nameOf(
-  { action, source, subject, subjectName, project }: LifecycleEvent,
-  nearby: NearbyInstances = [],
-): string {
+function nameOf({ action, source, subject, subjectName, project }: LifecycleEvent): string {
   const [, , collection, name = '', part] = source.split('/');
   if (collection !== 'instances' || name === '') return subjectName ?? shortName(subject);
   const ofPart =
     part !== undefined && !IN_INSTANCE_PHRASES.has(action) && subject !== decodePathSegment(name);
-  const label = instanceLabel({ project: project ?? 'default', name: decodePathSegment(name) }, nearby);
+  const label = instanceLabel({ project: project ?? 'default', name: decodePathSegment(name) });
   return ofPart ? `${label}/${subject}` : label;
 }
 
-/** Describes events with the same action in one line: `web-1 started`, `12 instances started`. */
-export function describeEvents(
-  events: readonly [LifecycleEvent, ...LifecycleEvent[]],
-  nearby: NearbyInstances = [],
-): EventDescription {
-  const [first] = events;
-  const { action, location, movedTo } = first;
-  const count = events.length;
-  const name = nameOf(first, nearby);
-  if (action === MIGRATED && count === 1) {
-    const hasBothEnds = location !== null && movedTo !== undefined;
-    return {
-      before: '',
-      name,
-      after: hasBothEnds ? `moved from ${location} to ${movedTo}` : describeMove(first),
-    };
-  }
+/** Returns a description such as `web-1 started`. */
+export function describeEvent(event: LifecycleEvent): EventDescription {
+  const { action } = event;
   const phrase = PHRASES.get(action);
-  if (phrase !== undefined) return { before: phrase, name: '', after: times(count) };
-  const inside = IN_INSTANCE_PHRASES.get(action);
-  const known = inside === undefined ? parseAction(first) : { noun: inside[0], verb: inside[1] };
-  if (known === null) {
-    const subject = count === 1 ? ` ${name}` : '';
-    return { before: '', name: action.replaceAll('-', ' ') + subject, after: times(count) };
-  }
-  const { verb, noun } = known;
-  // Count distinct subjects, because an action can be repeated on the same one.
-  const { size } = new Set(
-    events.map((event) => (inside === undefined ? `${event.project} ${event.source}` : nameOf(event))),
-  );
-  if (size === 1) return { before: noun, name, after: `${verb} ${times(count)}`.trim() };
-  const before = inside === undefined ? `${size} ${pluralOf(noun)}` : `${noun} ${size} instances`.trim();
-  return { before, name: '', after: verb };
+  if (phrase !== undefined) return { before: phrase, name: '', after: '' };
+  const [inside, known] = [IN_INSTANCE_PHRASES.get(action), parseAction(event)];
+  const [before, after] = inside ?? [known?.noun ?? '', known?.verb ?? ''];
+  return { before, name: nameOf(event), after };
 }
-
-const times = (count: number): string => (count === 1 ? '' : `${count} times`);

@@ -1,3 +1,8 @@
+import { HOUR_MS } from '../time.ts';
+
+/** An instance that is deleted within this time of its creation counts as a job, such as one of CI. */
+export const SHORT_LIFE_MS = HOUR_MS;
+
 /** How many recent changes and events the view of a cluster has. */
 export const MAX_CHANGES = 200;
 export const MAX_EVENTS = 200;

@@ -46,7 +46,7 @@ export const requestorLabel = (username: string, name?: string): string =>
 export const actorOfOperation = ({ requestor, requestorName }: Operation): string | null =>
   requestor && requestorLabel(requestor, requestorName);
 
-const ANONYMOUS = { operator: 'a Rollcall operator', local: 'a local user' };
+export const ANONYMOUS = { operator: 'a Rollcall operator', local: 'a local user' };
 
 /** The history stores an actor as the label that `actorOf` returns, so only that is known of it later. */
 export const isDescription = (actor: string): boolean =>

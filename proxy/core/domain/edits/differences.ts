@@ -96,7 +96,7 @@ export function describeDifference(difference: Difference): string {
   return hasValues(difference) ? `${key} ${before} → ${after}` : `${key} ${kind}`;
 }
 
-export const MAX_DESCRIBED = 5;
+const MAX_DESCRIBED = 5;
 
 /** Returns a phrase such as `limits.memory 1GiB → 64MiB, disk data removed`. */
 function describeDifferences({ differences, omitted = 0 }: Edit): string {

@@ -18,9 +18,6 @@ export const PROFILE_RENAMED = 'profile-renamed';
 export const isEdit = ({ action }: LifecycleEvent): boolean =>
   action === INSTANCE_UPDATED || action === INSTANCE_RESTORED || action === PROFILE_UPDATED;
 
-export const isInherited = ({ edit }: LifecycleEvent): boolean =>
-  edit?.inherited === true && edit.differences.length > 0;
-
 /** A project without its own profiles uses those of `default`. */
 export const usesProfile = (
   { project, profiles }: Pick<Instance, 'project' | 'profiles'>,

@@ -114,3 +114,14 @@ function findMoves<T extends LifecycleEvent>(events: readonly T[]): Map<T, T | n
 /** Returns the phrase that follows the instance name, such as `moved to node-3`. */
 export const describeMove = ({ movedTo, location }: LifecycleEvent): string =>
   movedTo !== undefined ? `moved to ${movedTo}` : location === null ? 'moved' : `moved from ${location}`;
+
+/** The age of a deleted instance shows whether it was a job, even if the event of its creation was missed. */
+export function withCreationTime(
+  event: LifecycleEvent,
+  instances: readonly Instance[] | null,
+): LifecycleEvent {
+  const deleted = event.action === 'instance-deleted' ? instanceOf(event) : null;
+  const found =
+    deleted && instances?.find(({ name, project }) => name === deleted.name && project === deleted.project);
+  return found?.createdAtMs ? { ...event, createdAtMs: found.createdAtMs } : event;
+}

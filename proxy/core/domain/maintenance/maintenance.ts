@@ -1,4 +1,3 @@
-import type { Change } from '#core/wire/change.ts';
 import type { Disruption } from '#core/wire/disruption.ts';
 import type { Maintenance } from '#core/wire/maintenance.ts';
 import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
@@ -77,12 +76,6 @@ export const MAINTENANCE_PHASES = {
   },
 } as const satisfies Record<MaintenanceKind, Record<Maintenance['state'], string>>;
 
-export const isMaintenanceStart = ({ kind, after }: Change): boolean =>
-  kind === 'maintenance' && Object.values(MAINTENANCE_PHASES).some(({ running }) => running === after);
-
-export const isMaintenanceFailure = ({ kind, after }: Change): boolean =>
-  kind === 'maintenance' && Object.values(MAINTENANCE_PHASES).some(({ failed }) => failed === after);
-
 export const isOutOfService = (
   name: string | null,
   { parked: outOfService }: Pick<ClusterSnapshot, 'parked'>,
@@ -110,3 +103,7 @@ export function workErrorOf(
 /** LXD rejects the evacuation of an evacuated member, and a restore does not start an instance whose start has failed. */
 export const stepsToEvacuateAgain = (member: string): string =>
   `Fix the cause, restore ${member} and start any instance that stays stopped. Then evacuate it again.`;
+
+/** The change that begins an evacuation or restore is stored with its author in its note. */
+export const formatStartNote = (by: string): string => `by ${by}`;
+export const parseStartNote = (note: string | null): string | null => note?.match(/^by (.+)/)?.[1] ?? null;

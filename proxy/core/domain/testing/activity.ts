@@ -1,8 +1,13 @@
 /** Test factories for stored events and operations. Times are seconds after `NOW_MS`. */
 
+import type { ActivityRow } from '#core/wire/activity.ts';
+import type { RecordedChange } from '#core/wire/change.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import type { Operation } from '#core/wire/operation.ts';
+import { buildEntries } from '../activity/entries/build.ts';
+import type { Entry } from '../activity/entries/entry.ts';
+import { describeRow } from '../activity/entries/rows.ts';
 import { NOW_MS, operation } from './snapshots.ts';
 
 let lastId = 0;
@@ -66,3 +71,27 @@ export const ciJob = (seconds: number, name: string, by = 'ci'): Occurrence[] =>
   sent(seconds + 93, 'instance-deleted', name, by),
   ran([seconds + 92, seconds + 93], 'Deleting instance', name, by),
 ];
+
+export const storedEvents = (events: readonly LifecycleEvent[]): Occurrence[] =>
+  events.map((event) => ({
+    id: (lastId += 1),
+    atMs: event.atMs,
+    member: event.location,
+    kind: 'lifecycle',
+    event,
+  }));
+
+export const entriesOf = (
+  occurrences: readonly Occurrence[],
+  changes: readonly RecordedChange[] = [],
+): Entry[] =>
+  buildEntries({
+    occurrences: occurrences.toSorted((a, b) => a.atMs - b.atMs),
+    changes: changes.toSorted((a, b) => a.atMs - b.atMs),
+  }).map(({ entry }) => entry);
+
+/** Returns what the API lists with `unfold=groups`, without the routine work. */
+export const unfoldedRowsOf = (...rows: Parameters<typeof entriesOf>): ActivityRow[] =>
+  entriesOf(...rows)
+    .filter(({ kind }) => kind !== 'routine')
+    .map((entry) => describeRow([entry], { cluster: 'prod', linkAtMs: null }));

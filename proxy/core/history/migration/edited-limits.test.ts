@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { actorOf } from '#core/domain/activity/operator.ts';
 import { describeEdit } from '#core/domain/edits/differences.ts';
-import { withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { entriesOf } from '#core/domain/testing/activity.ts';
 import { NOW_MS, SECOND, instance, lifecycle } from '#core/domain/testing/snapshots.ts';
 import { unwrap } from '../read/store-reads.ts';
 import { fact } from '../testing/batches.ts';
@@ -57,8 +56,8 @@ it.each([
   }));
   const store = await converted(editedLimits, NOW_MS, { facts, occurrences });
   const { items } = await unwrap(store.occurrences({ cluster: 'prod', fromMs: 0, toMs: NOW_MS, limit: 10 }));
-  const completed = withoutEchoes(
-    items.toReversed().flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])),
+  const completed = entriesOf(items.toReversed());
+  expect(completed.map((each) => `${each.people.join(' and ') || null}: ${describeEdit(each.edit)}`)).toEqual(
+    lines,
   );
-  expect(completed.map((each) => `${actorOf(each)}: ${describeEdit(each.edit)}`)).toEqual(lines);
 });

@@ -15,12 +15,13 @@ import { incidentsDuring } from './incidents.ts';
 import { dataGapsOf } from './status-history.ts';
 import { stopIfAborted, unwrap } from './store-reads.ts';
 
-/** `entries` are sorted oldest first. `firstMs` is the start of the history, or null if there is none. */
+/** `entries` are sorted oldest first. `firstMs` and `lastMs` are the ends of the history, or null if there is none. */
 export type StoredActivity = {
   entries: Entry[];
   routine: RoutineWork[];
   unreadable: number;
   firstMs: number | null;
+  lastMs: number | null;
 };
 
 /** A restart of Rollcall is shorter. */
@@ -71,10 +72,9 @@ export async function readStoredActivity(
   unreadable: UnreadableRow[],
 ): Promise<StoredActivity> {
   const { cluster, fromMs, toMs } = query;
-  const firstMs = (await unwrap(store.last(cluster)))?.firstMs ?? null;
+  const { firstMs = null, atMs: lastMs = null } = (await unwrap(store.last(cluster))) ?? {};
   const [entries, routine]: [Entry[][], RoutineWork[][]] = [[], []];
-  // A server's clock can put an event just before the start of the history.
-  for (let startMs = Math.max(fromMs, (firstMs ?? toMs) - MINUTE_MS); startMs < toMs;) {
+  for (let startMs = fromMs; startMs < toMs;) {
     stopIfAborted(signal);
     const text = await unwrap(store.activitySummary({ ...query, fromMs: startMs }));
     const [summary, sinceMs]: [ActivitySummary, number] = [JSON.parse(text), startMs];
@@ -91,5 +91,6 @@ export async function readStoredActivity(
     routine: routine.flat(),
     unreadable: unreadable.length,
     firstMs,
+    lastMs,
   };
 }

@@ -26,6 +26,7 @@ import { type NamedPeriod, namedPeriods, readInstanceNames, readLastNames } from
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
 import { readJoinedEvents } from './joined-events.ts';
 import { lastSeenAt } from './last-seen.ts';
+import { missedStarts } from './missed-starts.ts';
 import { instanceSeriesOf, usageResponseOf, wasRunning } from './past-usage.ts';
 import { readProfileEdits } from './profile-edits.ts';
 import { instancesAt } from './rehydrate.ts';
@@ -51,32 +52,6 @@ export type InstanceReaderDeps = {
   trailingGap(lastMs: number): DataGap[];
   now(): number;
 };
-
-/** The server's start time shows a restart whose event never arrived. Its ID is negative, because it is not stored. */
-const missedStarts = (
-  interruptions: readonly Interruption[],
-  events: readonly RecordedEvent[],
-): RecordedEvent[] =>
-  interruptions.flatMap(({ record: { project, name, state, evidence } }, index): RecordedEvent[] => {
-    if (state.is !== 'running' || state.result === 'keptRunning' || !state.since.witnessed || evidence.start)
-      return [];
-    const { atMs } = state.since;
-    if (events.some((event) => event.error === undefined && Math.abs(event.atMs - atMs) < GRACE_MS.lateEvent))
-      return [];
-    const source = `/1.0/instances/${encodeURIComponent(name)}`;
-    return [
-      {
-        id: -1 - index,
-        atMs,
-        action: 'instance-started',
-        source,
-        subject: name,
-        project,
-        location: state.on,
-        requestor: null,
-      },
-    ];
-  });
 
 /** The server sends no lifecycle event for a failed backup, so its operation stands in for one. */
 function eventOf(item: Occurrence): RecordedEvent | null {

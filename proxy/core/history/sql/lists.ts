@@ -112,17 +112,34 @@ function readTimedRows<T>(
   return { items, unreadable: unreadable.map((row) => ({ ...row, atMs: times.get(row.name) ?? 0 })) };
 }
 
-/** Oldest first, and with the evidence of edits. */
-export async function readAllOccurrences(db: Sql, period: Period): Promise<TimedRows<Occurrence>> {
-  const rows = await db
+/** Returns the time of the period's first change or occurrence, or else its end. */
+export async function findFirstRowMs(db: Sql, period: Period): Promise<number> {
+  let { toMs } = period;
+  for (const table of ['changes', 'occurrences'] as const) {
+    const row = await db
+      .selectFrom(table)
+      .select('at_ms')
+      .where((eb) => eb.and(conditions({ ...period, toMs })))
+      .orderBy('at_ms')
+      .limit(1)
+      .executeTakeFirst();
+    toMs = row?.at_ms ?? toMs;
+  }
+  return toMs;
+}
+
+/** Oldest first, and with the evidence of edits. Parsing the rows costs more than reading them. */
+export const readOccurrencesUnparsed = (db: Sql, period: Period): Promise<OccurrenceRow[]> =>
+  db
     .selectFrom('occurrences')
     .select(['id', 'at_ms', 'kind', 'member', 'body'])
     .where((eb) => eb.and(conditions(period)))
     .orderBy('at_ms')
     .orderBy('id')
     .execute();
-  return readTimedRows('occurrence', CompiledOccurrence, rows.map(withBody));
-}
+
+export const parseOccurrences = (rows: readonly OccurrenceRow[]): TimedRows<Occurrence> =>
+  readTimedRows('occurrence', CompiledOccurrence, rows.map(withBody));
 
 /** Oldest first. */
 export async function readAllChanges(db: Sql, period: Period): Promise<TimedRows<RecordedChange>> {

@@ -180,6 +180,10 @@ export const activityFeature: Feature = (app, { clusters, config, now }) => {
         catchStoreErrors(() => listActivity(chosen, { ...query.value, signal })),
       );
       if (!list.ok) return reply.code(503).send(historyUnavailable(list.error));
+      const { historyError: message } = list.value;
+      // A file cannot say that it is incomplete.
+      if (message !== undefined && query.value.format === 'csv')
+        return reply.code(503).send(historyUnavailable({ kind: 'failed', message }));
       const response = { ...list.value, next: list.value.next && formatCursor(list.value.next) };
       const { fromMs, toMs, next, rows } = response;
       // A later deletion makes a job of earlier entries, and a later start ends "still stopped".

@@ -4,6 +4,7 @@ import {
   type ClusterActivity,
   type ClusterActivityQuery,
   readClusterActivity,
+  readEntries,
 } from '#core/cluster/activity.ts';
 import type { Cluster } from '#core/cluster/cluster.ts';
 import type { Entry, EntryGroup, RoutineWork } from '#core/domain/activity/entries/entry.ts';
@@ -11,15 +12,12 @@ import { selectInstance } from '#core/domain/activity/entries/of-instance.ts';
 import {
   type EntryFilter,
   createMatcher,
+  describeRow,
   groupEntries,
-  mergeFacets,
   timeOfGroup,
 } from '#core/domain/activity/entries/rows.ts';
-import { describeGroup, describeRoutine } from '#core/domain/activity/entries/sentence.ts';
-import { nameList } from '#core/domain/problems/phrases.ts';
-import { uniqueOf } from '#core/domain/summary/phrases.ts';
+import { describeRoutine } from '#core/domain/activity/entries/sentence.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
-import { unwrap } from '#core/history/read/store-reads.ts';
 import { ACTIVITY_KINDS } from '#core/wire/activity-kinds.ts';
 import type { ActivityKind, ActivityResponse, ActivityRow } from '#core/wire/activity.ts';
 import { type Day, listDays } from './days.ts';
@@ -29,8 +27,6 @@ export type Position = { atMs: number; id: string };
 
 export type ActivityListQuery = ClusterActivityQuery & {
   filter: Omit<EntryFilter, 'instances'>;
-  /** A qualified name. */
-  instance: string | undefined;
   kinds: readonly ActivityKind[] | undefined;
   /** The IDs of rows to leave out. */
   except: readonly string[];
@@ -109,8 +105,12 @@ async function unfoldRoutine(
       const onPage = found.filter((each) => each.atMs >= slice.toMs && (!after || compare(after, each) < 0));
       if (onPage.length > limit) return found;
       for (const { cluster, own } of work) {
-        if (!own.some((each) => each.fromMs < slice.toMs && slice.fromMs <= each.toMs)) continue;
-        const { entries } = await unwrap(cluster.history.activity({ ...slice, withRoutine: true, signal }));
+        const within = own.filter((each) => each.fromMs < slice.toMs && slice.fromMs <= each.toMs);
+        const known = within.flatMap(({ entry }) => entry ?? []);
+        const { entries } =
+          known.length === within.length
+            ? { entries: known }
+            : await readEntries(cluster, { ...slice, withRoutine: true, signal });
         for (const entry of entries)
           if (entry.kind === 'routine' && matches(entry)) found.push(toItem(cluster, [entry]));
       }
@@ -118,29 +118,13 @@ async function unfoldRoutine(
   return found;
 }
 
-function describeRow({ id, atMs, kind, cluster, group }: GroupItem, linkAtMs: number | null): ActivityRow {
-  const [{ action, result, people, atMs: firstMs, sinceMs = firstMs }] = group;
-  const { projects, members } = mergeFacets(group);
-  const memberCount = cluster.view().snapshot.members.length;
-  return {
-    id,
+const describeItem = ({ cluster, group }: GroupItem, atMs: number | null): ActivityRow =>
+  describeRow(group, {
     cluster: cluster.key,
-    atMs,
-    ...(sinceMs < atMs && { sinceMs }),
-    kind,
-    by: people.length === 0 ? null : nameList(people),
-    action,
-    subjects:
-      action === 'incident'
-        ? group[0].instances
-        : uniqueOf(group.map(({ subject }) => subject?.name ?? null)),
-    projects,
-    members,
-    result,
-    parts: describeGroup(group, { cluster: cluster.key, linkAtMs, memberCount }),
-    isFolded: group.length > 1,
-  };
-}
+    linkAtMs: atMs,
+    viewedAtMs: atMs,
+    memberCount: cluster.view().snapshot.members.length,
+  });
 
 const describeDay = ({ id, atMs, kind, work }: RoutineItem): ActivityRow => ({
   id,
@@ -178,12 +162,18 @@ export async function listActivity(
   clusters: readonly Cluster[],
   query: ActivityListQuery,
 ): Promise<Omit<ActivityResponse, 'next'> & { next: Position | null }> {
-  const { fromMs, toMs, atMs, kinds, except, row, after, limit, signal } = query;
+  const { fromMs, toMs, atMs, instance, kinds, except, row, after, limit, signal } = query;
   const reads: Read[] = [];
   for (const cluster of clusters)
     reads.push({
       cluster,
-      activity: await readClusterActivity(cluster, { fromMs, toMs, atMs, ...(signal && { signal }) }),
+      activity: await readClusterActivity(cluster, {
+        fromMs,
+        toMs,
+        atMs,
+        instance,
+        ...(signal && { signal }),
+      }),
     });
   const folded = [
     ...reads.flatMap(({ cluster, activity }) =>
@@ -206,18 +196,16 @@ export async function listActivity(
   const remaining = items.filter((each) => !after || compare(after, each) < 0).toSorted(compare);
   const page = remaining.slice(0, limit);
   const byKind = Map.groupBy(folded, ({ kind }) => kind);
+  const historyError = reads.map(({ activity }) => activity.historyError).find(Boolean);
   const recordedFromMs = Math.max(...reads.map(({ activity }) => activity.firstMs ?? toMs));
   return {
     fromMs,
     toMs,
-    rows: page.map((each) => (isGroup(each) ? describeRow(each, atMs) : describeDay(each))),
+    rows: page.map((each) => (isGroup(each) ? describeItem(each, atMs) : describeDay(each))),
     next: remaining.length > limit ? (page.at(-1) ?? null) : null,
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- It has every kind.
-    counts: Object.fromEntries(
-      ACTIVITY_KINDS.map((kind) => [kind, byKind.get(kind)?.length ?? 0]),
-    ) as ActivityResponse['counts'],
+    counts: Object.fromEntries(ACTIVITY_KINDS.map((kind) => [kind, byKind.get(kind)?.length ?? 0])),
     ...listChoices(reads),
     unreadable: reads.reduce((sum, { activity }) => sum + activity.unreadable, 0),
-    ...(recordedFromMs > fromMs && { recordedFromMs }),
+    ...(historyError === undefined ? recordedFromMs > fromMs && { recordedFromMs } : { historyError }),
   };
 }

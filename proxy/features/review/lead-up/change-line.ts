@@ -1,45 +1,68 @@
-/** The lines in which an incident's changes are listed. */
+/** The lines in which an incident or a report lists entries. */
 
+import type { EntryGroup } from '#core/domain/activity/entries/entry.ts';
+import {
+  describeEdits,
+  describeMain,
+  describeNotes,
+  findLinkedInstance,
+  plainText,
+} from '#core/domain/activity/entries/sentence.ts';
+import { hasNoEffect } from '#core/domain/activity/format-event.ts';
 import type { ChangePart, OtherChanges, ReviewLogEntry } from '#core/wire/review.ts';
 
-/**
- * If there are too many changes, the later ranks give way. A `subject-edit` changes something that has a problem, and
- * a `resource-edit` a network or volume of such an instance. What the servers did by themselves is `automatic`.
- */
-export const RANKS = [
-  'subject-edit',
-  'resource-edit',
-  'edit',
-  'other-edit',
-  'work',
-  'other-work',
-  'automatic',
-] as const;
-export type Rank = (typeof RANKS)[number];
+export type ChangeLine = { line: ReviewLogEntry; group: EntryGroup };
 
-export type Candidate = {
-  line: ReviewLogEntry;
-  member: string | null;
-  /** Set if the line states a recorded change of a member. */
-  changeId?: number;
-  rank: Rank;
-  /** Set if the line only says who edited a profile. It is always listed: without it, a reader would blame another author. */
-  isProfileAuthor?: boolean;
-  /** The number of changes that the line stands for. */
-  count: number;
-};
+/** `suffix` follows the sentence. */
+type LineOptions = { namesAll?: boolean; suffix?: string };
 
-/** With `afterMs`, the change was made between that time and `atMs`. */
-export const lineOf = (atMs: number, parts: ChangePart[], afterMs?: number): ReviewLogEntry => ({
-  atMs,
-  witnessed: afterMs === undefined,
-  ...(afterMs !== undefined && { afterMs }),
-  visibleAtMs: atMs,
-  level: null,
-  text: parts.map(({ text }) => text).join(''),
-  parts,
-  problems: [],
-});
+function listParts(
+  [head, ...tail]: EntryGroup,
+  { namesAll = false, suffix = '' }: LineOptions,
+): ChangePart[] {
+  // The line has the bounds of a time that was not observed.
+  const { sinceMs: _sinceMs, ...first } = head;
+  const group: EntryGroup = [first, ...tail];
+  const instances = new Map(
+    group.map((each) => [
+      each.subject?.name,
+      each.action === 'instance-deleted' ? null : findLinkedInstance(each),
+    ]),
+  );
+  const main = describeMain(group, { cluster: '', linkAtMs: null, isProse: true, namesAll }).map(
+    ({ text, path }): ChangePart => {
+      const instance = path !== undefined && instances.get(text);
+      return instance ? { text, instance } : { text };
+    },
+  );
+  const [short, full, notes] = [
+    describeEdits(group, true),
+    describeEdits(group, false),
+    describeNotes(group),
+  ];
+  const parts: ChangePart[] = [
+    ...main,
+    { text: short || notes ? ': ' : '' },
+    {
+      text: short,
+      ...(!hasNoEffect(first) && { difference: true }),
+      ...(full.length > short.length && { full }),
+    },
+    { text: `${short && notes ? ', ' : ''}${notes}${suffix}` },
+  ];
+  return parts.filter(({ text }) => text !== '');
+}
+
+/** The line has the time of the group's last entry. */
+export function describeLine(group: EntryGroup, options: LineOptions = {}): ChangeLine {
+  const [parts, { atMs }] = [listParts(group, options), group.at(-1) ?? group[0]];
+  const afterMs = group.some(({ sinceMs }) => sinceMs !== undefined)
+    ? Math.min(...group.map((each) => each.sinceMs ?? each.atMs))
+    : undefined;
+  const time = { atMs, witnessed: afterMs === undefined, ...(afterMs !== undefined && { afterMs }) };
+  const line = { ...time, visibleAtMs: atMs, level: null, text: plainText(parts), parts, problems: [] };
+  return { line, group };
+}
 
 /** The earlier changes can have preceded the fault. The later ones were made during the incident. */
 export type IncidentChanges = {
@@ -47,6 +70,6 @@ export type IncidentChanges = {
   recentEdit: string;
   earlierChanges: ReviewLogEntry[];
   otherChanges?: OtherChanges;
-  laterChanges: Candidate[];
+  laterChanges: ChangeLine[];
   otherLaterChanges?: OtherChanges;
 };

@@ -1,55 +1,87 @@
 /** Chooses the changes that an incident lists, and counts the rest. */
 
+import type { Entry, EntryGroup } from '#core/domain/activity/entries/entry.ts';
 import { hasNoEffect } from '#core/domain/activity/format-event.ts';
-import { actorOf } from '#core/domain/activity/operator.ts';
-import { counted } from '#core/domain/summary/phrases.ts';
+import { PROFILE_UPDATED } from '#core/domain/edits/edit-events.ts';
+import { MEMBER_EDITS } from '#core/domain/edits/member-edits.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
+import { counted, uniqueOf } from '#core/domain/summary/phrases.ts';
 import type { Range } from '#core/http/request/range.ts';
-import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { OtherChanges } from '#core/wire/review.ts';
-import { type Candidate, RANKS, type Rank } from './change-line.ts';
+import type { ChangeLine } from './change-line.ts';
 import type { Concerns } from './concerns.ts';
-import { type EventGroup, entityOf } from './event-groups.ts';
 
 export const MAX_CHANGES = 5;
 const MAX_COMMANDS = 3;
-/** Any other event is routine work, such as a start or a move. */
-export const EDIT_EVENT =
-  /-(?:updated|rebuilt)$|^(?:instance|storage-volume)-restored$|^cluster-member-(?:added|removed|renamed)$|^(?:network|profile)-|^storage-(?:pool|volume)-(?:deleted|renamed)$/;
+
+/**
+ * If there are too many changes, the later ranks give way. A `subject-edit` changes something that has a problem, and
+ * a `resource-edit` a network or volume of such an instance. What the servers did by themselves is `automatic`.
+ */
+const RANKS = [
+  'subject-edit',
+  'resource-edit',
+  'edit',
+  'other-edit',
+  'work',
+  'other-work',
+  'automatic',
+] as const;
+type Rank = (typeof RANKS)[number];
+
+export type Candidate = ChangeLine & { rank: Rank };
+
+const OF_HOSTS: ReadonlySet<string> = new Set([...MEMBER_EDITS, 'version', 'kernel', 'certificate']);
+
+/** Whether it changed how something is set up, or its data. Starts, moves and the deletions of instances are work. */
+export const isEdit = ({ kind, action, instances }: Entry): boolean =>
+  kind === 'edit' ||
+  kind === 'less-protection' ||
+  (kind === 'data-removed' && (instances.length === 0 || !action.endsWith('-deleted'))) ||
+  (kind !== 'routine' && (OF_HOSTS.has(action) || action.startsWith('cluster-certificate-')));
 
 export const isSubjectEdit = ({ rank }: Candidate): boolean =>
   rank === 'subject-edit' || rank === 'resource-edit';
 
-/** `events` are all that concern the incident. */
-export function createRanking(
-  events: readonly LifecycleEvent[],
-  concerns: Concerns,
-): (group: EventGroup) => Rank {
+/** The differences of such an edit are in the entries of its instances. */
+const isBareProfileEdit = ({ action, edit }: Entry): boolean =>
+  action === PROFILE_UPDATED && edit === undefined;
+
+/** `entries` are all that concern the incident. */
+export function createRanking(entries: readonly Entry[], concerns: Concerns): (group: EntryGroup) => Rank {
   const created = new Set(
-    events.flatMap((event) => (event.action === 'instance-created' ? entityOf(event) : [])),
+    entries.flatMap((each) => (each.action === 'instance-created' ? each.instances : [])),
   );
+  // A job that is still running has been configured as well, and setup's defaults watch it.
+  const isOfSetup = (each: Entry): boolean =>
+    each.subject?.noun === 'instance' && created.has(each.subject.name) && !concerns.isSubject(each);
   return (group) => {
-    const [event] = group;
-    // A job that is still running has been configured as well, and setup's defaults watch it.
-    const isSetup = group.every((each) => created.has(entityOf(each)) && !concerns.isSubject(each));
+    const [entry] = group;
+    const isSetup = group.every(isOfSetup);
     const hasImportant = !isSetup && group.some(concerns.isImportant);
-    if (EDIT_EVENT.test(event.action) && !hasNoEffect(event) && !isSetup) {
+    const isRestart = entry.action === 'reboot' || entry.action === 'daemon-restart';
+    if ((isEdit(entry) || isRestart) && !hasNoEffect(entry) && !isSetup) {
       if (group.some(concerns.isSubject)) return 'subject-edit';
       if (group.some(concerns.isResource)) return 'resource-edit';
       return hasImportant ? 'edit' : 'other-edit';
     }
-    return actorOf(event) === null ? 'automatic' : hasImportant ? 'work' : 'other-work';
+    if (entry.people.length === 0 && entry.kind !== 'host' && entry.result !== 'failed') return 'automatic';
+    return hasImportant ? 'work' : 'other-work';
   };
 }
 
-/** Within a rank, the newest are chosen. They are returned oldest first. `commands` and the authors of profiles take no edit's place. */
+/**
+ * Within a rank, the newest are chosen. They are returned oldest first. `commands` take no edit's place, and neither do
+ * the authors of profiles: without them, a reader would blame another author.
+ */
 export function chooseChanges(
   candidates: readonly Candidate[],
   commands: readonly Candidate[],
   max: number,
 ): { chosen: Candidate[]; omitted: Candidate[] } {
-  const authors = candidates.filter((each) => each.isProfileAuthor);
+  const authors = candidates.filter(({ group }) => isBareProfileEdit(group[0]));
   const ranked = candidates
-    .filter((each) => !each.isProfileAuthor)
+    .filter((each) => !authors.includes(each))
     .toSorted((a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank) || b.line.atMs - a.line.atMs);
   const chosen = [...authors, ...ranked.slice(0, max), ...commands.slice(0, MAX_COMMANDS)];
   return {
@@ -58,23 +90,25 @@ export function chooseChanges(
   };
 }
 
-/** `shortLived` counts the changes to short-lived instances. `isCut` is set if not all events were read. */
-type Unranked = { isCut: boolean; shortLived?: number; creators?: string | null };
-
-/** Returns null if every change in the range is listed. */
+/** `ofJobs` are the changes to short-lived instances. Returns null if every change in the range is listed. */
 export function describeRest(
   range: Range,
   omitted: readonly Candidate[],
-  { isCut, shortLived = 0, creators = null }: Unranked,
+  ofJobs: readonly Entry[] = [],
 ): OtherChanges | null {
-  const count = omitted.reduce((sum, each) => sum + each.count, shortLived);
-  if (count === 0 && !isCut) return null;
+  const count = omitted.reduce((sum, { group }) => sum + group.length, ofJobs.length);
+  if (count === 0) return null;
   const edits = omitted.filter(({ rank }) => rank.endsWith('edit')).length;
-  const clause = creators === null ? 'were created and deleted' : `${creators} created and deleted`;
-  const jobs = `${shortLived === count ? 'all' : 'mostly'} to instances that ${clause}`;
+  const creators = [...Map.groupBy(ofJobs, ({ routine }) => routine?.id).values()].map(
+    (own) => own.flatMap(({ people }) => people)[0] ?? null,
+  );
+  const clause = creators.includes(null)
+    ? 'were created and deleted'
+    : `${nameList(uniqueOf(creators))} created and deleted`;
+  const jobs = `${ofJobs.length === count ? 'all' : 'mostly'} to instances that ${clause}`;
   return {
     ...range,
-    label: isCut ? 'more changes than Rollcall reads at once' : counted(count, 'other change'),
-    detail: edits > 0 ? `including ${counted(edits, 'edit')}` : shortLived > count / 2 ? jobs : null,
+    label: counted(count, 'other change'),
+    detail: edits > 0 ? `including ${counted(edits, 'edit')}` : ofJobs.length > count / 2 ? jobs : null,
   };
 }

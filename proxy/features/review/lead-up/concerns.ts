@@ -1,51 +1,77 @@
-/** Decides which events and changes concern the subjects of an incident. */
+/** Decides which entries concern the subjects of an incident. */
 
+import type { Entry } from '#core/domain/activity/entries/entry.ts';
+import { describesState } from '#core/domain/activity/state-changes.ts';
 import { PROFILE_UPDATED, profileEditsOf, usesProfile } from '#core/domain/edits/edit-events.ts';
+import { MEMBERSHIP } from '#core/domain/edits/member-edits.ts';
 import { pathOf, usesNetwork, usesResource, usesVolume } from '#core/domain/edits/resource-events.ts';
 import { COPY_EVENT } from '#core/domain/instances/copy-events.ts';
-import { instanceKey, instanceOf } from '#core/domain/instances/instance-events.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { isWatched, type WatchRules } from '#core/domain/instances/instance-watch.ts';
-import { instanceLabel } from '#core/domain/instances/instance.ts';
+import { nameList } from '#core/domain/problems/phrases.ts';
 import { subjectsOf } from '#core/domain/summary/lead-up.ts';
+import { decodePathSegment } from '#core/domain/text/path-segment.ts';
 import type { HistoryReader } from '#core/history/history.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Incident, ProblemSubject } from '#core/wire/incident.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import type { Instance } from '#core/wire/instance.ts';
-import type { ActionEvent } from '../actions.ts';
 
 export type Concerns = {
   /** The instances that have a problem, as they were read before the incident. */
   failed: readonly Instance[];
-  member(name: string | null): boolean;
-  event(event: LifecycleEvent): boolean;
-  action(action: ActionEvent): boolean;
+  /** Whether the entry is a change to one of the subjects, or to something that they use. */
+  includes(entry: Entry): boolean;
   /** Omits the edits of profiles in `default` that only share their name with one that the instances use. */
-  withoutNamesakes(events: readonly LifecycleEvent[]): LifecycleEvent[];
-  /** Unlike `member`, this is false for a member that has no problem of its own. */
-  isFailedMember(name: string | null): boolean;
-  /** Whether the event is about something that has a problem, or about a profile of such an instance. */
-  isSubject(event: LifecycleEvent): boolean;
-  /** Whether the event is about a network or volume of an instance that has a problem. */
-  isResource(event: LifecycleEvent): boolean;
-  /** False for an event of an instance that is neither a subject of the incident nor watched. */
-  isImportant(event: LifecycleEvent): boolean;
+  withoutNamesakes(entries: readonly Entry[]): Entry[];
+  /** Whether the entry is about something that has a problem, or about a profile of such an instance. */
+  isSubject(entry: Entry): boolean;
+  /** Whether the entry is about a network or volume of an instance that has a problem. */
+  isResource(entry: Entry): boolean;
+  /** False for an entry of an instance that is neither a subject of the incident nor watched. */
+  isImportant(entry: Entry): boolean;
 };
 
-/** Reads, commands, consoles and file transfers are no changes. */
-const CHANGE_EVENT =
-  /^(?:instance|cluster-member|cluster-certificate|config|profile|project|network|network-(?:forward|load-balancer|peer)|storage-pool|storage-volume)-(?:added|created|deleted|evacuated|healed|migrated|paused|rebuilt|removed|renamed|restarted|restored|resumed|shutdown|started|stopped|updated)$/;
-const MEMBERSHIP_EVENT = /^cluster-member-(?:added|removed|renamed)$/;
 /** For more members, one read of all instances is cheaper. */
 const MAX_LISTS = 4;
 
-/** An action is stored with its instances only as text. */
-export const namesInstance = ({ member, action }: ActionEvent, instance: InstanceRef): boolean =>
-  member === null &&
-  action.what
-    .split(/, | and | to .*/)
-    .some((name) => name === instanceLabel(instance) || name === `${instance.project}/${instance.name}`);
+/** The rules that an incident shares with its alerts take events, because an alert cannot wait for the history. */
+export const toEvent = ({
+  atMs,
+  action,
+  source = '',
+  projects,
+  people,
+  edit,
+  sinceMs,
+}: Entry): LifecycleEvent => ({
+  atMs,
+  action,
+  source,
+  subject: decodePathSegment(source.slice(source.lastIndexOf('/') + 1)),
+  project: projects[0] ?? null,
+  location: null,
+  requestor: null,
+  ...(people.length > 0 && { operator: nameList(people) }),
+  ...(edit && { edit }),
+  ...(sinceMs !== undefined && { sinceMs }),
+});
+
+/** Reads, commands, consoles and file transfers change nothing that Rollcall knows of. */
+const ACCESS = /-(?:exec|retrieved|ready)$|^instance-(?:console|file|log)/;
+
+function isChange({ action, result, subject, routine, isOperatorAction }: Entry): boolean {
+  if (action === 'instance-problem') return routine === undefined;
+  if (describesState(action) || action === 'healing') return action === 'leader';
+  // The incident states the failures of its instances. A failed evacuation has still moved some.
+  return (
+    !ACCESS.test(action) && (result === 'done' || subject?.noun === 'member' || isOperatorAction === true)
+  );
+}
+
+const namesInstances = ({ action, instances }: Entry): boolean =>
+  instances.length > 0 && action !== PROFILE_UPDATED;
 
 async function readInstances(
   history: HistoryReader,
@@ -87,35 +113,70 @@ export async function readConcerns(
     );
   const isCluster = subjects.some(({ kind }) => kind === 'cluster');
   const member = (name: string | null): boolean => isCluster || has('member', name);
-  const named = instancesAmong(failed);
-  const namedKeys = new Set(named.map(instanceKey));
-  const namedReadings = listed.filter((each) => namedKeys.has(instanceKey(each)));
-  const instances = [...named, ...listed.filter(({ location }) => has('member', location))];
-  const keys = new Set(instances.map(instanceKey));
-  const own = listed.filter((each) => keys.has(instanceKey(each)));
-  const important = new Set([...named, ...listed.filter((each) => isWatched(each, watch))].map(instanceKey));
+  const named = new Set(instancesAmong(failed).map(qualifiedName));
+  const namedReadings = listed.filter((each) => named.has(qualifiedName(each)));
+  const own = listed.filter((each) => named.has(qualifiedName(each)) || has('member', each.location));
+  const names = named.union(new Set(own.map(qualifiedName)));
+  const important = named.union(new Set(listed.filter((each) => isWatched(each, watch)).map(qualifiedName)));
   const poolUsers = new Set(
-    listed.filter(({ pools, location }) => pools?.some((pool) => hasPool(pool, location))).map(instanceKey),
+    listed.filter(({ pools, location }) => pools?.some((pool) => hasPool(pool, location))).map(qualifiedName),
   );
+
+  function includesInstance({ instances, members, subject, maintenanceOf }: Entry): boolean {
+    // The line of the evacuation or restore stands for these.
+    if (maintenanceOf !== undefined && member(maintenanceOf)) return false;
+    if (instances.some((name) => poolUsers.has(name))) return true;
+    const isCopy = subject?.noun === 'snapshot' || subject?.noun === 'backup';
+    return (
+      !isCopy && (instances.some((name) => names.has(name)) || members.some((name) => has('member', name)))
+    );
+  }
+
+  function includesOther(entry: Entry): boolean {
+    const [{ action, members }, event] = [entry, toEvent(entry)];
+    const { collection, name, part, type, volume } = pathOf(event);
+    switch (collection) {
+      case 'profiles':
+        return own.some((each) => usesProfile(each, event));
+      case 'projects':
+        return own.some((each) => each.project === name);
+      case 'storage-pools': {
+        const users = own.filter(({ pools }) => pools?.includes(name));
+        if (part === '') return has('pool', name) || users.length > 0;
+        const isUsed = !COPY_EVENT.test(action) && users.some((each) => usesVolume(each, name, type, volume));
+        return hasPool(name, members[0] ?? null) || isUsed;
+      }
+      case 'networks':
+        return (
+          has('network', name) || own.some((each) => usesNetwork(each, name, event.project ?? 'default'))
+        );
+      case 'cluster':
+        if (name !== 'members') return name === 'certificate';
+        return MEMBERSHIP.some((kind) => action.endsWith(kind)) || (part !== '' && member(part));
+      default:
+        return action === 'config-updated' || (action === 'certificate' && isCluster);
+    }
+  }
+
   return {
     failed: namedReadings,
-    member,
-    action: (event) =>
-      event.member === null ? instances.some((each) => namesInstance(event, each)) : member(event.member),
-    withoutNamesakes(events) {
-      const edits = events.filter(({ action }) => action === PROFILE_UPDATED);
-      const used = new Set(own.flatMap((each) => profileEditsOf(each, edits)));
-      const namesakes = new Set(
-        edits.filter((edit) => !used.has(edit) && own.some((each) => usesProfile(each, edit))),
+    includes: (entry) =>
+      isChange(entry) && (namesInstances(entry) ? includesInstance(entry) : includesOther(entry)),
+    withoutNamesakes(entries) {
+      const edits = entries.flatMap((entry) =>
+        entry.action === PROFILE_UPDATED ? { ...toEvent(entry), entry } : [],
       );
-      return events.filter((event) => !namesakes.has(event));
+      const used = new Set(own.flatMap((each) => profileEditsOf(each, edits)));
+      const namesakes = edits.filter(
+        (edit) => !used.has(edit) && own.some((each) => usesProfile(each, edit)),
+      );
+      return entries.filter((entry) => namesakes.every((each) => each.entry !== entry));
     },
-    isFailedMember: (name) => has('member', name),
-    isSubject(event) {
+    isSubject(entry) {
+      if (namesInstances(entry)) return entry.instances.some((name) => named.has(name));
+      const event = toEvent(entry);
       const { collection, name, part } = pathOf(event);
       switch (collection) {
-        case 'instances':
-          return namedKeys.has(instanceKey({ project: event.project ?? 'default', name }));
         case 'profiles':
           return namedReadings.some((each) => usesProfile(each, event));
         case 'storage-pools':
@@ -123,44 +184,10 @@ export async function readConcerns(
         case 'networks':
           return has('network', name);
         default:
-          return collection === 'cluster' && name === 'members' && has('member', event.subject);
+          return collection === 'cluster' && name === 'members' && has('member', part);
       }
     },
-    isResource: (event) => namedReadings.some((each) => usesResource(each, event)),
-    isImportant(event) {
-      const instance = instanceOf(event);
-      return instance === null || important.has(instanceKey(instance));
-    },
-    event(event) {
-      const { action, subject, location, movedTo } = event;
-      if (!CHANGE_EVENT.test(action) && !COPY_EVENT.test(action)) return false;
-      const { collection, name, part, type, volume } = pathOf(event);
-      const project = event.project ?? 'default';
-      switch (collection) {
-        case 'instances': {
-          const key = instanceKey({ project, name });
-          if (poolUsers.has(key)) return true;
-          return part === '' && (keys.has(key) || has('member', location) || has('member', movedTo));
-        }
-        case 'profiles':
-          return own.some((each) => usesProfile(each, event));
-        case 'projects':
-          return own.some((each) => each.project === name);
-        case 'storage-pools': {
-          const users = own.filter(({ pools }) => pools?.includes(name));
-          if (part === '') return has('pool', name) || users.length > 0;
-          const isUsed =
-            !COPY_EVENT.test(action) && users.some((each) => usesVolume(each, name, type, volume));
-          return hasPool(name, location) || isUsed;
-        }
-        case 'networks':
-          return has('network', name) || own.some((each) => usesNetwork(each, name, project));
-        case 'cluster':
-          return name !== 'members' || MEMBERSHIP_EVENT.test(action) || member(subject);
-        default:
-          // The location is only the member that received the command.
-          return action === 'config-updated' || member(location);
-      }
-    },
+    isResource: (entry) => namedReadings.some((each) => usesResource(each, toEvent(entry))),
+    isImportant: (entry) => !namesInstances(entry) || entry.instances.some((name) => important.has(name)),
   };
 }

@@ -97,7 +97,7 @@ describe('between the bounds of a fault', () => {
   it('an edit is listed once, in the lead-up', async () => {
     const occurrences = [event(-20, 'network-updated', 'ana', 'networks/front'), edit(-10, null, 'a')];
     expect(await changesOf(occurrences, unseen(CRASH))).toMatchObject({
-      earlier: ['ana edited network front', 'db changed: a added'],
+      earlier: ['ana edited the network front', 'db was changed: a added'],
       later: [],
     });
   });
@@ -129,8 +129,8 @@ it.each([-10, 1])(
 it("keeps a profile's event whose differences arrived late", async () => {
   const occurrences = [event(-90, 'profile-updated', 'ana', 'profiles/base'), inherited(-60, 'a')];
   expect((await changesOf(occurrences, CRASH)).earlier).toEqual([
-    'ana edited profile base',
-    'db changed: a added, through a profile',
+    'ana edited the profile base',
+    'db was changed through a profile: a added',
   ]);
 });
 
@@ -147,8 +147,8 @@ it('has one line for the instances that got the same differences through a profi
     event(-30, 'instance-updated', null, 'instances/wiki', more),
   ];
   expect((await changesOf(occurrences, OUTAGE)).earlier).toEqual([
-    'ana edited profile base',
-    '2 instances changed (db and wiki): a added, through a profile',
+    'ana edited the profile base',
+    'db and wiki were changed through a profile: a added',
   ]);
 });
 
@@ -158,9 +158,9 @@ it('names everyone who edited a profile, although its differences could fill the
     event(1 - 10 * index, 'profile-updated', index === 6 ? 'ben' : 'ana', 'profiles/base'),
   ]);
   const { earlier } = await changesOf(occurrences, CRASH);
-  expect(earlier.filter((line) => !line.endsWith('through a profile'))).toEqual([
-    'ben edited profile base',
-    'ana edited profile base 5 times',
+  expect(earlier.filter((line) => !line.includes('through a profile'))).toEqual([
+    'ben edited the profile base',
+    'ana edited the profile base (5 times)',
   ]);
   expect(earlier).toHaveLength(7);
 });
@@ -181,7 +181,7 @@ it('counts the other instances that got the same differences through a profile',
     event(-59, 'instance-updated', null, `instances/${name}`, { edit: { ...editOf(key), inherited: true } }),
   );
   expect((await changesOf([inherited(-60, 'a'), ...others], CRASH)).earlier).toEqual([
-    'db changed: a added, through a profile (also in 2 other instances)',
+    'db was changed through a profile: a added (also in 2 other instances)',
   ]);
 });
 
@@ -190,7 +190,7 @@ it("prefers a failed instance's differences to events of its profile that have n
     event(-50 + index, 'profile-updated', user, 'profiles/base'),
   );
   const { earlier } = await changesOf([inherited(-60, 'a'), ...bare], CRASH);
-  expect(earlier[0]).toBe('db changed: a added, through a profile');
+  expect(earlier[0]).toBe('db was changed through a profile: a added');
 });
 
 it.each([
@@ -200,7 +200,7 @@ it.each([
   ["its own edit after its member's outage", [edit(-3000, 'ana', 'a')], [OUTAGE, CRASH]],
 ])('of a failed instance, prefers %s to general settings', async (_title, own, faults) => {
   const general = [1, 2, 3, 4, 5].map((index) =>
-    event(-60 * index, 'project-updated', 'ben', 'projects/default'),
+    event(-60 * index, 'project-updated', `user-${index}`, 'projects/default'),
   );
   const { earlier, otherChanges } = await changesOf([...own, ...general], ...faults);
   expect(earlier).toHaveLength(5);
@@ -226,7 +226,7 @@ describe('the edits since the last start', () => {
   ])('are listed after a %s start', async (_title, fault) => {
     expect((await changesOf(occurrences, fault)).earlier).toEqual([
       'ben changed db: own added',
-      'eve changed profile base: shared added',
+      'eve changed the profile base: shared added',
       'ben changed db: recent added',
     ]);
   });
@@ -244,7 +244,7 @@ describe('the edits since the last start', () => {
   it('are searched for only once', async () => {
     const { past, read } = await start({ occurrences }, FAILED_RESTART);
     const first = await read();
-    const search = vi.spyOn(past, 'occurrences');
+    const search = vi.spyOn(past, 'activity');
     expect(await read()).toEqual(first);
     expect(Math.min(...search.mock.calls.map(([{ fromMs }]) => fromMs))).toBe(at(-3600));
   });
@@ -288,7 +288,7 @@ describe('a command', () => {
     expect(earlier.filter((text) => text.startsWith('ben changed'))).toHaveLength(5);
     expect(earlier.slice(5)).toEqual([
       'ana ran a command in db',
-      ...[1, 2].map(() => expect.stringMatching(/^check-\d .*the last of at least 333/)),
+      ...[1, 2].map(() => expect.stringMatching(/^check-\d .*the last of 336/)),
     ]);
   });
 });
@@ -306,13 +306,13 @@ describe('the log', () => {
     ];
     expect(await changesOf(occurrences, CRASH)).toMatchObject({
       earlier: [],
-      later: ['ana changed db: a added', 'ben edited network front', 'ana restored db'],
+      later: ['ana changed db: a added', 'ben edited the network front', 'ana restored db from a snapshot'],
     });
   });
 
   it("does not repeat a profile's edit from the lead-up", async () => {
     expect(await changesOf([profileEdit(-1, 'ana', 'a'), inherited(1, 'a')], CRASH)).toMatchObject({
-      earlier: ['ana changed profile base: a added'],
+      earlier: ['ana changed the profile base: a added'],
       later: [],
     });
   });

@@ -1,43 +1,37 @@
-/** Lists the changes to an incident's subjects before and during it, each once. They are facts, not causes. */
+/** Lists the entries about an incident's subjects before and during it, each once. They are facts, not causes. */
 
-import { actorOf } from '#core/domain/activity/operator.ts';
-import { groupInherited, withoutEchoes } from '#core/domain/edits/echoes.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { Entry, EntryGroup } from '#core/domain/activity/entries/entry.ts';
+import { EVACUATED, RESTORED } from '#core/domain/activity/entries/records.ts';
+import { groupEntries } from '#core/domain/activity/entries/rows.ts';
+import { hasNoEffect } from '#core/domain/activity/format-event.ts';
+import { PROFILE_EDIT_MS, PROFILE_UPDATED, coincidesWith } from '#core/domain/edits/edit-events.ts';
 import { describeRecentEdit } from '#core/domain/edits/edit-sentence.ts';
-import { MEMBERSHIP, MEMBER_EDITS } from '#core/domain/edits/member-edits.ts';
-import { withoutCopyFreezes } from '#core/domain/instances/copy-events.ts';
-import { createRequestorFinder } from '#core/domain/instances/event-requestors.ts';
-import { foldMoves } from '#core/domain/instances/instance-events.ts';
-import { indexOperations } from '#core/domain/instances/instance-requests.ts';
 import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
+import { counted } from '#core/domain/summary/phrases.ts';
 import { createParagraphClock } from '#core/domain/text/local-time.ts';
-import { HOUR_MS } from '#core/domain/time.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { HistoryReader } from '#core/history/history.ts';
 import { unwrap } from '#core/history/read/store-reads.ts';
-import type { Range } from '#core/http/request/range.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
-import type { ChangeKind, RecordedChange } from '#core/wire/change.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Incident } from '#core/wire/incident.ts';
-import { type IncidentTimes, actionCandidate, candidatesOf } from './candidates.ts';
-import { type IncidentChanges } from './change-line.ts';
-import { EDIT_EVENT, MAX_CHANGES, chooseChanges, describeRest, isSubjectEdit } from './change-ranks.ts';
-import { readCommands } from './commands.ts';
-import { type Concerns, readConcerns } from './concerns.ts';
-import { rebuildsOf, withoutRejectedEdits } from './event-groups.ts';
-import { MEMBER_CHANGES, SYMPTOMS } from './member-changes.ts';
-import { readPendingEdits } from './pending-edits.ts';
+import { type IncidentChanges, describeLine } from './change-line.ts';
 import {
-  type OccurrenceList,
-  PAGES,
-  contentsOf,
-  mergeLists,
-  readAllEvents,
-  readEdits,
-} from './read-events.ts';
+  type Candidate,
+  MAX_CHANGES,
+  chooseChanges,
+  createRanking,
+  describeRest,
+  isEdit,
+  isSubjectEdit,
+} from './change-ranks.ts';
+import { findCommands } from './commands.ts';
+import { type Concerns, readConcerns, toEvent } from './concerns.ts';
+import { readPendingEdits } from './pending-edits.ts';
 
 const MAX_LATER_CHANGES = 20;
-/** The removal of a member ends its problem, which the log states already. */
-const LOGGED_CHANGES = MEMBER_EDITS.filter((kind) => kind !== 'member-removed');
+const REFRESH_MS = 3 * SECOND_MS;
 
 /** `toMs` is the end of the review, and `problems` are those of the incident's account. */
 type ChangesScope = {
@@ -46,6 +40,9 @@ type ChangesScope = {
   problems: readonly AccountProblem[];
   watch?: WatchRules | undefined;
 };
+
+/** The fault began between `onsetMs` and `foundAtMs`, and the review ends at `toMs`. */
+type IncidentTimes = { onsetMs: number; foundAtMs: number; toMs: number };
 
 export async function readIncidentChanges(
   history: HistoryReader,
@@ -56,66 +53,53 @@ export async function readIncidentChanges(
   const times: IncidentTimes = { onsetMs, foundAtMs, toMs };
   const before = { fromMs: onsetMs - HOUR_MS, toMs: foundAtMs };
   const during = { fromMs: foundAtMs, toMs };
-  // An action is stored when it ends. If that is during the incident, its log lists it.
-  const actionRange = { ...before, toMs: Math.min(incident.endedAtMs ?? Infinity, foundAtMs + HOUR_MS) };
   const concerns = await readConcerns(history, incident, onsetMs - 1, watch);
-  const [recent, pending, later, commands, changesBefore, changesDuring, allActions] = await Promise.all([
-    readAllEvents(history, before),
-    readPendingEdits(history, problems, before.fromMs),
-    readEdits(history, during),
-    readCommands(history, problems),
-    readMemberChanges(history, before, MEMBER_CHANGES, concerns),
-    readMemberChanges(history, during, LOGGED_CHANGES, concerns),
-    unwrap(history.occurrences({ ...actionRange, limit: PAGES.size, kinds: ['action'] })),
-  ]);
-  const actions = allActions.items.filter((each) => each.kind === 'action').filter(concerns.action);
-  const all = eventsOf(mergeLists([pending, recent, later]));
-  const inherited = groupInherited(all);
+  const pending = await readPendingEdits(history, problems, before.fromMs);
+  const recent = await unwrap(history.activity({ ...before, withRoutine: true }));
+  const later = await unwrap(history.activity(during));
+  const all = [...recent.entries, ...later.entries];
   // The pending edits were already selected by their instance.
-  const events = concerns
-    .withoutNamesakes(all)
-    .filter((event) => event.atMs < before.fromMs || concerns.event(event));
-  // An edit without an event can be found after the fault, and still have preceded it.
-  const isEarlier = ({ atMs, sinceMs = atMs }: LifecycleEvent): boolean => sinceMs < foundAtMs;
-  const mayBeSymptom = (event: LifecycleEvent): boolean =>
-    event.atMs >= onsetMs && actorOf(event) === null && !EDIT_EVENT.test(event.action);
-  const leadUp = candidatesOf(
-    {
-      events: events.filter((event) => isEarlier(event) && !mayBeSymptom(event)),
-      inherited,
-      changes: changesBefore.filter(({ atMs, kind }) => atMs < onsetMs || !SYMPTOMS.includes(kind)),
-      actions: actions.filter(({ action }) => action.startedAtMs < foundAtMs),
-    },
-    concerns,
-    times,
+  const own = concerns.withoutNamesakes(
+    withoutRejectedEdits([...pending, ...all.filter(concerns.includes)], [...pending, ...all]),
   );
-  const log = candidatesOf(
-    { events: events.filter((event) => !isEarlier(event)), inherited, changes: changesDuring, actions },
-    concerns,
-    times,
+  const { leadUp = [], log = [] } = Object.groupBy(own, (each) =>
+    isEarlier(each, times) ? 'leadUp' : 'log',
   );
+  const { ofJobs = [], listed = [] } = Object.groupBy(withoutSymptoms(leadUp, times), (each) =>
+    each.routine?.noun === 'short-lived instance' && !concerns.isImportant(each) ? 'ofJobs' : 'listed',
+  );
+  const commands = findCommands(all, problems);
   const earlier = chooseChanges(
-    [...actions.filter(({ atMs }) => atMs < foundAtMs).map(actionCandidate), ...leadUp.candidates],
+    listCandidates(
+      listed.map((each) => (each.atMs < foundAtMs ? each : atRequest(each))),
+      all,
+      concerns,
+      times,
+    ),
     commands.filter(({ line }) => line.atMs < foundAtMs),
     MAX_CHANGES,
   );
+  // The log has the actions in Rollcall already, and the end of a problem by the removal of its member.
+  const edits = log.filter(
+    (each) => isEdit(each) && !each.isOperatorAction && each.action !== 'member-removed',
+  );
   const logged = chooseChanges(
-    log.candidates.filter(isSubjectEdit),
+    listCandidates(edits, all, concerns, times).filter(isSubjectEdit),
     commands.filter(({ line }) => line.atMs >= foundAtMs),
     MAX_LATER_CHANGES,
   );
-  const oldestMs = Math.min(before.fromMs, ...pending.items.map(({ atMs }) => atMs));
-  const otherChanges = describeRest({ ...before, fromMs: oldestMs }, earlier.omitted, {
-    ...leadUp,
-    isCut: recent.isCut || pending.isCut,
-  });
-  const otherLaterChanges = describeRest(during, logged.omitted, { isCut: later.isCut });
+  const oldestMs = Math.min(before.fromMs, ...pending.map(({ atMs }) => atMs));
+  const otherChanges = describeRest({ ...before, fromMs: oldestMs }, earlier.omitted, ofJobs);
+  const otherLaterChanges = describeRest(during, logged.omitted);
   const recentEdit = describeRecentEdit(
     // Below the title of a host's failure, the edit of an instance would read as its cause.
     problems.every(({ subject }) => subject.kind === 'instance')
       ? problems.map((each) => ({ ...each, state: 'present' }))
       : [],
-    () => ({ events: contentsOf(mergeLists([recent, later])).events, instances: concerns.failed }),
+    () => ({
+      events: [...recent.entries, ...later.entries.filter(isEdit)].flatMap(listEvidence),
+      instances: concerns.failed,
+    }),
     { time: createParagraphClock(zone) },
   );
   return {
@@ -127,26 +111,94 @@ export async function readIncidentChanges(
   };
 }
 
-/** Oldest first. */
-async function readMemberChanges(
-  history: HistoryReader,
-  range: Range,
-  kinds: readonly ChangeKind[],
-  concerns: Concerns,
-): Promise<RecordedChange[]> {
-  const { items } = await unwrap(history.changes({ ...range, kinds, limit: PAGES.size }));
-  return items
-    .toReversed()
-    .filter(({ kind, member }) => MEMBERSHIP.includes(kind) || concerns.member(member));
+/** A launch is also the first start of its instance. */
+function listEvidence(entry: Entry): LifecycleEvent[] {
+  const event = toEvent(entry);
+  const isLaunch = entry.action === 'instance-created' && entry.leaves === 'running';
+  return entry.result !== 'done'
+    ? []
+    : isLaunch
+      ? [event, { ...event, action: 'instance-started' }]
+      : [event];
 }
 
-/** The events of one edit can lie on both sides of the incident's start, so they are joined before they are divided. */
-function eventsOf(found: OccurrenceList): LifecycleEvent[] {
-  const { events, operations } = contentsOf(found);
-  const [operationsOf, withRequestor] = [indexOperations(operations), createRequestorFinder()];
-  const authored = [...foldMoves(withoutCopyFreezes(withoutRejectedEdits(events))), ...rebuildsOf(operations)]
-    .toSorted((a, b) => a.atMs - b.atMs)
-    // The time at which an edit was found says nothing about its operation.
-    .map((event) => (event.sinceMs === undefined ? withRequestor(event, operationsOf) : event));
-  return withoutEchoes(authored);
+/**
+ * An edit without an event can be found after the fault, and a request can end after it. The log lists an action in
+ * Rollcall that ends during the incident.
+ */
+function isEarlier(entry: Entry, { foundAtMs }: IncidentTimes): boolean {
+  const { atMs, sinceMs = atMs, startedAtMs = atMs, isOperatorAction } = entry;
+  return (isOperatorAction ? atMs : Math.min(isEdit(entry) ? sinceMs : atMs, startedAtMs)) < foundAtMs;
+}
+
+/** The result of an evacuation or restore was not known yet. */
+function atRequest(entry: Entry): Entry {
+  const { quote: _quote, note: _note, ...begun } = { ...entry, atMs: entry.startedAtMs ?? entry.atMs };
+  if (entry.action !== EVACUATED && entry.action !== RESTORED) return { ...entry, atMs: begun.atMs };
+  const lead = entry.action === EVACUATED ? 'the evacuation of' : 'the restore of';
+  return { ...begun, phrase: { lead, predicate: 'began' } };
+}
+
+/** The server also sends the event for an edit of a profile that it rejects. No instance is then updated. */
+function withoutRejectedEdits(entries: readonly Entry[], all: readonly Entry[]): Entry[] {
+  const inherited = all.filter(({ edit }) => edit?.inherited).map(toEvent);
+  const hasEffect = (entry: Entry): boolean =>
+    entry.edit === undefined
+      ? entry.instances.length > 0 || inherited.some((each) => coincidesWith(each, toEvent(entry)))
+      : !hasNoEffect(entry);
+  return entries.filter((entry) => entry.action !== PROFILE_UPDATED || hasEffect(entry));
+}
+
+/** Omits what the fault itself can have caused. */
+function withoutSymptoms(entries: readonly Entry[], { onsetMs }: IncidentTimes): Entry[] {
+  const last = new Map(entries.map((each) => [each.instances[0], each]));
+  return entries.filter((entry) => {
+    const { action, atMs, people, leaves, instances } = entry;
+    if (people.length > 0 || isEdit(entry)) return true;
+    // A last stop that nobody requested is how a crash or the shutdown of a host begins.
+    if ((leaves === 'stopped' || action === 'instance-problem') && last.get(instances[0]) === entry)
+      return false;
+    // A daemon that shuts down hands over its role first.
+    return atMs < (action === 'roles' || action === 'leader' ? onsetMs - MINUTE_MS : onsetMs);
+  });
+}
+
+/** Unlike a row of Activity, a line cannot be opened, so edits with different values never share one. */
+const groupAlike = (entries: readonly Entry[]): EntryGroup[] =>
+  [...Map.groupBy(entries, ({ edit }) => JSON.stringify(edit)).values()].flatMap((same) =>
+    groupEntries(same.toSorted((a, b) => a.atMs - b.atMs)),
+  );
+
+function listCandidates(
+  entries: readonly Entry[],
+  all: readonly Entry[],
+  concerns: Concerns,
+  times: IncidentTimes,
+): Candidate[] {
+  const rankOf = createRanking(all, concerns);
+  const inherited = all.filter(({ edit }) => edit?.inherited);
+  return groupAlike(entries).map((group) => {
+    const last = group.at(-1) ?? group[0];
+    const others = inherited.filter(
+      ({ id, atMs, edit }) =>
+        Math.abs(atMs - last.atMs) <= PROFILE_EDIT_MS &&
+        isDeepStrictEqual(edit, last.edit) &&
+        group.every((each) => each.id !== id),
+    );
+    const suffix = others.length > 0 ? ` (also in ${counted(others.length, 'other instance')})` : '';
+    const { line } = describeLine(group, { suffix });
+    return { line: { ...line, visibleAtMs: findVisibleTime(last, all, times) }, group, rank: rankOf(group) };
+  });
+}
+
+/** The instance list is read again after an event. The link must not reach the next entry or the incident. */
+function findVisibleTime(
+  { atMs, source, subject }: Entry,
+  all: readonly Entry[],
+  { onsetMs, foundAtMs, toMs }: IncidentTimes,
+): number {
+  if (subject === null || subject.noun === 'member') return atMs;
+  const next = all.find((each) => each.source === source && each.atMs > atMs);
+  const limitsMs = [next?.atMs ?? toMs, onsetMs, foundAtMs].filter((limitMs) => limitMs > atMs);
+  return Math.min(atMs + REFRESH_MS, ...limitsMs.map((limitMs) => limitMs - 1));
 }

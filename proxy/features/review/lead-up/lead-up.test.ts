@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createMemberDetails } from '#core/cluster/state/member-details.ts';
 import { createSamples } from '#core/cluster/state/samples.ts';
+import { ran } from '#core/domain/testing/activity.ts';
 import { NOW_MS, instance, lifecycle, member, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import type { HistoryReader } from '#core/history/history.ts';
 import { incidentRecords } from '#core/history/read/incidents.ts';
@@ -115,7 +116,7 @@ function event(
   return {
     kind: 'lifecycle',
     atMs,
-    member: 'node-1',
+    member: more.location ?? 'node-1',
     event: lifecycle(1, { atMs, action, source: `/1.0/${path}`, subject, ...more }),
   };
 }
@@ -254,6 +255,7 @@ describe('the earlier changes', () => {
   const LOWERED = {
     differences: [{ key: 'limits.memory', kind: 'changed' as const, before: '1GiB', after: '64MiB' }],
   };
+  const SECONDS = (at(0) - NOW_MS) / 1000;
   const ownPath = 'cluster/members/node-1';
   it.each<[string, Partial<Batch>, string[]]>([
     [
@@ -279,25 +281,25 @@ describe('the earlier changes', () => {
           ...Array.from({ length: 1001 }, (_, index) => event(-index, 'instance-exec')),
         ],
       },
-      ['ops changed profile web: limits.memory 1GiB → 64MiB, in 2 instances'],
+      ['ops changed the profile web: limits.memory 1GiB → 64MiB, in 2 instances'],
     ],
     [
-      'join repetitions and bulk commands, but not edits',
+      'join repetitions and bulk commands, but not edits with different values',
       {
         occurrences: [
           event(-1200, 'instance-restarted'),
           event(-1000, 'instance-restarted'),
-          event(-900, 'instance-updated'),
+          event(-900, 'instance-updated', undefined, { edit: LOWERED }),
           event(-600, 'instance-updated'),
           event(-61, 'instance-stopped'),
           event(-60, 'instance-stopped', 'instances/db'),
         ],
       },
       [
-        'ops restarted web-1 2 times',
+        'ops restarted web-1 (2 times)',
+        'ops changed web-1: limits.memory 1GiB → 64MiB',
         'ops changed web-1',
-        'ops changed web-1',
-        'ops stopped 2 instances (db and web-1)',
+        'ops stopped web-1 and db',
       ],
     ],
     [
@@ -307,9 +309,10 @@ describe('the earlier changes', () => {
           event(-62, 'instance-shutdown', undefined, { location: 'node-2' }),
           event(-61, 'instance-migrated', undefined, { ...UNREQUESTED, location: 'node-2' }),
           event(-60, 'instance-started'),
+          ran([SECONDS - 63, SECONDS - 59], 'Migrating instance', 'web-1', 'ops'),
         ],
       },
-      ['web-1 moved from node-2 to node-1'],
+      ['ops moved web-1 from node-2 to node-1'],
     ],
     [
       'list an action once',
@@ -333,7 +336,7 @@ describe('the earlier changes', () => {
           change(2, at(-89), { kind: 'maintenance', after: 'evacuation finished' }),
         ],
       },
-      ['ops evacuated member node-1'],
+      ['ops evacuated node-1'],
     ],
     [
       'say who edited a member, and what',
@@ -341,13 +344,13 @@ describe('the earlier changes', () => {
         occurrences: [event(-20, 'cluster-member-updated', ownPath)],
         changes: [change(1, at(-19), { kind: 'roles', before: '', after: 'event-hub' })],
       },
-      ['node-1 became event-hub, by ops'],
+      ['ops changed node-1: became event-hub'],
     ],
     [
       'are the latest five, preferring those of users',
       {
         occurrences: ['a', 'b', 'c', 'd', 'e', 'f'].map((name, index) =>
-          event(-900 + 60 * index, 'instance-started', `instances/${name}`, index === 0 ? {} : UNREQUESTED),
+          event(-3500 + 660 * index, 'instance-started', `instances/${name}`, index === 0 ? {} : UNREQUESTED),
         ),
       },
       ['ops started a', 'c started', 'd started', 'e started', 'f started'],
@@ -395,11 +398,11 @@ describe('the earlier changes', () => {
         ],
       },
       [
-        'ops edited network front',
-        'ops changed volume default_data',
-        'ops changed storage pool local',
+        'ops edited the network front',
+        'ops changed the volume data in pool local',
+        'ops changed the storage pool local',
         'ops changed the server configuration',
-        'ops removed member node-4',
+        'ops removed node-4',
       ],
     ],
   ])('%s', async (_name, records, texts) => {
@@ -412,7 +415,7 @@ describe('the earlier changes', () => {
       event(-1950 + 100 * index, 'instance-deleted', `instances/job-${index}`),
     ]);
     const starts = ['a', 'b', 'c', 'd', 'e'].map((name, index) =>
-      event(-900 + 60 * index, 'instance-started', `instances/${name}`),
+      event(-2900 + 660 * index, 'instance-started', `instances/${name}`),
     );
     const { cluster } = await start({
       occurrences: [

@@ -28,7 +28,7 @@ export const leadUpSection = (
     ].join('\n\n'),
   );
 
-export const countOf = ({ label, detail }: OtherChanges): string =>
+export const countOf = ({ label, detail }: Pick<OtherChanges, 'label' | 'detail'>): string =>
   markdownText(`Not listed: ${label}${detail === null ? '' : `, ${detail}`}.`);
 
 /** A report cannot be expanded, so it has every difference. The result is not escaped. */

@@ -3,6 +3,7 @@ import { nameList } from '~domain/problems/phrases.ts';
 import { formatCount } from '~domain/text/quantities.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { ActivityKind, ActivityRow } from '~wire/activity.ts';
+import type { ClusterSummary } from '~wire/api.ts';
 import { type ActivityScope, type ActivityState, useActivity } from '#web/core/api/activity.ts';
 import { useZone } from '#web/core/url/display.tsx';
 import { usePaths } from '#web/core/url/paths.ts';
@@ -35,6 +36,16 @@ const NOTE = 'border-t border-line px-5 py-2 text-soft first:border-t-0';
 export const describeMembers = ({ members }: ActivityRow): string =>
   members.length > 2 ? `${members.length} members` : nameList(members);
 
+/** For a list of several clusters. */
+export const describePlace =
+  (clusters: readonly ClusterSummary[]) =>
+  (row: ActivityRow): string => {
+    const cluster = clusters.find(({ key }) => key === row.cluster);
+    return [cluster?.name ?? row.cluster, !cluster?.standalone && describeMembers(row)]
+      .filter(Boolean)
+      .join(', ');
+  };
+
 /** The rows of a list under the names of their days, newest first. `empty` is shown if there are none. */
 export function ActivityRows({
   state,
@@ -52,6 +63,11 @@ export function ActivityRows({
       className="@container aria-busy:opacity-60"
     >
       <Status state={state} nowMs={shared.nowMs} />
+      {first?.historyError !== undefined && (
+        <p role="status" className={NOTE}>
+          Entries may be missing, because the history cannot be written: {first.historyError}.
+        </p>
+      )}
       {first !== undefined && rows.length === 0 && failure === undefined && empty}
       {Array.from(days, ([date, own]) => {
         const atMs = own[0]?.atMs ?? 0;

@@ -18,6 +18,7 @@ import { incidentPins } from '#web/features/notes/pins.ts';
 import { useReturnFocus } from '#web/features/notes/useReturnFocus.ts';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import { formatClockOn } from '#web/lib/time/instant.ts';
+import { rangeParams } from '#web/lib/url.ts';
 import { Button } from '#web/ui/Button.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
@@ -86,7 +87,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
   );
   const earlier = (data?.earlierChanges ?? []).map((each) => earlierEntry(each, incident, links));
   const others = [data?.otherChanges, data?.otherLaterChanges].flatMap((period) =>
-    period === undefined ? [] : otherChangesEntry(period, paths.timeline(cluster, { period, as: 'table' })),
+    period === undefined ? [] : otherChangesEntry(period, paths.activity(cluster, rangeParams(period))),
   );
   const entries = [...earlier, ...others, ...own].toSorted((a, b) => a.atMs - b.atMs);
   const marked = entries.filter(({ level }) => level !== null);

@@ -1,7 +1,7 @@
 /** Compares the instance lists of two times. */
 
 import { describeGrant } from '~domain/access/grant.ts';
-import { SHORT_LIFE_MS } from '~domain/activity/short-lived.ts';
+import { SHORT_LIFE_MS } from '~domain/activity/limits.ts';
 import { storedSettingsOf, netDifferences, differencesOf } from '~domain/edits/differences.ts';
 import { areInstancesLive, isFresh } from '~domain/freshness.ts';
 import { isWatched } from '~domain/instances/instance-watch.ts';

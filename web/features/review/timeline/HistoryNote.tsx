@@ -1,11 +1,15 @@
 import { ShortLivedNote } from '#web/core/components/moment/ShortLivedNote.tsx';
 import { Timestamp } from '#web/core/components/time/Timestamp.tsx';
+import { usePaths } from '#web/core/url/paths.ts';
 import { formatCount } from '#web/lib/text/units.ts';
 import type { Bounds } from '#web/lib/time/intervals.ts';
+import { rangeParams } from '#web/lib/url.ts';
+import { TextLink } from '#web/ui/TextLink.tsx';
 import type { HistoryExtent } from './bounds.ts';
 import type { LoadedHistory } from './useTimelineHistory.ts';
 
 type HistoryNoteProps = {
+  cluster: string;
   history: LoadedHistory;
   /** How many of the instances that were down have no lane. */
   omittedInstances: number;
@@ -16,13 +20,16 @@ type HistoryNoteProps = {
 
 /** Shows when the history starts and warns if the displayed data is incomplete. */
 export function HistoryNote({
+  cluster,
   history,
   omittedInstances,
   extent,
   bounds,
   shortLivedFromMs,
 }: HistoryNoteProps) {
-  const { cutAtMs, unreadable, pending, failure } = history;
+  const { entriesCutAtMs, sources, unreadable, pending, failure } = history;
+  const cutAtMs = Math.max(history.cutAtMs ?? 0, entriesCutAtMs ?? 0);
+  const routinePath = usePaths().activity(cluster, { ...rangeParams(bounds), kind: 'routine' });
   const { firstMs, nowMs } = extent;
   return (
     <div className="text-sm text-faint">
@@ -47,13 +54,22 @@ export function HistoryNote({
           time range, so the timeline is incomplete.
         </p>
       )}
+      {sources.entries.some(({ isFolded }) => isFolded) && (
+        <p className="text-soft">
+          Routine work, such as short-lived instances and scheduled snapshots, is listed in{' '}
+          <TextLink to={routinePath} look="inline">
+            Activity
+          </TextLink>
+          .
+        </p>
+      )}
       {omittedInstances > 0 && (
         <p className="text-soft">
           No lane for {formatCount(omittedInstances)} of the instances that were down. An incident lists all
           of its own.
         </p>
       )}
-      {cutAtMs !== null && cutAtMs > bounds.fromMs && (
+      {cutAtMs > bounds.fromMs && (
         <p className="text-soft">
           Too many events to show. Some events before <Timestamp atMs={cutAtMs} nowMs={nowMs} /> are hidden.
           Zoom in to see them.

@@ -272,6 +272,7 @@ export function TimelinePage() {
         <footer className="flex shrink-0 flex-wrap items-center justify-between gap-x-6 gap-y-1 border-t border-line px-5 py-2">
           {view.form === 'lanes' && <Legend timeline={timeline} bounds={bounds} />}
           <HistoryNote
+            cluster={cluster}
             history={loaded}
             omittedInstances={timeline.instanceTotals.omitted}
             extent={extent}

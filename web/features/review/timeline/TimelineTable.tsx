@@ -113,7 +113,7 @@ const createColumns = (
         <span className="min-w-0 wrap-anywhere md:one-line">
           <EventText cluster={cluster} event={event} />
           <span className="text-soft">
-            <UntrustedText prefix=" by " text={event.by} />
+            <UntrustedText prefix=", by " text={event.by} />
             {event.sinceMs !== null && <UnseenTime sinceMs={event.sinceMs} atMs={event.atMs} />}
           </span>
         </span>

@@ -9,5 +9,9 @@ export const matchesText = (filter: TimelineFilter, member: string | null, entry
   (filter.member === '' || (member !== null && matchesMember(filter, member))) &&
   hasWords(`${member ?? ''} ${entryText}`, filter.text);
 
-export const matchesEvent = (filter: TimelineFilter, { kind, member, text, by }: TimelineEvent): boolean =>
-  includesKind(filter, kind) && matchesText(filter, member, `${text} ${by ?? ''}`);
+export const matchesEvent = (
+  filter: TimelineFilter,
+  { kind, member, text, by, isOperation }: TimelineEvent,
+): boolean =>
+  (includesKind(filter, kind) || (isOperation === true && includesKind(filter, 'operations'))) &&
+  matchesText(filter, member, `${text} ${by ?? ''}`);

@@ -10,7 +10,7 @@ import {
 } from '#web/core/components/lanes/member-lanes.ts';
 import { LEVEL_STYLES } from '#web/lib/status/levels.ts';
 import { type Bounds, type ValueInterval, within } from '#web/lib/time/intervals.ts';
-import { type TimelineFilter, type TimelineKind, includesKind } from '../url/timeline-filter.ts';
+import { type TimelineFilter, type TimelineKind } from '../url/timeline-filter.ts';
 import { type TimelineEvent, eventFromInterval, eventsWithin } from './events/timeline-event.ts';
 import { matchesEvent, matchesText } from './filter.ts';
 import type { TimelineData } from './timeline-data.ts';
@@ -63,7 +63,7 @@ export function entriesOf(
         })),
       ];
     }),
-    ...eventsWithin(events, bounds).filter((each) => !(each.isRepetition && includesKind(filter, 'events'))),
+    ...eventsWithin(events, bounds),
   ];
   // Data gaps ignore the type and member filters. Otherwise, missing data would look like a period without
   // changes.

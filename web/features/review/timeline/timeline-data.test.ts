@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { availability } from '~domain/summary/availability.ts';
+import { storedEvents, unfoldedRowsOf } from '~domain/testing/activity.ts';
 import { problemInterval } from '~domain/testing/problem-intervals.ts';
 import { verdictOf } from '~domain/testing/reasons.ts';
 import {
@@ -49,8 +50,8 @@ const statusHistory: StatusHistory = {
   levels: [{ fromMs: ago(10 * MINUTE), level: 'ok' }],
 };
 const ALL: TimelineFilter = { member: '', text: '', kinds: [] };
-const live = { changes: [], events: view.events, operations: [], warnings: [], members: [] };
-const told = { changes: [], occurrences: [], live };
+const live = { changes: [], operations: [], warnings: [], members: [] };
+const told = { entries: unfoldedRowsOf(storedEvents(view.events)), changes: [], occurrences: [], live };
 const names = members.map(({ server_name }) => server_name);
 const sceneAt = (filter: TimelineFilter, differs: Partial<LiveClusterState> = {}) =>
   buildTimelineData(
@@ -73,7 +74,7 @@ describe('a period without a member list', () => {
     ];
     const { dataGaps: spots, gaps } = buildTimelineData(
       names,
-      buildHistory({ ...statusHistory, blind: dataGaps }, true, { changes: [], occurrences: [], live }, ALL),
+      buildHistory({ ...statusHistory, blind: dataGaps }, true, told, ALL),
       { view, verdict: verdictOf({ members }), nowMs: NOW_MS },
       ALL,
     );
@@ -175,7 +176,7 @@ describe('the cursor', () => {
     expect(cursorMs({ row: 0, by: 'pointer', px: 500 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(999);
     expect(cursorMs({ row: 0, by: 'keys', atMs: -5 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(0);
     const found = eventsNear(timeline.events, ago(31_000), bounds, 600, 6);
-    expect(found.map(({ text }) => text)).toEqual(['web-1 started']);
+    expect(found.map(({ text }) => text)).toEqual(['Started web-1']);
     expect(eventsNear(timeline.events, ago(60_000), bounds, 600, 6)).toEqual([]);
   });
 

@@ -27,7 +27,7 @@ const PROBLEM = {
 };
 
 function EventCount({ view, nowMs }: { view: ClusterView; nowMs: number }) {
-  return useRoutineActivity(view, '', nowMs).events.length;
+  return useRoutineActivity(view, String(view.events.length), nowMs).listKey;
 }
 
 it.each([

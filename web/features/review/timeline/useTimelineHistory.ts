@@ -22,6 +22,7 @@ import type { Bounds } from '#web/lib/time/intervals.ts';
 import { useStableValue } from '#web/ui/useStableValue.ts';
 import { useThrottledValue } from '#web/ui/useThrottledValue.ts';
 import { keepPreviousForCluster } from '../api/keep-previous.ts';
+import { rangeEntriesQuery } from '../api/range-entries.ts';
 import type { EventSources } from './events/event-sources.ts';
 import type { FetchRange } from './fetch-range.ts';
 import { joinStatusHistory } from './review/join-status-history.ts';
@@ -34,8 +35,10 @@ export type LoadedHistory = {
   /** The instances that were down in the range. */
   instances: InstanceSpans | undefined;
   hasAllIncidents: boolean;
-  /** Entries before this time may be missing. Null if the response was not truncated. */
+  /** Changes and events before this time may be missing. Null if the response was not truncated. */
   cutAtMs: number | null;
+  /** The same for `sources.entries`. */
+  entriesCutAtMs: number | null;
   /** The number of changes and events that the proxy could not parse. */
   unreadable: number;
   /** True while any of the history requests is loading. */
@@ -58,15 +61,16 @@ export function coversRange(
 
 const NO_MEMBERS: ClusterView['snapshot']['members'] = [];
 
-/** Loads the history, and keeps the previous data while a new range is loading. */
+/** Loads the history, and keeps the previous data while a new range is loading. Without a `search`, it loads no entries. */
 export function useTimelineHistory(
   cluster: string,
   { closed, tail }: FetchRange,
   view: ClusterView,
   nowMs: number,
+  search: string | null,
 ): LoadedHistory {
   const tailKey = useValueAfterLoad(useThrottledValue(tailKeyOf(view), nowMs, REFETCH_INTERVAL_MS));
-  const { events, operations, warnings, members, listKey } = useRoutineActivity(view, tailKey, nowMs);
+  const { operations, warnings, members, listKey } = useRoutineActivity(view, tailKey, nowMs);
   const older = useHistoryPart(cluster, closed && { ...closed, tail: null });
   const newer = useHistoryPart(cluster, tail && { ...tail, toMs: null, tail: listKey });
   const statusHistory = useMemo(
@@ -78,32 +82,37 @@ export function useTimelineHistory(
   // Every delta repeats the actions.
   const actions = useStableValue(view.snapshot.actions);
   const reachesNow = tail !== null;
+  const whole = { fromMs: (closed ?? tail)?.fromMs ?? 0, toMs: reachesNow ? null : (closed?.toMs ?? 1) };
   const { data: incidentPage, error: incidentError } = useQuery({
-    ...rangeIncidentsQuery(cluster, (closed ?? tail)?.fromMs ?? 0, reachesNow ? null : (closed?.toMs ?? 1)),
+    ...rangeIncidentsQuery(cluster, whole.fromMs, whole.toMs),
     placeholderData: (previous) => (previous?.items[0]?.cluster === cluster ? previous : undefined),
   });
   const incidents = incidentPage?.items;
   const instances = useQuery({
     ...instanceSpansQuery(cluster, {
-      fromMs: (closed ?? tail)?.fromMs ?? 0,
-      toMs: reachesNow ? null : (closed?.toMs ?? 1),
+      ...whole,
       revision: tailKey,
     }),
+    placeholderData: keepPreviousForCluster(cluster),
+  });
+  const entries = useQuery({
+    ...rangeEntriesQuery(cluster, { ...whole, tail: reachesNow ? listKey : null }, search ?? ''),
+    enabled: search !== null,
     placeholderData: keepPreviousForCluster(cluster),
   });
   const runs = useQuery(runsQuery(cluster)).data?.runs;
   const sources = useMemo(
     (): EventSources => ({
+      entries: entries.data?.items ?? [],
       changes: [...(newer.changes?.items ?? []), ...(older.changes?.items ?? [])],
       occurrences: [...(newer.events?.items ?? []), ...(older.events?.items ?? [])],
       incidents,
       runs,
       problems: [...(statusHistory?.problems ?? []), ...(reachesNow ? (problems ?? []) : [])],
-      live: reachesNow
-        ? { changes, events, operations, warnings, members, ...(actions && { actions }) }
-        : null,
+      live: reachesNow ? { changes, operations, warnings, members, ...(actions && { actions }) } : null,
     }),
     [
+      entries.data,
       older.changes,
       older.events,
       newer.changes,
@@ -114,7 +123,6 @@ export function useTimelineHistory(
       problems,
       reachesNow,
       changes,
-      events,
       operations,
       warnings,
       members,
@@ -132,9 +140,10 @@ export function useTimelineHistory(
     instances: instances.data,
     hasAllIncidents: incidentPage?.next === null,
     cutAtMs: cuts.length === 0 ? null : Math.max(...cuts),
+    entriesCutAtMs: entries.data?.cutAtMs ?? null,
     unreadable: lists.reduce((sum, list) => sum + (list?.unreadable ?? 0), 0),
-    pending: older.pending || newer.pending,
-    failure: older.failure ?? newer.failure ?? instances.error ?? incidentError,
+    pending: older.pending || newer.pending || entries.isLoading,
+    failure: older.failure ?? newer.failure ?? instances.error ?? incidentError ?? entries.error,
   };
 }
 
@@ -144,14 +153,14 @@ const PACED_INTERVAL_MS = 30_000;
  * Each new value rebuilds the list of all events in the range, so a paced cluster collects them until something fails. `listKey` refetches the
  * stored lists at the same time, which then have the operations that have left the live one.
  */
-export function useRoutineActivity({ events, snapshot }: ClusterView, listKey: string, nowMs: number) {
+export function useRoutineActivity({ snapshot }: ClusterView, listKey: string, nowMs: number) {
   const { operations, warnings } = snapshot;
   const cluster = snapshot.cluster.key;
   // Only warnings need the member list. It changes on every poll, so omit it when possible.
   const members = warnings.length === 0 ? NO_MEMBERS : snapshot.members;
   const latest = useMemo(
-    () => ({ cluster, events, operations, warnings, members, listKey }),
-    [cluster, events, operations, warnings, members, listKey],
+    () => ({ cluster, operations, warnings, members, listKey }),
+    [cluster, operations, warnings, members, listKey],
   );
   const news = [
     cluster,

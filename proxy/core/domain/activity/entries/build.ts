@@ -1,14 +1,18 @@
 /** Turns stored rows into entries. */
 
+import { PROFILE_UPDATED } from '#core/domain/edits/edit-events.ts';
 import { STOP_EVENTS } from '#core/domain/instances/instance-events.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { uniqueOf } from '#core/domain/summary/phrases.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
-import { type ProductOfVersion, describe, findPeople } from './describe.ts';
+import type { ProductOfVersion } from './describe-change.ts';
+import { describe } from './describe.ts';
 import type { Entry } from './entry.ts';
-import { JOIN_REACH_MS, type JoinedAction, joinRecords } from './join.ts';
+import { JOIN_REACH_MS, joinRecords } from './join.ts';
+import type { JoinedAction } from './joined-action.ts';
 import { classify } from './kinds.ts';
-import { type StoredRows, changeIn, eventIn, listRecords } from './records.ts';
+import { findPeople } from './people.ts';
+import { MAINTENANCE_STARTED, type StoredRows, changeIn, eventIn, listRecords } from './records.ts';
 import { findRoutine } from './routine.ts';
 
 /** The entries of a period depend on the rows up to this far before and after it. */
@@ -34,6 +38,14 @@ function findState({ main, records }: JoinedAction): Entry['leaves'] {
   );
 }
 
+function findRequestTime({ records }: JoinedAction): number | undefined {
+  const requests = records.filter(
+    ({ source: { kind }, action }) =>
+      kind === 'operation' || kind === 'action' || action === MAINTENANCE_STARTED,
+  );
+  return requests.length === 0 ? undefined : Math.min(...requests.map(({ fromMs }) => fromMs));
+}
+
 /** `recordIds` are those of the rows that the entry stands for. */
 export type BuiltEntry = { entry: Entry; recordIds: string[] };
 
@@ -43,7 +55,15 @@ export function buildEntries(rows: StoredRows, productOf: ProductOfVersion = () 
   const routineOf = findRoutine(actions);
   return actions.map((joined) => {
     const { main, records, people } = joined;
-    const { id, atMs, action, result, instances, project } = main;
+    const { id, atMs, action, result, path, project } = main;
+    // The edit of a profile belongs to the instances that it has reached.
+    const instances =
+      action === PROFILE_UPDATED ? uniqueOf(records.flatMap((each) => each.instances)) : main.instances;
+    const startedAtMs = findRequestTime(joined);
+    const maintenanceOf = records.map((each) => eventIn(each)?.maintenanceOf).find(Boolean);
+    const isOperatorAction = records.some(
+      (each) => each.source.kind === 'action' || eventIn(each)?.operator !== undefined,
+    );
     const [routine, leaves, previousName] = [
       routineOf(joined),
       findState(joined),
@@ -60,10 +80,13 @@ export function buildEntries(rows: StoredRows, productOf: ProductOfVersion = () 
       projects: uniqueOf([project]),
       members: uniqueOf(records.flatMap(({ members }) => members)),
       ...describe(joined, productOf),
+      ...(path && { source: path }),
+      ...(startedAtMs !== undefined && { startedAtMs }),
       ...(routine && { routine }),
       ...(leaves && { leaves }),
       ...(isRename && { formerly: qualifiedName({ project: project ?? 'default', name: previousName }) }),
-      ...(records.some((each) => eventIn(each)?.maintenanceOf) && { isMaintenance: true as const }),
+      ...(maintenanceOf && instances.length > 0 && { maintenanceOf }),
+      ...(isOperatorAction && { isOperatorAction }),
     };
     return { entry: { ...entry, kind: classify(entry) }, recordIds: records.map((each) => each.id) };
   });

@@ -72,6 +72,14 @@ describe('one request is one entry', () => {
       [sent(1, 'instance-log-retrieved', 'db/backups/lxc.log', 'ana')],
       'other | ana | Read a log of db',
     ],
+    [
+      'an upgrade, with the restart of its daemon',
+      [
+        changed(1, { kind: 'version', before: '5.21.1', after: '5.21.2' }),
+        changed(3, { kind: 'daemon-restart' }),
+      ],
+      'host |  | node-1 was upgraded from LXD 5.21.1 to 5.21.2',
+    ],
     ['a launch', ciJob(0, 'db', 'ana').slice(0, 3), 'other | ana | Launched db'],
     [
       'a forced deletion, with its snapshots',
@@ -336,6 +344,12 @@ it('lists the stop of a forced deletion that the server refuses', () => {
 
 describe('routine work', () => {
   const kindsOf = (...rows: Row[]) => [...new Set(rowsOf(...rows).map((row) => row.split(' ')[0]))];
+
+  it('includes a job whose creation was missed, but not an older instance', () => {
+    const deleted = (ageS: number) =>
+      sent(0, 'instance-deleted', 'job', 'ci', { createdAtMs: atSecond(-ageS) });
+    expect([kindsOf(deleted(600)), kindsOf(deleted(7200))]).toEqual([['routine'], ['data-removed']]);
+  });
 
   it('includes jobs, scheduled snapshots with their freezes, and housekeeping', () => {
     const snapshot = [

@@ -7,7 +7,7 @@ import type { ActivityKind, ActivityResult } from '#core/wire/activity.ts';
 import type { Edit } from '#core/wire/event.ts';
 
 /** Summaries store entries. Raise this with any change to their fields, kinds or wording, so that they are built again. */
-export const ENTRY_RULES_VERSION = 1;
+export const ENTRY_RULES_VERSION = 2;
 
 /** `noun` is singular, such as `instance` or `network ACL`. An instance's `name` includes its project. */
 export type Subject = { noun: string; name: string };
@@ -17,9 +17,17 @@ export type VerbPhrase = { verb: string; after?: string };
 
 /**
  * What happened to the subject, as in "the start of db failed". Without `plural`, the entries of different subjects
- * share no row. `path` is a page that the predicate links to.
+ * share no row. `page` has the path segments of a page that the predicate links to. With `isDeed`, the predicate follows the person.
  */
-export type StatePhrase = { lead?: string; predicate: string; plural?: string; path?: string };
+export type StatePhrase = {
+  lead?: string;
+  predicate: string;
+  plural?: string;
+  page?: string[];
+  isDeed?: true;
+};
+
+export const state = (predicate: string, plural = predicate): StatePhrase => ({ predicate, plural });
 
 export const ROUTINE_NOUNS = [
   'short-lived instance',
@@ -41,12 +49,16 @@ export type Entry = Facets & {
   atMs: number;
   /** Set if the time was not observed, and lies between this one and `atMs`. */
   sinceMs?: number;
+  /** When it was requested, if it has an operation or is an action in Rollcall. */
+  startedAtMs?: number;
   /** The end of a data gap, or of a resolved incident. */
   untilMs?: number;
   kind: ActivityKind;
   action: string;
   result: ActivityResult;
   subject: Subject | null;
+  /** The API path of the subject. */
+  source?: string;
   phrase: VerbPhrase | StatePhrase;
   edit?: Edit;
   /** A text from the server, such as an error. */
@@ -58,16 +70,23 @@ export type Entry = Facets & {
   leaves?: 'running' | 'stopped' | 'paused';
   /** The qualified name that a renamed instance had before. */
   formerly?: string;
-  /** Set if an evacuation or restore caused it. */
-  isMaintenance?: true;
+  /** The member whose evacuation or restore caused it. */
+  maintenanceOf?: string;
+  /** Set if it was requested in Rollcall. */
+  isOperatorAction?: true;
   /** The remaining fields depend on later records, so only a reader sets them. This one is the ID of an incident's entry. */
   partOf?: string;
   /** What has become of its instance by the viewed time. */
   outcome?: 'still stopped' | 'still paused' | 'stopped when last seen' | 'created again';
 };
 
+export type Wording = Pick<Entry, 'subject' | 'phrase' | 'edit' | 'quote' | 'note' | 'sinceMs'>;
+
 /** The entries of one row, oldest first, except that an incident precedes its parts. */
 export type EntryGroup = [Entry, ...Entry[]];
 
-/** The routine entries with one `Routine.id` in a period. `text` has all words that they can be found by. */
-export type RoutineWork = Facets & Routine & { fromMs: number; toMs: number; text: string };
+/**
+ * The routine entries with one `Routine.id` in a period. `text` has all words that they can be found by. A change of
+ * status keeps its `entry`, because those are few and spread over a long range.
+ */
+export type RoutineWork = Facets & Routine & { fromMs: number; toMs: number; text: string; entry?: Entry };

@@ -2,7 +2,6 @@
 
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { uniqueOf } from '#core/domain/summary/phrases.ts';
-import { pathOf } from '#core/domain/text/parts.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Incident, Problem } from '#core/wire/incident.ts';
 import type { Entry } from './entry.ts';
@@ -42,7 +41,7 @@ function toEntry(incident: Incident, toMs: number): Entry {
     members: uniqueOf(problems.map(({ subject }) => subject.member)),
     instances: uniqueOf(problems.map(instanceOf)),
     subject: null,
-    phrase: { predicate, path: pathOf(['incidents', id]) },
+    phrase: { predicate, page: ['incidents', id] },
     ...(note && { note }),
   };
 }

@@ -6,7 +6,7 @@ import { withoutCopyFreezes } from '#core/domain/instances/copy-events.ts';
 import { foldMoveOccurrences } from '#core/domain/instances/instance-events.ts';
 import { parseQualifiedName, qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { hasSucceeded, instanceNamesOf } from '#core/domain/instances/instance-requests.ts';
-import { MAINTENANCE_PHASES } from '#core/domain/maintenance/maintenance.ts';
+import { MAINTENANCE_PHASES, parseStartNote } from '#core/domain/maintenance/maintenance.ts';
 import { uniqueOf } from '#core/domain/summary/phrases.ts';
 import { decodePathSegment } from '#core/domain/text/path-segment.ts';
 import type { ActivityResult } from '#core/wire/activity.ts';
@@ -14,9 +14,11 @@ import type { RecordedChange } from '#core/wire/change.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import type { Operation } from '#core/wire/operation.ts';
+import { listNamedInstances } from '../action.ts';
 import { healedInstances } from '../healing.ts';
 import { hasFailed, isFinal, maintenanceOf } from '../operation.ts';
-import { actorOf, actorOfOperation } from '../operator.ts';
+import { ANONYMOUS, actorOf, actorOfOperation } from '../operator.ts';
+import { entryIdOfChange } from '../state-changes.ts';
 import { actionOfOperation } from './operation-actions.ts';
 
 /** Both lists are sorted oldest first. `occurrences` include the evidence of edits. */
@@ -134,19 +136,20 @@ function specificsOf(source: Occurrence): Specific {
       const { verb, by, startedAtMs: fromMs, state } = source.action;
       const action = verb === 'evacuate' ? EVACUATED : verb === 'restore' ? RESTORED : `rollcall-${verb}`;
       const path = source.member === null ? '' : memberPath(source.member);
-      return { action, path, fromMs, result: state, people: uniqueOf([by]) };
+      const instances = source.member === null ? listNamedInstances(source.action) : [];
+      return { action, path, instances, fromMs, result: state, people: [by ?? ANONYMOUS.operator] };
     }
   }
 }
 
-function fromMaintenance({ after, note }: RecordedChange): Partial<ActivityRecord> {
+function fromMaintenance(change: RecordedChange): Partial<ActivityRecord> {
   for (const [action, phases] of [
     [EVACUATED, MAINTENANCE_PHASES.evacuate],
     [RESTORED, MAINTENANCE_PHASES.restore],
   ] as const)
     for (const result of ['done', 'failed', 'unknown'] as const)
-      if (phases[result] === after) return { action, result };
-  return { action: MAINTENANCE_STARTED, people: uniqueOf([/^by (.+)/.exec(note ?? '')?.[1] ?? null]) };
+      if (phases[result] === change.after) return { action, result };
+  return { action: MAINTENANCE_STARTED, people: uniqueOf([parseStartNote(change.note)]) };
 }
 
 function fromChange(change: RecordedChange, authors: readonly LifecycleEvent[]): Specific {
@@ -155,6 +158,7 @@ function fromChange(change: RecordedChange, authors: readonly LifecycleEvent[]):
   if (kind === 'maintenance') return { ...common, ...fromMaintenance(change) };
   if (kind === 'pool' || kind === 'network')
     return { ...common, result: after === 'unavailable' ? 'failed' : 'done' };
+  if (kind === 'verdict') return { ...common, action: `verdict-${after}` };
   if (kind === 'healing') return { ...common, instances: healedInstances(change) };
   if (kind === 'leader') return { ...common, members: uniqueOf([member, before]) };
   if (kind !== 'instance-problem') return { ...common, people: uniqueOf(authors.map(actorOf)) };
@@ -209,7 +213,12 @@ export function listRecords({ occurrences, changes }: StoredRows): ActivityRecor
     }),
     ...changes.map((change) => {
       const authors = MEMBER_EDITS.includes(change.kind) ? eventsBehind(change, edits, ofMembers) : [];
-      return recordOf(`c${change.id}`, { kind: 'change', change }, change, fromChange(change, authors));
+      return recordOf(
+        entryIdOfChange(change),
+        { kind: 'change', change },
+        change,
+        fromChange(change, authors),
+      );
     }),
   ].toSorted((a, b) => a.atMs - b.atMs);
 }

@@ -1,11 +1,12 @@
-/** Finds the routine work, which lists fold into one row a day. A failure is never routine. */
+/** Finds the work that lists fold into one row a day: short-lived instances, and what servers do by themselves. */
 
 import { bisect } from '#core/domain/time-index.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
-import { distinctActivity } from '../distinct.ts';
-import { SHORT_LIFE_MS } from '../short-lived.ts';
+import type { Change } from '#core/wire/change.ts';
+import { findRepetitions } from '../distinct.ts';
+import { SHORT_LIFE_MS } from '../limits.ts';
 import type { Routine } from './entry.ts';
-import type { JoinedAction } from './join.ts';
+import type { JoinedAction } from './joined-action.ts';
 import { changeIn, eventIn, operationIn } from './records.ts';
 
 export type AuthoredAction = JoinedAction & { people: string[] };
@@ -13,48 +14,55 @@ export type AuthoredAction = JoinedAction & { people: string[] };
 /** A job's problem ends with the next list of instances. */
 const AFTER_DELETION_MS = MINUTE_MS;
 
+type Birth = { id: string; fromMs: number; atMs: number; people: string[] };
+
+/** An instance can be created while Rollcall is stopped. */
+function inferBirth({ main, people }: AuthoredAction): Birth | null {
+  const atMs = eventIn(main)?.createdAtMs;
+  return atMs === undefined ? null : { id: main.id, fromMs: atMs, atMs, people };
+}
+
 /** A job is created and deleted within an hour, by one person. What somebody else does to it is not part of it. */
 function findJobs(actions: readonly AuthoredAction[]): Map<AuthoredAction, Routine> {
   const jobs = new Map<AuthoredAction, Routine>();
   const ofInstances = actions.filter(({ main }) => main.instances.length === 1);
   for (const own of Map.groupBy(ofInstances, ({ main }) => main.instances[0]).values()) {
-    let created: AuthoredAction | undefined;
+    const indexAfter = (ms: number): number => bisect(own, (each) => each.main.atMs > ms);
+    let birth: Birth | 'missed' | 'renamed' = 'missed';
     for (const action of own) {
-      if (action.main.result !== 'done') continue;
+      const { main, people, fromMs } = action;
+      if (main.result !== 'done') continue;
       // The refresh of a copy has the operation of a creation, but not its event.
-      if (action.main.action === 'instance-created' && eventIn(action.main)) created = action;
+      if (main.action === 'instance-created' && eventIn(main))
+        birth = { id: main.id, fromMs, atMs: main.atMs, people };
       // Another instance has taken the name.
-      if (action.main.action === 'instance-renamed') created = undefined;
-      if (action.main.action !== 'instance-deleted' || created === undefined) continue;
-      const [{ main, people, fromMs }, { atMs }] = [created, action.main];
-      created = undefined;
+      if (main.action === 'instance-renamed') birth = 'renamed';
+      if (main.action !== 'instance-deleted') continue;
+      const found = birth === 'missed' ? inferBirth(action) : birth === 'renamed' ? null : birth;
+      birth = 'missed';
+      if (found === null || main.atMs - found.atMs > SHORT_LIFE_MS) continue;
       const isOwn = (each: AuthoredAction): boolean =>
-        people.length === 0 || each.people.every((name) => people.includes(name));
-      if (atMs - main.atMs > SHORT_LIFE_MS || !isOwn(action)) continue;
-      const indexAfter = (ms: number): number => bisect(own, (each) => each.main.atMs > ms);
-      const life = own.slice(indexAfter(fromMs - 1), indexAfter(atMs + AFTER_DELETION_MS));
-      for (const each of life)
-        if (isOwn(each) && (each.main.atMs <= atMs || !eventIn(each.main)))
-          jobs.set(each, { noun: 'short-lived instance', id: main.id });
+        found.people.length === 0 || each.people.every((name) => found.people.includes(name));
+      if (!isOwn(action)) continue;
+      for (const each of own.slice(indexAfter(found.fromMs - 1), indexAfter(main.atMs + AFTER_DELETION_MS)))
+        if (isOwn(each) && (each.main.atMs <= main.atMs || !eventIn(each.main)))
+          jobs.set(each, { noun: 'short-lived instance', id: found.id });
     }
   }
   return jobs;
 }
 
 const AUTOMATIC_CHANGES: ReadonlySet<string> = new Set(['verdict', 'leader', 'roles']);
-/** `distinctActivity` merges these with the member's return, which is then the repetition. */
-const RESTARTS: ReadonlySet<string> = new Set(['reboot', 'daemon-restart']);
 
-/** Returns what the server did by itself, or null. `distinctKinds` has the changes that repeat no other record. */
+/** Returns what the server did by itself, or null. */
 function findAutomatic(
   { main, records }: JoinedAction,
-  distinctKinds: ReadonlyMap<number, string>,
+  repetitions: ReadonlySet<Change>,
 ): Routine['noun'] | null {
   const { source, action, path, project } = main;
   if (source.kind === 'change') {
-    const { id, kind } = source.change;
-    const isRepetition = distinctKinds.get(id) !== kind && !RESTARTS.has(kind) && records.length === 1;
-    return AUTOMATIC_CHANGES.has(kind) || isRepetition ? 'status change' : null;
+    const isRepetition = repetitions.has(source.change) && records.length === 1;
+    return AUTOMATIC_CHANGES.has(source.change.kind) || isRepetition ? 'status change' : null;
   }
   if (source.kind === 'warning')
     return source.phase === 'ended' || source.warning.severity === 'low' ? 'status change' : null;
@@ -77,14 +85,17 @@ export function findRoutine(
 ): (action: AuthoredAction) => Routine | undefined {
   const jobs = findJobs(actions);
   const all = actions.flatMap(({ records }) => records);
-  const { changes } = distinctActivity(
-    all.flatMap((each) => changeIn(each) ?? []).toSorted((a, b) => b.atMs - a.atMs || b.id - a.id),
-    all.flatMap((each) => (each.action === 'instance-started' ? (eventIn(each) ?? []) : [])),
+  const starts = Map.groupBy(
+    all.filter((each) => each.action === 'instance-started' && eventIn(each)),
+    ({ instances }) => instances[0],
   );
-  const distinctKinds = new Map(changes.map(({ id, kind }) => [id, kind]));
+  const repetitions = findRepetitions(
+    all.flatMap((each) => changeIn(each) ?? []).toSorted((a, b) => a.atMs - b.atMs || a.id - b.id),
+    (name) => starts.get(name)?.map(({ atMs }) => atMs) ?? [],
+  );
   return (action) => {
     if (action.main.result === 'failed') return undefined;
-    const noun = action.people.length === 0 ? findAutomatic(action, distinctKinds) : null;
+    const noun = action.people.length === 0 ? findAutomatic(action, repetitions) : null;
     return jobs.get(action) ?? (noun === null ? undefined : { noun, id: action.main.id });
   };
 }

@@ -1,9 +1,11 @@
 /** Selects entries, and folds them into the rows of a list. */
 
+import { nameList } from '#core/domain/problems/phrases.ts';
 import { uniqueOf } from '#core/domain/summary/phrases.ts';
 import { HOUR_MS, MINUTE_MS } from '#core/domain/time.ts';
+import type { ActivityRow } from '#core/wire/activity.ts';
 import type { Entry, EntryGroup, Facets, RoutineWork } from './entry.ts';
-import { searchText } from './sentence.ts';
+import { type SentenceOptions, describeGroup, searchText } from './sentence.ts';
 
 /** Each facet must have one of the given values, and the entry every word of `text`. */
 export type EntryFilter = { [Name in keyof Facets]?: readonly string[] | undefined } & {
@@ -32,13 +34,24 @@ export const mergeFacets = (items: readonly Facets[]): Facets => ({
 });
 
 /** Keeps what is needed to count and to find routine entries, which are sorted oldest first. */
-export function summarizeRoutine(entries: readonly Entry[]): RoutineWork[] {
+function summarizeRoutine(entries: readonly Entry[]): RoutineWork[] {
   return [...Map.groupBy(entries, ({ routine }) => routine?.id).values()].flatMap((own) => {
     const [first, last] = [own[0], own.at(-1)];
     if (first?.routine === undefined || last === undefined) return [];
     const text = uniqueOf(own.flatMap((each) => searchText(each).split(' '))).join(' ');
-    return { ...first.routine, ...mergeFacets(own), fromMs: first.atMs, toMs: last.atMs, text };
+    const work = { ...first.routine, ...mergeFacets(own), fromMs: first.atMs, toMs: last.atMs, text };
+    return work.noun === 'status change' ? { ...work, entry: first } : work;
   });
+}
+
+/** With `withRoutine`, the routine entries stay as they are. */
+export function separateRoutine(
+  all: Entry[],
+  { withRoutine = false }: { withRoutine?: boolean },
+): { entries: Entry[]; routine: RoutineWork[] } {
+  if (withRoutine) return { entries: all, routine: [] };
+  const { routine = [], own = [] } = Object.groupBy(all, ({ kind }) => (kind === 'routine' ? kind : 'own'));
+  return { entries: own, routine: summarizeRoutine(routine) };
 }
 
 /** What one person does with shorter pauses is one piece of work, such as a playbook. Hosts take longer. */
@@ -55,14 +68,13 @@ function keyOf({
   edit,
   quote,
   note,
-  isMaintenance,
+  maintenanceOf,
   sinceMs,
   outcome,
 }: Entry): string {
   const isGeneral = 'verb' in phrase || phrase.plural !== undefined;
   // The instances of an evacuation go to different members.
-  const words =
-    isMaintenance && 'verb' in phrase ? [phrase.verb, phrase.after?.replace(/^.*for the/, '')] : phrase;
+  const words = maintenanceOf !== undefined && 'verb' in phrase ? [phrase.verb, maintenanceOf] : phrase;
   const keys = edit && [edit.inherited, edit.differences.map(({ key }) => key)];
   const text = kind === 'failed' || !isGeneral ? quote : null;
   return JSON.stringify([
@@ -76,7 +88,7 @@ function keyOf({
     text,
     note,
     outcome,
-    sinceMs === undefined,
+    sinceMs === undefined || edit?.inherited === true,
   ]);
 }
 
@@ -110,3 +122,30 @@ export function groupEntries(entries: readonly Entry[]): EntryGroup[] {
 /** An incident has its own time, and any other group that of its latest entry. */
 export const timeOfGroup = (group: EntryGroup): number =>
   group[0].action === 'incident' ? group[0].atMs : (group.at(-1) ?? group[0]).atMs;
+
+export function describeRow(group: EntryGroup, options: SentenceOptions): ActivityRow {
+  const [{ id, kind, action, result, people, atMs: firstMs, sinceMs = firstMs, startedAtMs, maintenanceOf }] =
+    group;
+  const { projects, members } = mergeFacets(group);
+  const atMs = timeOfGroup(group);
+  return {
+    id,
+    cluster: options.cluster,
+    atMs,
+    ...(sinceMs < atMs && { sinceMs }),
+    ...(startedAtMs !== undefined && { startedAtMs }),
+    kind,
+    by: people.length === 0 ? null : nameList(people),
+    action,
+    subjects:
+      action === 'incident'
+        ? group[0].instances
+        : uniqueOf(group.map(({ subject }) => subject?.name ?? null)),
+    projects,
+    members,
+    ...(maintenanceOf !== undefined && { maintenanceOf }),
+    result,
+    parts: describeGroup(group, options),
+    isFolded: group.length > 1,
+  };
+}

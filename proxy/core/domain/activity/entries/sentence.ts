@@ -10,15 +10,25 @@ import { instanceLink, listOf, pathOf, sentence, strong } from '#core/domain/tex
 import { formatCount } from '#core/domain/text/quantities.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { DigestPart } from '#core/wire/digest.ts';
+import type { InstanceRef } from '#core/wire/instance-problem.ts';
 import { pluralOf } from '../format-event.ts';
 import { actorClause } from '../operator.ts';
-import { type Entry, type EntryGroup, ROUTINE_NOUNS, type RoutineWork } from './entry.ts';
+import {
+  type Entry,
+  type EntryGroup,
+  ROUTINE_NOUNS,
+  type RoutineWork,
+  type StatePhrase,
+  type VerbPhrase,
+} from './entry.ts';
 import { lowersProtection } from './kinds.ts';
 
 export type SentenceOptions = {
   cluster: string;
   /** The time of the pages that names link to. Null stands for the live pages. */
   linkAtMs: number | null;
+  /** The time that the reader views, which a link to an incident keeps. */
+  viewedAtMs?: number | null;
   /** The size of the cluster, to say "All 3 members". */
   memberCount?: number;
   /** Names the person, and shortens long lists of differences. A table has the person in a column instead. */
@@ -40,6 +50,12 @@ const INTRANSITIVE: ReadonlySet<string> = new Set([
   'moved',
 ]);
 
+/** Returns the instance whose page the subject's name opens. */
+export function findLinkedInstance({ subject, instances: [name, other] }: Entry): InstanceRef | null {
+  const isOfInstance = ['instance', 'snapshot', 'backup'].includes(subject?.noun ?? '');
+  return isOfInstance && name !== undefined && other === undefined ? parseQualifiedName(name) : null;
+}
+
 function describeSubjects(
   group: EntryGroup,
   { cluster, linkAtMs: at, memberCount, namesAll }: SentenceOptions,
@@ -47,11 +63,10 @@ function describeSubjects(
   const noun = group[0].subject?.noun;
   if (noun === undefined) return [];
   const byName = new Map(group.map((each) => [each.subject?.name ?? '', each]));
-  const link = ([text, { instances, action }]: [string, Entry]): DigestPart => {
-    const [instance, other] = instances;
-    if (instance !== undefined && other === undefined && noun !== 'member')
-      return { ...instanceLink(cluster, parseQualifiedName(instance), { at }), text };
-    const hasPage = noun === 'member' && action !== 'member-removed';
+  const link = ([text, entry]: [string, Entry]): DigestPart => {
+    const instance = findLinkedInstance(entry);
+    if (instance !== null) return { ...instanceLink(cluster, instance, { at }), text };
+    const hasPage = noun === 'member' && entry.action !== 'member-removed';
     return hasPage ? { text, path: pathOf(['clusters', cluster, 'members', text], { at }) } : { text };
   };
   const { size } = byName;
@@ -66,7 +81,7 @@ function describeSubjects(
 }
 
 /** Gives the values if every subject got the same ones, and otherwise the keys. */
-function describeEdits(group: EntryGroup, isShort: boolean): string {
+export function describeEdits(group: EntryGroup, isShort: boolean): string {
   const texts = uniqueOf(
     group.map(({ edit }) => {
       if (edit === undefined || edit.differences.length === 0) return describeEdit(edit);
@@ -96,67 +111,112 @@ const OUTCOMES = {
 const capitalized = ([first, ...rest]: DigestPart[], isName: boolean): DigestPart[] =>
   first === undefined ? [] : [isName ? first : { ...first, text: capitalize(first.text) }, ...rest];
 
-/** The result has no final period. The parts of an incident do not change its sentence. */
-export function describeGroup(whole: EntryGroup, options: SentenceOptions): DigestPart[] {
-  const [first] = whole;
-  const group: EntryGroup = first.action === 'incident' ? [first] : whole;
-  const { phrase, people, subject, edit, note, atMs, sinceMs = atMs } = first;
-  const subjects = describeSubjects(group, options);
-  const count = new Set(group.map((each) => each.subject?.name)).size;
-  const startsWithName = subjects[0]?.text === subject?.name;
-  const by = people.length === 0 ? null : nameList(people);
-  let [main, link]: [DigestPart[], string] = [[], 'and'];
-  if ('verb' in phrase) {
-    const [verb = '', ...preposition] = phrase.verb === 'shut down' ? [phrase.verb] : phrase.verb.split(' ');
-    const object = sentence`${preposition.map((word) => `${word} `).join('')}${subjects}`;
-    if (by === null && preposition.length === 0 && verb !== 'ran') {
-      const auxiliary = INTRANSITIVE.has(verb) ? '' : count === 1 ? 'was ' : 'were ';
-      main = capitalized(sentence`${subjects} ${auxiliary}${strong(verb)}`, startsWithName);
-    } else if (by !== null && options.isProse)
-      [main, link] = [sentence`${leading(actorClause(by, ''))}${strong(verb)} ${object}`, 'which'];
-    else [main, link] = [sentence`${strong(capitalize(verb))} ${object}`, 'which'];
-    const afters = uniqueOf(
-      group.map((each) => ('verb' in each.phrase ? (each.phrase.after ?? null) : null)),
-    );
-    const after = afters.length > 1 ? afters[0]?.replace(/^.*for the/, 'for the') : afters[0];
-    main = sentence`${main}${after ? ` ${after}` : ''}${edit?.inherited ? ' through a profile' : ''}`;
-  } else {
-    const { lead = '', predicate, plural = predicate, path } = phrase;
-    const full = count === 1 ? predicate : plural;
-    // The sentence of an action in Rollcall begins with its user.
-    const isOwn = by !== null && !options.isProse && subject === null && full.startsWith(`${by} `);
-    const text = isOwn ? capitalize(full.slice(by.length + 1)) : full;
-    const ending = { text, ...(path && { path }), ...(text === 'failed' && { isStrong: true as const }) };
-    const words = [lead ? [{ text: lead }] : [], subjects, text ? [ending] : []].filter(
-      (each) => each.length > 0,
-    );
-    const joined = words.flatMap((each, index) => (index === 0 ? each : [{ text: ' ' }, ...each]));
-    // The title of an incident and the sentence of an action in Rollcall can begin with a name.
-    const isName =
-      lead === '' && (subject === null ? /^(?:incident|rollcall-)/.test(first.action) : startsWithName);
-    if (lead !== '') link = count === 1 ? 'and it' : 'and they';
-    const requester = by !== null && options.isProse && !first.action.startsWith('rollcall-');
-    main = sentence`${capitalized(joined, isName)}${requester ? ` (requested by ${by})` : ''}`;
+/** `link` joins a clause about the outcome to the parts. */
+type Clause = { parts: DigestPart[]; link: string };
+/** `by` is null if the person is unknown. `isPlural` and `startsWithName` describe the subjects. */
+type Terms = { subjects: DigestPart[]; isPlural: boolean; startsWithName: boolean; by: string | null };
+
+function describeVerb(group: EntryGroup, phrase: VerbPhrase, terms: Terms, isProse: boolean): Clause {
+  const [{ edit, maintenanceOf }] = group;
+  const { subjects, isPlural, startsWithName, by } = terms;
+  const [verb = '', ...preposition] = phrase.verb === 'shut down' ? [phrase.verb] : phrase.verb.split(' ');
+  const isAlike = group.every((each) => 'verb' in each.phrase && each.phrase.after === phrase.after);
+  const ending = [
+    isAlike && phrase.after,
+    maintenanceOf && `for the maintenance of ${maintenanceOf}`,
+    edit?.inherited && 'through a profile',
+  ]
+    .map((words) => (words ? ` ${words}` : ''))
+    .join('');
+  if (by === null && preposition.length === 0 && verb !== 'ran') {
+    const auxiliary = INTRANSITIVE.has(verb) ? '' : isPlural ? 'were ' : 'was ';
+    const parts = capitalized(sentence`${subjects} ${auxiliary}${strong(verb)}${ending}`, startsWithName);
+    return { parts, link: 'and' };
   }
-  const times = count === 1 && group.length > 1 ? ` (${formatCount(group.length)} times)` : '';
+  const start =
+    by !== null && isProse
+      ? sentence`${leading(actorClause(by, ''))}${strong(verb)}`
+      : sentence`${strong(capitalize(verb))}`;
+  const parts = sentence`${start} ${preposition.map((word) => `${word} `).join('')}${subjects}${ending}`;
+  return { parts, link: 'which' };
+}
+
+function describeState(
+  { action }: Entry,
+  phrase: StatePhrase,
+  terms: Terms,
+  { isProse, viewedAtMs = null }: SentenceOptions,
+): Clause {
+  const { subjects, isPlural, startsWithName, by } = terms;
+  const { lead = '', predicate, plural = predicate, page, isDeed } = phrase;
+  const text = isPlural ? plural : predicate;
+  if (isDeed)
+    return {
+      parts: [{ text: isProse && by !== null ? leading(actorClause(by, text)) : capitalize(text) }],
+      link: 'and',
+    };
+  const ending = {
+    text,
+    ...(page && { path: pathOf(page, { at: viewedAtMs }) }),
+    ...(text === 'failed' && { isStrong: true as const }),
+  };
+  const words = [lead ? [{ text: lead }] : [], subjects, text ? [ending] : []].filter(
+    (each) => each.length > 0,
+  );
+  const joined = words.flatMap((each, index) => (index === 0 ? each : [{ text: ' ' }, ...each]));
+  // The title of an incident can begin with a name.
+  const isName = lead === '' && (subjects.length === 0 ? action === 'incident' : startsWithName);
+  return {
+    parts: sentence`${capitalized(joined, isName)}${by !== null && isProse ? ` (requested by ${by})` : ''}`,
+    link: lead === '' ? 'and' : isPlural ? 'and they' : 'and it',
+  };
+}
+
+/** Returns the sentence up to its colon. */
+export function describeMain(group: EntryGroup, options: SentenceOptions): DigestPart[] {
+  const [first] = group;
+  const { phrase, people, subject, outcome, atMs, sinceMs = atMs } = first;
+  const subjects = describeSubjects(group, options);
+  const isPlural = group.some((each) => each.subject?.name !== subject?.name);
+  const startsWithName = subjects[0]?.text === subject?.name;
+  const terms = { subjects, isPlural, startsWithName, by: people.length === 0 ? null : nameList(people) };
+  const isProse = options.isProse === true;
+  const { parts, link } =
+    'verb' in phrase
+      ? describeVerb(group, phrase, terms, isProse)
+      : describeState(first, phrase, terms, options);
+  const times = !isPlural && group.length > 1 ? ` (${formatCount(group.length)} times)` : '';
   const unseen =
     atMs - sinceMs >= LONG_GAP_MS ? ` at some time in the ${formatDuration(atMs - sinceMs)} before` : '';
+  return sentence`${parts}${times}${unseen}${outcome ? `, ${link} ${OUTCOMES[outcome][isPlural ? 1 : 0]}` : ''}`;
+}
+
+/** Returns what follows the differences. Different quotes are only in the row's entries. */
+export function describeNotes(group: EntryGroup): string {
   const [quote, otherQuote] = uniqueOf(group.map((each) => each.quote ?? null));
-  const details = [
-    describeEdits(group, options.isProse === true),
-    note,
-    quote && !otherQuote && `“${quote}”`,
-  ].filter(Boolean);
-  const outcome = first.outcome ? `, ${link} ${OUTCOMES[first.outcome][count === 1 ? 0 : 1]}` : '';
-  return sentence`${main}${times}${unseen}${outcome}${details.length === 0 ? '' : `: ${details.join(', ')}`}`;
+  return [group[0].note, quote && !otherQuote && `“${quote}”`].filter(Boolean).join(', ');
+}
+
+/** The result has no final period. The parts of an incident do not change its sentence. */
+export function describeGroup(whole: EntryGroup, options: SentenceOptions): DigestPart[] {
+  const group: EntryGroup = whole[0].action === 'incident' ? [whole[0]] : whole;
+  const details = [describeEdits(group, options.isProse === true), describeNotes(group)].filter(Boolean);
+  return sentence`${describeMain(group, options)}${details.length === 0 ? '' : `: ${details.join(', ')}`}`;
 }
 
 export const plainText = (parts: readonly DigestPart[]): string => parts.map(({ text }) => text).join('');
 
+/** The entries of recent jobs stay in memory, and are searched for again with each request. */
+const searchTexts = new WeakMap<Entry, string>();
+
 /** The words that a search can find an entry by. */
 export function searchText(entry: Entry): string {
-  const text = plainText(describeGroup([entry], { cluster: '', linkAtMs: null }));
-  return [text, entry.action, ...entry.people, ...entry.members].join(' ').toLowerCase();
+  const known = searchTexts.get(entry);
+  if (known !== undefined) return known;
+  const words = plainText(describeGroup([entry], { cluster: '', linkAtMs: null }));
+  const text = [words, entry.action, ...entry.people, ...entry.members].join(' ').toLowerCase();
+  searchTexts.set(entry, text);
+  return text;
 }
 
 /** Returns a text such as `61 short-lived instances and 25 scheduled snapshots`. */

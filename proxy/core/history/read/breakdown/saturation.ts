@@ -1,6 +1,6 @@
 /** Measures for how long instances were at a limit, and members overloaded, in the day before a time. */
 
-import { SHORT_LIFE_MS } from '#core/domain/activity/short-lived.ts';
+import { SHORT_LIFE_MS } from '#core/domain/activity/limits.ts';
 import { ignores } from '#core/domain/instances/instance-ignore.ts';
 import { haveSameLimit } from '#core/domain/resources/at-limit.ts';
 import { topUsers } from '#core/domain/resources/top-user.ts';

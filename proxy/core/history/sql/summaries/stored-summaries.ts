@@ -12,6 +12,7 @@ import { DAY_MS } from '#core/domain/time.ts';
 import { memberOfInstanceKind } from '#core/history/facts.ts';
 import type { ActivityQuery, Batch, Retention, UsageSummaryQuery } from '#core/history/store.ts';
 import { stringifySummary } from '#core/history/usage-summary.ts';
+import { findFirstRowMs } from '../lists.ts';
 import { oldestSampleMs } from '../samples/sample-chunks.ts';
 import { floorTo } from '../samples/tiers.ts';
 import { USAGE_CHUNKS_MS } from '../samples/usage-format.ts';
@@ -51,9 +52,10 @@ export async function readSummary(db: Sql, query: UsageSummaryQuery): Promise<st
   return stored ?? stringifySummary(await summarize(db, { ...query, toMs: untilMs }));
 }
 
-/** Returns the JSON of a summary whose period contains `fromMs`. */
+/** Returns the JSON of a summary whose period contains the first row from `fromMs` on. */
 export async function readActivitySummary(db: Sql, query: ActivityQuery): Promise<string> {
-  const { cluster, fromMs, withRoutine } = query;
+  const { cluster, withRoutine } = query;
+  const fromMs = await findFirstRowMs(db, query);
   const toMs = Math.min(query.toMs, fromMs + ACTIVITY_SLICE_MS);
   const next = withRoutine
     ? undefined
@@ -70,7 +72,7 @@ export async function readActivitySummary(db: Sql, query: ActivityQuery): Promis
   const isStored = next !== undefined && next.from_ms <= fromMs;
   const stored = isStored ? await readStored(db, cluster, next.id) : undefined;
   const untilMs = next !== undefined && !isStored ? next.from_ms : toMs;
-  return stored ?? JSON.stringify(await summarizeActivity(db, { ...query, toMs: untilMs }));
+  return stored ?? JSON.stringify(await summarizeActivity(db, { ...query, fromMs, toMs: untilMs }));
 }
 
 /** A damaged summary is deleted, so that it is built again. */

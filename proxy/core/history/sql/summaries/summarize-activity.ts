@@ -2,9 +2,9 @@
 
 import * as z from 'zod/mini';
 import { ENTRY_REACH_MS, buildEntries } from '#core/domain/activity/entries/build.ts';
-import type { ProductOfVersion } from '#core/domain/activity/entries/describe.ts';
+import type { ProductOfVersion } from '#core/domain/activity/entries/describe-change.ts';
 import type { Entry } from '#core/domain/activity/entries/entry.ts';
-import { summarizeRoutine } from '#core/domain/activity/entries/rows.ts';
+import { separateRoutine } from '#core/domain/activity/entries/rows.ts';
 import { productName } from '#core/domain/members/member-status.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
 import type { ActivitySummary } from '#core/history/activity-summary.ts';
@@ -13,8 +13,9 @@ import { FrameFact } from '#core/history/stored/cluster.ts';
 import { type UnreadableRow, parseJson } from '#core/history/stored/read.ts';
 import { inTurn } from '#core/util/take-turns.ts';
 import { factsOver } from '../facts.ts';
-import { readAllChanges, readAllOccurrences } from '../lists.ts';
+import { parseOccurrences, readAllChanges, readOccurrencesUnparsed } from '../lists.ts';
 import type { Sql } from '../tables.ts';
+import { type FinishedJob, findFinishedJobs, separateJobs } from './finished-jobs.ts';
 
 /** Writes and other reads run between two slices. */
 export const ACTIVITY_SLICE_MS = 6 * HOUR_MS;
@@ -33,10 +34,19 @@ async function readProducts(db: Sql, { cluster, fromMs, toMs }: ActivityQuery): 
   };
 }
 
+/** The finished jobs of each cluster's latest period that was read. */
+const remembered = new WeakMap<Sql, Map<string, { toMs: number; jobs: FinishedJob[] }>>();
+
 async function readEntries(db: Sql, period: ActivityQuery, unreadable: UnreadableRow[]): Promise<Entry[]> {
-  const around = { ...period, fromMs: period.fromMs - ENTRY_REACH_MS, toMs: period.toMs + ENTRY_REACH_MS };
-  const isInPeriod = ({ atMs }: { atMs: number }): boolean => period.fromMs <= atMs && atMs < period.toMs;
-  const [occurrences, changes] = [await readAllOccurrences(db, around), await readAllChanges(db, around)];
+  const { cluster, fromMs, toMs } = period;
+  const around = { ...period, fromMs: fromMs - ENTRY_REACH_MS, toMs: toMs + ENTRY_REACH_MS };
+  const isInPeriod = ({ atMs }: { atMs: number }): boolean => fromMs <= atMs && atMs < toMs;
+  const latest = remembered.getOrInsertComputed(db, () => new Map());
+  const { jobs, rest } = separateJobs(
+    latest.get(cluster)?.jobs ?? [],
+    await readOccurrencesUnparsed(db, around),
+  );
+  const [occurrences, changes] = [parseOccurrences(rest), await readAllChanges(db, around)];
   unreadable.push(...[...occurrences.unreadable, ...changes.unreadable].filter(isInPeriod));
   const productOf = changes.items.some(({ kind }) => kind === 'version')
     ? await readProducts(db, around)
@@ -44,23 +54,19 @@ async function readEntries(db: Sql, period: ActivityQuery, unreadable: Unreadabl
   const built = await inTurn(() =>
     buildEntries({ occurrences: occurrences.items, changes: changes.items }, productOf),
   );
-  return built.map(({ entry }) => entry).filter(isInPeriod);
+  if (toMs >= (latest.get(cluster)?.toMs ?? 0))
+    latest.set(cluster, { toMs, jobs: [...jobs, ...findFinishedJobs(built, occurrences.items)] });
+  return [...jobs.flatMap(({ entries }) => entries), ...built.map(({ entry }) => entry)]
+    .filter(isInPeriod)
+    .toSorted((a, b) => a.atMs - b.atMs);
 }
 
 export async function summarizeActivity(db: Sql, query: ActivityQuery): Promise<ActivitySummary> {
-  const { fromMs, toMs, withRoutine = false } = query;
+  const { fromMs, toMs } = query;
   const [slices, unreadable]: [Entry[][], UnreadableRow[]] = [[], []];
   for (let startMs = fromMs; startMs < toMs; startMs += ACTIVITY_SLICE_MS) {
     const slice = { ...query, fromMs: startMs, toMs: Math.min(toMs, startMs + ACTIVITY_SLICE_MS) };
     slices.push(await readEntries(db, slice, unreadable));
   }
-  const all = slices.flat();
-  const { routine = [], own = [] } = Object.groupBy(all, ({ kind }) => (kind === 'routine' ? kind : 'own'));
-  return {
-    fromMs,
-    toMs,
-    entries: withRoutine ? all : own,
-    routine: withRoutine ? [] : summarizeRoutine(routine),
-    unreadable,
-  };
+  return { fromMs, toMs, ...separateRoutine(slices.flat(), query), unreadable };
 }

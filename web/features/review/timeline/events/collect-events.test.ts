@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { ran, sent, storedEvents, unfoldedRowsOf } from '~domain/testing/activity.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -26,67 +27,54 @@ const change = (id: number, differs: Partial<RecordedChange> = {}): RecordedChan
   ...differs,
 });
 
-const NOTHING = { changes: [], events: [], operations: [], warnings: [], members: [] };
-const told = (differs: Partial<EventSources>): EventSources => ({
-  changes: [],
-  occurrences: [],
-  live: null,
-  ...differs,
+const NOTHING = { changes: [], operations: [], warnings: [], members: [] };
+const told = ({ changes = [], occurrences = [], live = null }: Partial<EventSources>): EventSources => ({
+  entries: unfoldedRowsOf(occurrences, changes),
+  changes,
+  occurrences,
+  live,
 });
 
 describe('collectEvents', () => {
-  it('merges changes and events, oldest first, without status changes', () => {
-    const rangeHistory = collectEvents({
-      changes: [
-        change(9),
-        change(5, { kind: 'status' }),
-        change(2, { member: null, kind: 'cluster-groups' }),
-      ],
-      occurrences: [],
-      live: { ...NOTHING, events: [lifecycle(7), lifecycle(1, { requestor: null })] },
-    });
-    expect(rangeHistory.map(({ kind, member, by }) => [kind, member, by])).toEqual([
-      ['events', 'node-1', null],
-      ['config', null, null],
-      ['events', 'node-1', 'ops'],
-      ['roles', 'node-1', null],
-    ]);
-    expect(rangeHistory.map(({ text }) => text)).toEqual([
-      'web-1 started',
-      'cluster groups database → none',
-      'web-1 started',
-      'is no longer database voter',
-    ]);
-  });
-
-  it('deduplicates entries that are both recorded and live', () => {
-    const { id: _id, ...event } = lifecycle(4);
-    const recorded: Occurrence = { id: 1000, atMs: event.atMs, member: 'node-1', kind: 'lifecycle', event };
-    const rangeHistory = collectEvents({
-      changes: [change(3)],
-      occurrences: [recorded],
-      live: { ...NOTHING, changes: [change(3)], events: [lifecycle(4)] },
-    });
-    expect(rangeHistory.map(({ kind }) => kind)).toEqual(['roles', 'events']);
-  });
-
-  it('assigns an event to the member it affects, or else to its location', () => {
-    const rangeHistory = collectEvents({
-      changes: [change(3)],
-      occurrences: [],
-      live: {
-        ...NOTHING,
-        events: [
-          lifecycle(1, {
-            action: 'cluster-member-evacuated',
-            source: '/1.0/cluster/members/node-3',
-            subject: 'node-3',
-          }),
-          lifecycle(2, { location: null }),
+  it('merges entries and automatic changes, oldest first, without status changes', () => {
+    const events = collectEvents(
+      told({
+        changes: [
+          change(9),
+          change(5, { kind: 'status' }),
+          change(2, { member: null, kind: 'cluster-groups' }),
         ],
-      },
-    });
-    expect(rangeHistory.map(({ member }) => member)).toEqual(['node-3', null, 'node-1']);
+        occurrences: storedEvents([lifecycle(7), lifecycle(1, { requestor: null })]),
+      }),
+    );
+    expect(events.map(({ kind, member, by, text }) => [kind, member, by, text])).toEqual([
+      ['events', 'node-1', null, 'web-1 started'],
+      ['config', null, null, 'Cluster groups database → none'],
+      ['events', 'node-1', 'ops', 'Started web-1'],
+      ['roles', 'node-1', null, 'is no longer database voter'],
+    ]);
+  });
+
+  it('has a change once that is both recorded and live', () => {
+    const sources = told({ changes: [change(3)], live: { ...NOTHING, changes: [change(3)] } });
+    expect(collectEvents(sources).map(({ kind }) => kind)).toEqual(['roles']);
+  });
+
+  it("has a user's change of roles once, with its author", () => {
+    const occurrences = [sent(0, 'cluster-member-updated', '/cluster/members/node-1', 'ana')];
+    expect(collectEvents(told({ changes: [change(3)], occurrences }))).toMatchObject([
+      { kind: 'roles', by: 'ana' },
+    ]);
+  });
+
+  it('has one event for a request and its operation, which lasts as long as the operation', () => {
+    const occurrences = [
+      sent(5, 'instance-started', 'db', 'ana'),
+      ran([0, 5], 'Starting instance', 'db', 'ana'),
+    ];
+    expect(collectEvents(told({ occurrences }))).toMatchObject([
+      { atMs: NOW_MS, endMs: NOW_MS + 5000, isOperation: true, text: 'Started db' },
+    ]);
   });
 });
 
@@ -102,34 +90,19 @@ describe('an operation', () => {
 
   it('spans from creation to completion, and shows an unsuccessful outcome', () => {
     expect(only({ occurrences: [ended(200, 'Success')] })).toMatchObject([
-      { atMs: NOW_MS - MINUTE, endMs: NOW_MS, text: 'Creating instance web-1', shape: null },
+      { atMs: NOW_MS - MINUTE, endMs: NOW_MS, text: 'web-1 was created', shape: null },
     ]);
     expect(only({ occurrences: [ended(400, 'Failure')] })).toMatchObject([
-      { text: 'Creating instance web-1: Failure, no space', shape: 'offline' },
+      { text: 'The creation of web-1 failed: “no space”', shape: 'offline' },
     ]);
     expect(only({ occurrences: [ended(401, 'Cancelled')] })).toMatchObject([{ shape: 'attention' }]);
-  });
-
-  it.each([
-    [1410, 'Creating instance web-1 (1,410 times in 23 h 30 min)'],
-    [1, 'Creating instance web-1'],
-  ])('says how many runs it stands for, with a count of %i', (count, text) => {
-    const repeats = { count, sinceMs: NOW_MS - 1410 * MINUTE };
-    const counted = operation('a', { status_code: 200, status: 'Success', updatedAtMs: NOW_MS, repeats });
-    const occurrence: Occurrence = {
-      id: 1,
-      atMs: NOW_MS,
-      member: 'node-1',
-      kind: 'operation',
-      operation: counted,
-    };
-    expect(only({ occurrences: [occurrence] })).toMatchObject([{ member: 'node-1', text, shape: null }]);
   });
 
   it('has no end time until its completion is recorded', () => {
     const live = { ...NOTHING, operations: [operation('a')] };
     expect(only({ live })).toMatchObject([{ endMs: null, text: 'Creating instance web-1 (in progress)' }]);
-    expect(only({ live, occurrences: [ended(200, 'Success')] })).toMatchObject([{ endMs: NOW_MS }]);
+    const finished = { ...NOTHING, operations: [operation('a', { status_code: 200 })] };
+    expect(only({ live: finished, occurrences: [ended(200, 'Success')] })).toMatchObject([{ endMs: NOW_MS }]);
   });
 });
 
@@ -167,15 +140,16 @@ describe('an operator action', () => {
 
   it('appears once, with the operator and the outcome', () => {
     const live = { ...NOTHING, actions: [run] };
+    const finished = { ...NOTHING, actions: [{ ...run, endedAtMs: NOW_MS }] };
     expect(collectEvents(told({ live }))).toMatchObject([
       { atMs: NOW_MS - MINUTE, endMs: null, member: 'node-3', text: 'ana is evacuating node-3' },
     ]);
-    expect(collectEvents(told({ live, occurrences: [ended('done', null)] }))).toMatchObject([
-      { endMs: NOW_MS, text: 'ana evacuated node-3: 2 instances moved, 1 stopped', shape: null },
+    expect(collectEvents(told({ live: finished, occurrences: [ended('done', null)] }))).toMatchObject([
+      { endMs: NOW_MS, by: 'ana', text: 'Evacuated node-3: 2 instances moved, 1 stopped', shape: null },
     ]);
     expect(collectEvents(told({ occurrences: [ended('failed', 'no space')] }))).toMatchObject([
       {
-        text: 'ana tried to evacuate node-3, which failed after 2 instances moved, 1 stopped: no space',
+        text: 'The evacuation of node-3 failed: 2 instances moved, 1 stopped, “no space”',
         shape: 'offline',
       },
     ]);
@@ -223,42 +197,4 @@ describe('a warning', () => {
     const live = { ...NOTHING, warnings: [warning('x')] };
     expect(collectEvents(told({ live }))).toMatchObject([{ atMs: NOW_MS - MINUTE, endMs: null }]);
   });
-});
-
-it('replaces a stored edit without an author once the live list has joined it with its event', () => {
-  const edit = { differences: [{ key: 'limits.cpu', kind: 'added', after: '2' } as const] };
-  const updated = (id: number, differs: object) =>
-    lifecycle(id, { action: 'instance-updated', atMs: NOW_MS + id, requestor: null, ...differs });
-  const stored = [updated(1, {}), updated(2, { sinceMs: NOW_MS - MINUTE, edit })];
-  const occurrences = stored.map((event): Occurrence => ({
-    ...event,
-    kind: 'lifecycle',
-    member: null,
-    event,
-  }));
-  const editsOf = (sources: Partial<EventSources>) =>
-    collectEvents(told(sources)).map(({ text, sinceMs }) => [text.includes('limits.cpu'), sinceMs]);
-  expect(editsOf({ occurrences })).toEqual([
-    [false, null],
-    [true, NOW_MS - MINUTE],
-  ]);
-  expect(editsOf({ occurrences, live: { ...NOTHING, events: [updated(1, { edit })] } })).toEqual([
-    [true, null],
-  ]);
-});
-
-it('has one entry for the instances that got the same differences through a profile', () => {
-  const events = ['db', 'web'].map((subject, id) =>
-    lifecycle(id, {
-      action: 'instance-updated',
-      source: `/1.0/instances/${subject}`,
-      subject,
-      location: `node-${id}`,
-      requestor: null,
-      edit: { differences: [{ key: 'user.note', kind: 'added' }], inherited: true },
-    }),
-  );
-  expect(collectEvents(told({ live: { ...NOTHING, events } }))).toMatchObject([
-    { text: 'db and web changed (user.note added, through a profile)', member: null, by: null },
-  ]);
 });

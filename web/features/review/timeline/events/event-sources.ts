@@ -1,3 +1,4 @@
+import type { ActivityRow } from '~wire/activity.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
@@ -8,6 +9,8 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 
 /** The history of a time range, plus live data. `live` is null if the range does not extend to now. */
 export type EventSources = {
+  /** Empty unless the view lists or draws them. */
+  entries: readonly ActivityRow[];
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   incidents?: readonly IncidentSummary[] | undefined;
@@ -15,7 +18,7 @@ export type EventSources = {
   problems?: readonly ProblemRecord[];
   runs?: readonly MaintenanceRun[] | undefined;
   live:
-    | (Pick<ClusterView, 'changes' | 'events'> &
+    | (Pick<ClusterView, 'changes'> &
         Pick<ClusterSnapshot, 'operations' | 'warnings' | 'members' | 'actions'>)
     | null;
 };

@@ -11,11 +11,11 @@ const warnings = [
   warning('c', { type: 'Pool unavailable', severity: 'high', firstSeenAtMs: 10 }),
   warning('d', { type: 'Time skew', severity: 'unheard-of', firstSeenAtMs: 1500 }),
 ];
-const live = { changes: [], events: [], operations: [], members: [], actions: [], warnings };
+const live = { changes: [], operations: [], members: [], actions: [], warnings };
 const history = buildHistory(
   null,
   true,
-  { changes: [], occurrences: [], live },
+  { entries: [], changes: [], occurrences: [], live },
   { member: '', text: '', kinds: [] },
 );
 const lasting = lastingWarnings(history.events, bounds);

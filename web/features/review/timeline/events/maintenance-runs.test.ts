@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { actionOfRun } from '~domain/maintenance/maintenance-history.ts';
 import { actionLines } from '~domain/summary/event-lines.ts';
+import { storedEvents, unfoldedRowsOf } from '~domain/testing/activity.ts';
 import { lifecycle } from '~domain/testing/snapshots.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
@@ -32,8 +33,11 @@ const ACTIVE: MaintenanceRun = {
   })),
 };
 
-const collect = (sources: Partial<EventSources>) =>
-  collectEvents({ changes: [], occurrences: [], live: null, ...sources });
+const collect = ({ changes = [], occurrences = [], ...more }: Partial<EventSources>, expandsRuns = false) =>
+  collectEvents(
+    { entries: unfoldedRowsOf(occurrences, changes), changes, occurrences, live: null, ...more },
+    expandsRuns,
+  );
 
 it('shows a finished run as one entry in place of its evacuation', () => {
   const change = {
@@ -58,10 +62,9 @@ it('shows a finished run as one entry in place of its evacuation', () => {
 
 it('collapses the events that the run caused, and no others', () => {
   const events = [lifecycle(1, { atMs: 12_000, maintenanceOf: 'node-1' }), lifecycle(2, { atMs: 13_000 })];
-  const live = { changes: [], events, operations: [], warnings: [], members: [] };
-  const sources = { changes: [], occurrences: [evacuation('a'), wholeRun('done')], live };
-  expect(collectEvents(sources).map(({ atMs }) => atMs)).toEqual([5000, 13_000]);
-  expect(collectEvents(sources, true).map(({ atMs }) => atMs)).toEqual([5000, 10_000, 12_000, 13_000]);
+  const sources = { occurrences: [evacuation('a'), wholeRun('done'), ...storedEvents(events)] };
+  expect(collect(sources).map(({ atMs }) => atMs)).toEqual([5000, 13_000]);
+  expect(collect(sources, true).map(({ atMs }) => atMs)).toEqual([5000, 10_000, 12_000, 13_000]);
 });
 
 it('shows an active run without an end', () => {
@@ -72,8 +75,9 @@ it('shows an active run without an end', () => {
 
 it('keeps failed actions and actions outside the run', () => {
   const failed = evacuation('a', { maintenanceRun: 'run-1', state: 'failed' });
-  const events = collect({ occurrences: [failed, evacuation('b', {}), wholeRun('done')] });
-  expect(events.map(({ key }) => key)).toEqual(['run-run-1', 'action-a', 'action-b']);
+  const outside = { ...evacuation('b', { startedAtMs: 70_000 }), id: 3, atMs: 80_000 };
+  const events = collect({ occurrences: [failed, outside, wholeRun('done')] });
+  expect(events.map(({ key }) => key)).toEqual(['run-run-1', 'entry-e1', 'entry-e3']);
 });
 
 it('summarizes a run in one line that states an abort', () => {

@@ -8,11 +8,9 @@ import {
   isFoldedInto,
   isWholeRun,
 } from '~domain/maintenance/maintenance-history.ts';
-import { isMaintenanceFailure } from '~domain/maintenance/maintenance.ts';
+import type { ActivityRow } from '~wire/activity.ts';
 import type { RecordedChange } from '~wire/change.ts';
-import type { LifecycleEvent } from '~wire/event.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
-import type { Operation } from '~wire/operation.ts';
 import type { EventSources } from './event-sources.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 
@@ -42,9 +40,13 @@ function fromRun(run: MaintenanceRun): TimelineEvent {
 
 /** Polling notices an evacuation a little after its action, and the server has its own clock. */
 const MARGIN_MS = 30_000;
-const FIRST_ERROR_CODE = 400;
-const ROUTINE_CHANGES: ReadonlySet<string> = new Set(['maintenance', 'message', 'reboot', 'daemon-restart']);
-const MEMBER_EVENTS: ReadonlySet<string> = new Set(['cluster-member-evacuated', 'cluster-member-restored']);
+const STEPS: ReadonlySet<string> = new Set([
+  'cluster-member-evacuated',
+  'cluster-member-restored',
+  'maintenance-started',
+  'reboot',
+  'daemon-restart',
+]);
 
 /**
  * Returns the runs as events, and the sources without the entries that those events replace. History stores a
@@ -54,7 +56,7 @@ export function foldRuns(
   sources: EventSources,
   isExpanded: boolean,
 ): { spans: TimelineEvent[]; rest: EventSources } {
-  const { changes, occurrences, live, runs = [] } = sources;
+  const { entries, changes, occurrences, live, runs = [] } = sources;
   const recorded = occurrences.filter((each) => each.kind === 'action');
   const spans = [
     ...runs.map(fromRun),
@@ -78,49 +80,22 @@ export function foldRuns(
   );
   const isInTurn = (member: string | null, atMs: number): boolean =>
     turns.some((turn) => turn.member === member && atMs >= turn.fromMs && atMs <= turn.toMs);
-  const keepsChange = (change: RecordedChange): boolean =>
-    !ROUTINE_CHANGES.has(change.kind) ||
-    isMaintenanceFailure(change) ||
-    !isInTurn(change.member, change.atMs);
-  const keepsEvent = (event: LifecycleEvent): boolean => {
-    const member = MEMBER_EVENTS.has(event.action) ? event.subject : event.maintenanceOf;
-    return member === undefined || !isInTurn(member, event.atMs);
-  };
-  const caused = Map.groupBy(
-    [
-      ...(live?.events ?? []),
-      ...occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])),
-    ].filter((event) => !keepsEvent(event)),
-    ({ project, subject }) => `${project} /1.0/instances/${subject}`,
-  );
-  const keepsOperation = (operation: Operation): boolean => {
-    const {
-      status_code: code,
-      location,
-      subjects,
-      project = 'default',
-      createdAtMs,
-      updatedAtMs,
-    } = operation;
-    if (code >= FIRST_ERROR_CODE || createdAtMs === null) return true;
-    if (maintenanceOf(operation) !== null) return !isInTurn(location, createdAtMs);
-    return !subjects
-      .flatMap((path) => caused.get(`${project} ${path}`) ?? [])
-      .some(({ atMs }) => atMs >= createdAtMs && atMs <= (updatedAtMs ?? createdAtMs) + MARGIN_MS);
+  const keepsChange = ({ kind, member, atMs }: RecordedChange): boolean =>
+    kind !== 'message' || !isInTurn(member, atMs);
+  const keepsEntry = ({ action, subjects, maintenanceOf: cause, result, atMs }: ActivityRow): boolean => {
+    const member = STEPS.has(action) ? subjects[0] : cause;
+    return result !== 'done' || member === undefined || !isInTurn(member, atMs);
   };
   const rest = {
     ...sources,
+    entries: entries.filter(keepsEntry),
     changes: changes.filter(keepsChange),
-    occurrences: occurrences.filter((each) => {
-      if (each.kind === 'action') return !isWholeRun(each.action) && !isFoldedInto(ids, each.action);
-      if (each.kind === 'lifecycle') return keepsEvent(each.event);
-      return each.kind !== 'operation' || keepsOperation(each.operation);
-    }),
     live: live && {
       ...live,
       changes: live.changes.filter(keepsChange),
-      events: live.events.filter(keepsEvent),
-      operations: live.operations.filter(keepsOperation),
+      operations: live.operations.filter(
+        (each) => maintenanceOf(each) === null || !isInTurn(each.location, each.createdAtMs ?? 0),
+      ),
       actions: (live.actions ?? []).filter((action) => !isFoldedInto(ids, action)),
     },
   };

@@ -24,8 +24,8 @@ export type TimelineEvent = {
   shape: StatusShapeKind | null;
   /** Set if it may have begun before `atMs`, where the loaded history begins. */
   isCut?: boolean;
-  /** Set for an operation whose lifecycle event says the same. */
-  isRepetition?: boolean;
+  /** Set for an entry with an operation, which the filter for operations shows too. */
+  isOperation?: boolean;
   /** The maintenance run, incident or problem that the event represents. */
   maintenanceRun?: string;
   incident?: string;

@@ -171,7 +171,7 @@ function EntryList({ entries, showMember = false, placeholder = null, nowMs }: E
             {showMember && <UntrustedText text={each.member} className="font-medium" />}
             <UntrustedText prefix={showMember && each.member !== null ? ' ' : ''} text={each.text} />
             <span className="text-soft">
-              <UntrustedText prefix=" by " text={each.by} />
+              <UntrustedText prefix=", by " text={each.by} />
             </span>
           </span>
           {times[index] !== times[index - 1] && (

@@ -21,9 +21,12 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
   const extent = extentOf(snapshot, nowMs);
   // Keep the object identity stable so that memoized children do not re-render.
   const bounds = useStableValue(boundsOf(view.period, extent));
-  const loaded = useTimelineHistory(cluster, fetchRangeOf(bounds, extent), clusterView, nowMs);
-  const { sources, statusHistory, live } = loaded;
   const filter = useStableValue(view.filter);
+  // A search or a choice of types is about events.
+  const showsTicks = view.ticks === 'on' || filter.text !== '' || filter.kinds.length > 0;
+  const search = showsTicks || view.form === 'table' ? filter.text : null;
+  const loaded = useTimelineHistory(cluster, fetchRangeOf(bounds, extent), clusterView, nowMs, search);
+  const { sources, statusHistory, live } = loaded;
   const fullHistory = useMemo(
     () => buildHistory(statusHistory, live, sources, filter),
     [statusHistory, live, sources, filter],
@@ -57,8 +60,7 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
     bounds,
     view.expanded,
     loaded.instances,
-    // A search or a choice of types is about events.
-    view.ticks === 'on' || filter.text !== '' || filter.kinds.length > 0,
+    showsTicks,
   );
   return { extent, bounds, loaded, filter, history, namesInRange, names, timeline };
 }

@@ -32,7 +32,13 @@ const NO_FILTER = { member: '', text: '', kinds: [] };
 /** Renders the lanes for printing. They are not virtualized and can span several pages. */
 export function PrintLanes({ statusHistory, bounds }: { statusHistory: StatusHistory; bounds: Bounds }) {
   const endMs = statusHistory.toMs;
-  const sources = { changes: [], occurrences: [], problems: statusHistory.problems ?? [], live: null };
+  const sources = {
+    entries: [],
+    changes: [],
+    occurrences: [],
+    problems: statusHistory.problems ?? [],
+    live: null,
+  };
   const history = buildHistory(statusHistory, false, sources, NO_FILTER);
   const levels = endedAt(history.levels, 'unknown', endMs, endMs);
   const leaders = endedAt(history.leaders, null, endMs, endMs);
