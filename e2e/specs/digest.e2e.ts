@@ -42,7 +42,7 @@ test('the browser remembers the range, and Report opens it', async ({ board, pag
   await expect(panelOf(page, 'Activity in the last 3 days')).toBeVisible();
   await board.open();
   await panelOf(page, 'Activity in the last 3 days').getByRole('link', { name: 'Report' }).click();
-  await expect(board.title).toHaveText('Timeline');
+  await expect(page.getByRole('article').getByRole('heading', { name: 'What happened' })).toBeVisible();
   const { searchParams } = new URL(page.url());
   const timeOf = (name: string): number => Date.parse(searchParams.get(name) ?? '');
   expect(timeOf('to') - timeOf('from')).toBe(3 * 86_400_000);

@@ -152,6 +152,9 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                         await import('../features/review/timeline/TimelinePage.tsx');
                       return [TimelinePage, loadTimeline];
                     }),
+                    page('report', async () => [
+                      (await import('../features/review/report/ReportPage.tsx')).ReportPage,
+                    ]),
                     page('instances', async () => {
                       const { InstancesPage, loadClusterInstances } =
                         await import('../core/pages/instances/InstancesPage.tsx');

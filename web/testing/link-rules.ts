@@ -78,6 +78,7 @@ const QUERY_RULES: Readonly<Record<string, Rules>> = {
   '/clusters/:cluster/members/:member/usage': { ...CHART_RANGE, time: TIME },
   '/clusters/:cluster/usage': { ...CHART_RANGE, time: TIME },
   '/clusters/:cluster/resilience': { members: NAMES },
+  '/clusters/:cluster/report': { from: TIME, to: TIME },
   '/clusters/:cluster/timeline': TIMELINE,
   '/help/wall': { ...WALL, link: /^\/wall/ },
   '/incidents': {

@@ -7,6 +7,8 @@ export const ZONE = 'Asia/Tokyo';
 const ZONE_LABEL = 'GMT+9';
 
 const TIME_WITH_ZONE = /\d\d:\d\d(?::\d\d)?(?:\.\d+)?(?: ?(?:UTC|GMT[+-]?\d*|[A-Z]{2,3}T)\b|Z\b)/g;
+/** A report gives each time in UTC, and then in the page's zone. */
+const UTC_BEFORE_LOCAL = /\d\d:\d\d:\d\d UTC(?= \([\d-]+ [\d:]+ \+09:00\))/g;
 /**
  * The scenes take place in the first minutes after 18:00 in their zone, which is 09:00 in UTC and 01:00 in the
  * browser's zone. A full hour can also be a label on an axis.
@@ -45,7 +47,7 @@ export function clockFaults(): string[] {
   const text = textOf(
     document.body,
     (each) => each.matches(`${QUOTED}, ${ZONE_PICKER}`) || isInUtcColumn(each),
-  );
+  ).replaceAll(UTC_BEFORE_LOCAL, '');
   const wrong = [
     ...excerpts(text.replaceAll('\u00a0', ' '), TIME_WITH_ZONE).filter(
       ([time]) => !time.endsWith(ZONE_LABEL),

@@ -204,9 +204,11 @@ export const VIEWS: Readonly<Record<string, readonly View[]>> = {
       [press('Enter')],
     ),
   ],
+  report: always(`${CLUSTER}/report?from=:before&to=:now`),
   'timeline-of-all': [
     ...always('/timeline', ['resolved', 'site']),
     at('site', '/timeline?cluster=edge-dresden', [enter('Cluster', 'edge-bremen')]),
+    at('site', '/timeline?level=degraded'),
   ],
   compare: [
     ...always(`${CLUSTER}/compare?from=:before&to=now`, ['healthy', 'no quorum', 'resolved', 'site']),

@@ -69,6 +69,7 @@ export type PagePaths = {
   ): string;
   /** Omit `cluster` for all clusters. */
   timeline(cluster?: string, view?: TimelineLink): string;
+  report(cluster: string, range: Bounds): string;
   /** Without `fromMs`, the page prompts for it. Without `toMs`, it compares with the present. */
   compare(cluster: string, fromMs?: number, toMs?: number | null): string;
   /** `text` is the initial filter. */
@@ -122,6 +123,7 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
       }),
     timeline: (cluster, view = {}) =>
       page(`${cluster === undefined ? '' : inCluster(cluster)}/timeline`, timelineQuery(view)),
+    report: (cluster, range) => page(`${inCluster(cluster)}/report`, rangeParams(range)),
     compare: (cluster, fromMs, toMs = null) =>
       page(`${inCluster(cluster)}/compare`, {
         from: timeParam(fromMs ?? null),

@@ -69,7 +69,9 @@ export function DigestPanels(props: DigestProps): ReactNode {
         All activity
       </TextLink>
       <TextLink to={paths.incidents(cluster === undefined ? {} : { cluster })}>All incidents</TextLink>
-      <TextLink to={paths.timeline(cluster, { period })}>
+      <TextLink
+        to={cluster === undefined ? paths.timeline(cluster, { period }) : paths.report(cluster, period)}
+      >
         {cluster === undefined ? 'Timeline' : 'Report'}
       </TextLink>
     </>

@@ -30,7 +30,7 @@ const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined
   item('usage', 'Usage', 'usage', paths.usage(key)),
   item('activity', 'Activity', 'activity', paths.activity(scope)),
   item('incidents', 'Incidents', 'incidents', paths.incidents()),
-  item('timeline', 'Timeline', 'timeline', paths.timeline(scope), /^\/clusters\/[^/]+\/compare$/),
+  item('timeline', 'Timeline', 'timeline', paths.timeline(scope), /^\/clusters\/[^/]+\/(?:compare|report)$/),
   item('resilience', 'Resilience', 'resilience', paths.resilience(key)),
   item('maintenance', 'Maintenance', 'maintenance', paths.maintenance(key)),
   item('wall', 'Wall', 'system', paths.wall(scope)),

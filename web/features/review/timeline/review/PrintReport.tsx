@@ -16,7 +16,7 @@ import printStyles from './print.css?url';
 type ReportScope = { cluster: string; range: Bounds };
 type PrintReportProps = ReportScope & { statusHistory: StatusHistory };
 
-const reportQuery = ({ cluster, range }: ReportScope, zone: Zone) =>
+export const reportQuery = ({ cluster, range }: ReportScope, zone: Zone) =>
   queryOptions({
     queryKey: ['report', cluster, range.fromMs, range.toMs, zone],
     queryFn: ({ signal }) => getText(reviewApiPaths.export(cluster, range, 'md', zone), signal),
@@ -31,7 +31,7 @@ const reportQuery = ({ cluster, range }: ReportScope, zone: Zone) =>
 let requestedRange: Bounds | null = null;
 
 /** A browser does not wait for requests once it prints, so the report is loaded first. */
-function usePrint(scope: ReportScope) {
+export function usePrint(scope: ReportScope) {
   const [client, zone] = [useQueryClient(), useZone()];
   return useMutation({
     async mutationFn() {
@@ -95,12 +95,12 @@ function ReportDocument(props: PrintReportProps) {
       {data === '' && (
         <p>{error?.message} The report is not loaded. To print it, select Export, then Print report.</p>
       )}
-      <ReportText markdown={opening} />
+      <ReportText markdown={opening} isPrinted />
       <h2>Lanes</h2>
       <div>
         <PrintLanes statusHistory={props.statusHistory} bounds={props.range} />
       </div>
-      <ReportText markdown={sections.join('')} />
+      <ReportText markdown={sections.join('')} isPrinted />
     </article>
   );
 }

@@ -2,19 +2,26 @@ import { type MarkedToken, type Tokens, lexer } from 'marked';
 import type { ReactNode } from 'react';
 import { Markdown } from '#web/features/notes/Markdown.tsx';
 import { type MarkdownRules, MarkdownTokens } from '#web/ui/MarkdownTokens.tsx';
+import { TextAnchor } from '#web/ui/TextLink.tsx';
 
-/** Limits the length of the printed report. */
+/** Limits the length of the page. */
 const MAX_ROWS = 1000;
 
 /** Renders the server's Markdown report. Its quotes are notes, which look as they do on the timeline. */
-export const ReportText = ({ markdown }: { markdown: string }): ReactNode =>
+export const ReportText = ({
+  markdown,
+  isPrinted = false,
+}: {
+  markdown: string;
+  isPrinted?: boolean;
+}): ReactNode =>
   markdown.split('\n\n').map((block, index) =>
     block.startsWith('>') ? (
       <blockquote key={index} className="border-l-2 border-edge pl-3">
         <Markdown text={noteOf(block)} />
       </blockquote>
     ) : (
-      <MarkdownTokens key={index} tokens={lexer(block)} rules={RULES} />
+      <MarkdownTokens key={index} tokens={lexer(block)} rules={isPrinted ? RULES : SCREEN_RULES} />
     ),
   );
 
@@ -25,6 +32,21 @@ function noteOf(quote: string): string {
 }
 
 const RULES: MarkdownRules = { classNames: {}, renderOther };
+
+/** The server escapes all text from clusters and users, so every link is its own. */
+const SCREEN_RULES: MarkdownRules = {
+  classNames: {},
+  renderOther: (token, children) =>
+    token.type === 'link' && /^https?:/.test(token.href) && token.raw.startsWith('[') ? (
+      <TextAnchor href={token.href}>{children}</TextAnchor>
+    ) : token.type === 'table' ? (
+      <div tabIndex={0} role="group" aria-label="Table" className="overflow-x-auto">
+        <Table {...token} />
+      </div>
+    ) : (
+      renderOther(token, children)
+    ),
+};
 
 function renderOther(token: MarkedToken, children: ReactNode): ReactNode {
   switch (token.type) {
