@@ -133,7 +133,9 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
   };
   return incidentReport({
     ...whole,
-    rangeChanges: chooseRangeChanges(entriesOf(rangeHistory.occurrences, rangeHistory.changes)),
+    rangeChanges: chooseRangeChanges(
+      entriesOf(rangeHistory.occurrences, rangeHistory.changes).filter(({ kind }) => kind !== 'routine'),
+    ),
     findings: await investigate(past, rangeHistory.statusHistory, { fromMs, toMs }, TO_MS, null),
   });
 }
@@ -178,7 +180,7 @@ Details:
 | UTC | Europe/Berlin | Member | Change | Details |
 | --- | --- | --- | --- | --- |
 | 2026-11-20 03:05:00 | 2026-11-20 04:05:00 +01:00 | node-1 | The move of web-1 failed |  |
-| 2026-11-20 03:12:00 | 2026-11-20 04:12:00 +01:00 | node-3 | Online → Offline | Last heartbeat 2026-11-20 03:07:46 UTC (2026-11-20 04:07:46 +01:00) |
+| 2026-11-20 03:12:00 | 2026-11-20 04:12:00 +01:00 | node-3 | Online → Offline | Last heartbeat 2026-11-23 03:07:46 UTC (2026-11-23 04:07:46 +01:00) |
 | 2026-11-20 03:25:00 | 2026-11-20 04:25:00 +01:00 | cluster | no data for 3 min | Rollcall was stopped |
 | 2026-11-20 03:28:00 | 2026-11-20 04:28:00 +01:00 | node-2 | is no longer database voter | detected at this time; occurred after 2026-11-20 03:25:00 UTC |
 

@@ -9,7 +9,7 @@ import { collectEvents } from './collect-events.ts';
 import type { EventSources } from './event-sources.ts';
 
 const evacuation = (id: string, fields: object = { maintenanceRun: 'run-1' }): Occurrence => ({
-  ...{ id: 1, kind: 'action', atMs: 20_000, member: 'node-1' },
+  ...{ id: -1, kind: 'action', atMs: 20_000, member: 'node-1' },
   action: {
     ...{ id, verb: 'evacuate', what: 'node-1', by: 'ana', startedAtMs: 10_000 },
     ...{ state: 'done', message: null, instances: null, ...fields },
@@ -17,7 +17,7 @@ const evacuation = (id: string, fields: object = { maintenanceRun: 'run-1' }): O
 });
 
 const wholeRun = (state: 'done' | 'aborted'): Occurrence => ({
-  ...{ id: 2, kind: 'action', atMs: 90_000, member: null },
+  ...{ id: -2, kind: 'action', atMs: 90_000, member: null },
   action: actionOfRun({
     ...{ id: 'run-1', by: 'ana', state, startedAtMs: 5000, endedAtMs: 90_000 },
     ...{ total: 2, done: state === 'done' ? 2 : 1, skipped: 0, interrupted: null },
@@ -77,7 +77,7 @@ it('keeps failed actions and actions outside the run', () => {
   const failed = evacuation('a', { maintenanceRun: 'run-1', state: 'failed' });
   const outside = { ...evacuation('b', { startedAtMs: 70_000 }), id: 3, atMs: 80_000 };
   const events = collect({ occurrences: [failed, outside, wholeRun('done')] });
-  expect(events.map(({ key }) => key)).toEqual(['run-run-1', 'entry-e1', 'entry-e3']);
+  expect(events.map(({ key }) => key)).toEqual(['run-run-1', 'entry-e-1', 'entry-e3']);
 });
 
 it('summarizes a run in one line that states an abort', () => {
