@@ -10,7 +10,7 @@ import { isWatched } from '../domain/instances/instance-watch.ts';
 import { MAX_SPAN_INSTANCES } from '../domain/instances/spans.ts';
 import { SECOND_MS } from '../domain/time.ts';
 import { instanceName } from '../history/facts.ts';
-import type { StoredActivity } from '../history/read/activity.ts';
+import type { ReadOptions, StoredActivity } from '../history/read/activity.ts';
 import { missedStarts } from '../history/read/missed-starts.ts';
 import { unwrap } from '../history/read/store-reads.ts';
 import {
@@ -29,8 +29,7 @@ export type ClusterActivityQuery = {
   fromMs: number;
   toMs: number;
   atMs: number | null;
-  signal?: AbortSignal;
-};
+} & ReadOptions;
 
 /** `instances` are those at the viewed time. */
 export type ClusterActivity = KnownActivity & { instances: readonly Instance[] };

@@ -19,7 +19,7 @@ import type { ProblemRecord } from '../wire/problem.ts';
 import type { ChartRange, Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
-import type { StoredActivity } from './read/activity.ts';
+import type { ReadOptions, StoredActivity } from './read/activity.ts';
 import type { RisesQuery } from './read/breakdown/rises.ts';
 import type { Saturation, SaturationQuery } from './read/breakdown/saturation.ts';
 import type { StorageQuery } from './read/breakdown/storage.ts';
@@ -128,9 +128,7 @@ export type HistoryReader = InstanceReader & {
     query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined },
   ): ReadResult<Page<Occurrence> & ParsedRows<Occurrence>>;
   /** Returns the entries of the range, with its incidents and data gaps. */
-  activity(
-    query: Omit<ActivityQuery, 'cluster'> & { signal?: AbortSignal | undefined },
-  ): ReadResult<StoredActivity>;
+  activity(query: Omit<ActivityQuery, 'cluster'> & ReadOptions): ReadResult<StoredActivity>;
   digestOccurrences(query: Omit<DigestQuery, 'cluster'>): ReadResult<OccurrenceDigest>;
   /** Returns the finest steps, from `wanted` up, in which `samples` still has the range. */
   sampleSteps(wanted: Steps): ReadResult<Steps>;

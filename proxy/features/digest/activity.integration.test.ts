@@ -153,6 +153,28 @@ describe.each([1, 2, 3])('activity (seed %i)', (seed) => {
     }
   });
 
+  it('counts the same routine work from the totals of stored summaries, whatever the filter', async () => {
+    const jobs = Array.from({ length: 900 }, (_, index) => ciJob(-200_000 + 130 * index, `runner-${index}`));
+    const occurrences = [...rows.occurrences, ...jobs.flat()].toSorted((a, b) => a.atMs - b.atMs);
+    const { store, list } = await serve({ ...rows, occurrences });
+    const filters = ['', 'by=ci', 'member=node-1', 'text=RUNNER-40', 'instance=runner-500', 'project=other'];
+    const ranges = [RANGE, `from=${new Date(NOW_MS - 150_123_000).toISOString()}&zone=Asia/Kathmandu`];
+    const read = () =>
+      Array.fromAsync(
+        ranges.flatMap((range) => filters.map((each) => `${range}&kind=routine&${each}`)),
+        list,
+      );
+    const before = await read();
+    while (await unwrap(store.upkeep(DEFAULT_RETENTION, NOW_MS)));
+    expect(await read()).toEqual(before);
+    expect(before[4]?.map(({ parts }) => parts)).toEqual([[{ text: '1 short-lived instance' }]]);
+    const found = (await list(`${RANGE}&kind=routine&text=runner-`)).map(({ parts }) =>
+      parseInt(parts[0]?.text ?? ''),
+    );
+    // A job that crosses midnight is in both days.
+    expect(found.reduce((sum, count) => sum + count)).toBeOneOf([900, 901, 902]);
+  });
+
   it("adds up to the digest's lines and counts", async () => {
     const { app, list } = await serve(rows);
     const { happened } = Digest.parse((await app.inject(`/api/digest?days=${DAYS}`)).json());

@@ -7,7 +7,7 @@ import { formatDuration } from '#core/domain/text/duration.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { DataGap } from '#core/wire/history-point.ts';
 import type { Incident } from '#core/wire/incident.ts';
-import type { ActivitySummary } from '../activity-summary.ts';
+import { parseActivitySummary } from '../activity-summary.ts';
 import type { ActivityQuery, HistoryStore } from '../store.ts';
 import { INCIDENT_KIND, PastIncident } from '../stored/incident-records.ts';
 import type { UnreadableRow } from '../stored/read.ts';
@@ -23,6 +23,9 @@ export type StoredActivity = {
   firstMs: number | null;
   lastMs: number | null;
 };
+
+/** `terms` are those of `listDetailTerms`. */
+export type ReadOptions = { signal?: AbortSignal | undefined; terms?: readonly string[] | undefined };
 
 /** A restart of Rollcall is shorter. */
 const MIN_GAP_MS = MINUTE_MS;
@@ -68,7 +71,7 @@ function listGaps(
 
 export async function readStoredActivity(
   store: HistoryStore,
-  { signal, ...query }: ActivityQuery & { signal?: AbortSignal | undefined },
+  { signal, terms, ...query }: ActivityQuery & ReadOptions,
   unreadable: UnreadableRow[],
 ): Promise<StoredActivity> {
   const { cluster, fromMs, toMs } = query;
@@ -77,9 +80,9 @@ export async function readStoredActivity(
   for (let startMs = fromMs; startMs < toMs;) {
     stopIfAborted(signal);
     const text = await unwrap(store.activitySummary({ ...query, fromMs: startMs }));
-    const [summary, sinceMs]: [ActivitySummary, number] = [JSON.parse(text), startMs];
-    entries.push(summary.entries.filter(({ atMs }) => sinceMs <= atMs && atMs < toMs));
-    routine.push(summary.routine.filter((work) => sinceMs <= work.toMs && work.fromMs < toMs));
+    const summary = parseActivitySummary(text, { fromMs: startMs, toMs, terms });
+    entries.push(summary.entries);
+    routine.push(summary.routine);
     unreadable.push(...summary.unreadable);
     startMs = summary.toMs;
   }

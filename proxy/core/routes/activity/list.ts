@@ -14,6 +14,7 @@ import {
   createMatcher,
   describeRow,
   groupEntries,
+  listDetailTerms,
   timeOfGroup,
 } from '#core/domain/activity/entries/rows.ts';
 import { describeRoutine } from '#core/domain/activity/entries/sentence.ts';
@@ -65,12 +66,14 @@ function select({ entries, instances }: ClusterActivity, { filter, instance }: A
   );
 }
 
-const matcherOfRoutine = ({ filter, instance }: ActivityListQuery): ReturnType<typeof createMatcher> =>
-  createMatcher({ ...filter, instances: instance === undefined ? undefined : [instance] });
+const filterOfRoutine = ({ filter, instance }: ActivityListQuery): EntryFilter => ({
+  ...filter,
+  instances: instance === undefined ? undefined : [instance],
+});
 
 /** Work that crosses midnight belongs to both days. */
 function foldRoutine(reads: readonly Read[], query: ActivityListQuery): RoutineItem[] {
-  const matches = matcherOfRoutine(query);
+  const matches = createMatcher(filterOfRoutine(query));
   const selected = reads.map(({ cluster, activity }) => ({ cluster, all: activity.routine.filter(matches) }));
   return listDays(query, query.zone).flatMap((day) => {
     const work = selected
@@ -93,7 +96,7 @@ async function unfoldRoutine(
   query: ActivityListQuery,
 ): Promise<GroupItem[]> {
   const { after, limit, signal } = query;
-  const matches = matcherOfRoutine(query);
+  const matches = createMatcher(filterOfRoutine(query));
   const found = [...others];
   for (const { day, work } of days.toSorted(compare))
     for (
@@ -163,17 +166,12 @@ export async function listActivity(
   query: ActivityListQuery,
 ): Promise<Omit<ActivityResponse, 'next'> & { next: Position | null }> {
   const { fromMs, toMs, atMs, instance, kinds, except, row, after, limit, signal } = query;
+  const terms = listDetailTerms(filterOfRoutine(query));
   const reads: Read[] = [];
   for (const cluster of clusters)
     reads.push({
       cluster,
-      activity: await readClusterActivity(cluster, {
-        fromMs,
-        toMs,
-        atMs,
-        instance,
-        ...(signal && { signal }),
-      }),
+      activity: await readClusterActivity(cluster, { fromMs, toMs, atMs, instance, signal, terms }),
     });
   const folded = [
     ...reads.flatMap(({ cluster, activity }) =>

@@ -89,4 +89,12 @@ export type EntryGroup = [Entry, ...Entry[]];
  * The routine entries with one `Routine.id` in a period. `text` has all words that they can be found by. A change of
  * status keeps its `entry`, because those are few and spread over a long range.
  */
-export type RoutineWork = Facets & Routine & { fromMs: number; toMs: number; text: string; entry?: Entry };
+export type RoutineWork = Facets &
+  Routine & {
+    fromMs: number;
+    toMs: number;
+    text: string;
+    entry?: Entry;
+    /** Set for the total of the work of one person in one project. It has no instances and no text. */
+    count?: number;
+  };

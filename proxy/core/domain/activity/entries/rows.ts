@@ -14,14 +14,24 @@ export type EntryFilter = { [Name in keyof Facets]?: readonly string[] | undefin
 
 const FACETS = ['people', 'projects', 'members', 'instances'] as const;
 
+const wordsOf = ({ text }: EntryFilter): string[] => text?.toLowerCase().match(/\S+/g) ?? [];
+
+/** Returns what a filter asks for that the totals of routine work cannot answer. A list of names has at most one. */
+export const listDetailTerms = (filter: EntryFilter): string[] => [
+  ...wordsOf(filter),
+  ...(filter.members ?? []),
+  ...(filter.instances ?? []),
+];
+
 export function createMatcher(filter: EntryFilter): (item: Entry | RoutineWork) => boolean {
-  const words = filter.text?.toLowerCase().match(/\S+/g) ?? [];
+  const [words, needsDetails] = [wordsOf(filter), listDetailTerms(filter).length > 0];
   const hasWords = (text: string): boolean => words.every((word) => text.includes(word));
   const hasFacet = (item: Entry | RoutineWork, name: keyof Facets): boolean =>
     // A data gap concerns every project.
     (name === 'projects' && 'action' in item && item.action === 'data-gap') ||
     (filter[name]?.some((value) => item[name].includes(value)) ?? true);
   return (item) =>
+    !(needsDetails && 'count' in item) &&
     FACETS.every((name) => hasFacet(item, name)) &&
     (words.length === 0 || hasWords('text' in item ? item.text : searchText(item)));
 }

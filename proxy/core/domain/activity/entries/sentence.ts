@@ -223,7 +223,8 @@ export function searchText(entry: Entry): string {
 export function describeRoutine(work: readonly RoutineWork[]): string {
   const byNoun = Map.groupBy(work, ({ noun }) => noun);
   const counts = ROUTINE_NOUNS.flatMap((noun) => {
-    const { size } = new Set(byNoun.get(noun)?.map(({ id }) => id));
+    const byId = new Map(byNoun.get(noun)?.map(({ id, count = 1 }) => [id, count]));
+    const size = [...byId.values()].reduce((sum, count) => sum + count, 0);
     return size === 0 ? [] : `${formatCount(size)} ${noun}${size === 1 ? '' : 's'}`;
   });
   return nameList(counts, { max: counts.length });

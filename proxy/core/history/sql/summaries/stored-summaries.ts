@@ -9,6 +9,7 @@ import { deflate, inflateSync } from 'node:zlib';
 import { type SqlBool, sql } from 'kysely';
 import { ENTRY_REACH_MS } from '#core/domain/activity/entries/build.ts';
 import { DAY_MS } from '#core/domain/time.ts';
+import { stringifyActivitySummary } from '#core/history/activity-summary.ts';
 import { memberOfInstanceKind } from '#core/history/facts.ts';
 import type { ActivityQuery, Batch, Retention, UsageSummaryQuery } from '#core/history/store.ts';
 import { stringifySummary } from '#core/history/usage-summary.ts';
@@ -52,7 +53,7 @@ export async function readSummary(db: Sql, query: UsageSummaryQuery): Promise<st
   return stored ?? stringifySummary(await summarize(db, { ...query, toMs: untilMs }));
 }
 
-/** Returns the JSON of a summary whose period contains the first row from `fromMs` on. */
+/** Returns the text of a summary whose period contains the first row from `fromMs` on. */
 export async function readActivitySummary(db: Sql, query: ActivityQuery): Promise<string> {
   const { cluster, withRoutine } = query;
   const fromMs = await findFirstRowMs(db, query);
@@ -72,7 +73,7 @@ export async function readActivitySummary(db: Sql, query: ActivityQuery): Promis
   const isStored = next !== undefined && next.from_ms <= fromMs;
   const stored = isStored ? await readStored(db, cluster, next.id) : undefined;
   const untilMs = next !== undefined && !isStored ? next.from_ms : toMs;
-  return stored ?? JSON.stringify(await summarizeActivity(db, { ...query, fromMs, toMs: untilMs }));
+  return stored ?? stringifyActivitySummary(await summarizeActivity(db, { ...query, fromMs, toMs: untilMs }));
 }
 
 /** A damaged summary is deleted, so that it is built again. */
@@ -193,7 +194,7 @@ export async function buildMissingSummary(db: Sql, retention: Retention, nowMs: 
   const text =
     kind === USAGE
       ? stringifySummary(await summarize(db, period))
-      : JSON.stringify(await summarizeActivity(db, period));
+      : stringifyActivitySummary(await summarizeActivity(db, period));
   const data = await promisify(deflate)(text);
   await db
     .updateTable('summaries')
