@@ -61,9 +61,11 @@ export const toEvent = ({
 /** Reads, commands, consoles and file transfers change nothing that Rollcall knows of. */
 const ACCESS = /-(?:exec|retrieved|ready)$|^instance-(?:console|file|log)/;
 
-function isChange({ action, result, subject, routine, isOperatorAction }: Entry): boolean {
+function isChange({ action, result, subject, instances, routine, isOperatorAction }: Entry): boolean {
   if (action === 'instance-problem') return routine === undefined;
   if (describesState(action) || action === 'healing') return action === 'leader';
+  // The edit of a profile is saved even if it then fails for one of its instances.
+  if (action === PROFILE_UPDATED && instances.length > 0) return true;
   // The incident states the failures of its instances. A failed evacuation has still moved some.
   return (
     !ACCESS.test(action) && (result === 'done' || subject?.noun === 'member' || isOperatorAction === true)

@@ -2,7 +2,6 @@
 
 import { PROFILE_UPDATED } from '#core/domain/edits/edit-events.ts';
 import { STOP_EVENTS } from '#core/domain/instances/instance-events.ts';
-import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import { uniqueOf } from '#core/domain/summary/phrases.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { ProductOfVersion } from './describe-change.ts';
@@ -55,7 +54,7 @@ export function buildEntries(rows: StoredRows, productOf: ProductOfVersion = () 
   const routineOf = findRoutine(actions);
   return actions.map((joined) => {
     const { main, records, people } = joined;
-    const { id, atMs, action, result, path, project } = main;
+    const { id, atMs, action, result, path, project, formerly } = main;
     // The edit of a profile belongs to the instances that it has reached.
     const instances =
       action === PROFILE_UPDATED ? uniqueOf(records.flatMap((each) => each.instances)) : main.instances;
@@ -64,12 +63,7 @@ export function buildEntries(rows: StoredRows, productOf: ProductOfVersion = () 
     const isOperatorAction = records.some(
       (each) => each.source.kind === 'action' || eventIn(each)?.operator !== undefined,
     );
-    const [routine, leaves, previousName] = [
-      routineOf(joined),
-      findState(joined),
-      eventIn(main)?.previousName,
-    ];
-    const isRename = action === 'instance-renamed' && previousName !== undefined;
+    const [routine, leaves] = [routineOf(joined), findState(joined)];
     const entry = {
       id,
       atMs,
@@ -84,7 +78,7 @@ export function buildEntries(rows: StoredRows, productOf: ProductOfVersion = () 
       ...(startedAtMs !== undefined && { startedAtMs }),
       ...(routine && { routine }),
       ...(leaves && { leaves }),
-      ...(isRename && { formerly: qualifiedName({ project: project ?? 'default', name: previousName }) }),
+      ...(formerly && { formerly }),
       ...(maintenanceOf && instances.length > 0 && { maintenanceOf }),
       ...(isOperatorAction && { isOperatorAction }),
     };

@@ -39,7 +39,7 @@ function phraseOfChange(
     case 'member-removed':
       return { phrase: hasAuthor ? { verb: 'removed', after: 'from the cluster' } : state(text) };
     case 'member-renamed':
-      return { phrase: { verb: 'renamed', after: `from ${before}` } };
+      return { phrase: { verb: `renamed ${before} to` } };
     case 'daemon-restart':
       return { phrase: { lead: 'the daemon of', ...state('restarted') } };
     case 'status':

@@ -90,7 +90,7 @@ const asEvent = (record: ActivityRecord): LifecycleEvent =>
   };
 
 function describeDetails({ records }: JoinedAction, event: LifecycleEvent, pool: string | undefined): string {
-  const { action, location, previousName, snapshot, isUnrestricted } = event;
+  const { action, location, snapshot, isUnrestricted } = event;
   const start = records.map(eventIn).find((each) => each?.action === 'instance-started');
   const to = event.movedTo ?? (start?.location === location ? null : start?.location);
   const cause = records.map((each) => eventIn(each)?.maintenanceOf).find(Boolean);
@@ -102,8 +102,7 @@ function describeDetails({ records }: JoinedAction, event: LifecycleEvent, pool:
     action.endsWith('-restored') &&
       action !== RESTORED &&
       (snapshot ? `from the snapshot ${snapshot}` : 'from a snapshot'),
-    previousName !== undefined && action !== MIGRATED && `from ${previousName}`,
-    isUnrestricted && !action.endsWith('-deleted') && 'without restrictions',
+    isUnrestricted && action.endsWith('-created') && 'without restrictions',
   ]
     .filter(Boolean)
     .join(' ');
@@ -128,9 +127,15 @@ function describeSuccess(joined: JoinedAction): Wording {
   const verb =
     IN_INSTANCE.get(action) ??
     CLIENT_VERBS.get(action) ??
+    (main.formerly && `renamed ${main.formerly} to`) ??
     (isRefresh ? 'refreshed' : undefined) ??
     (isLaunch ? 'launched' : action === 'replicator-run' ? 'ran' : isRegular ? parsed.verb : undefined);
-  const more = { ...(edit && { edit }), ...(sinceMs !== undefined && { sinceMs }) };
+  const isOpen = event.isUnrestricted && action.endsWith('-updated');
+  const more = {
+    ...(isOpen && { note: 'it now has no restrictions' }),
+    ...(edit && { edit }),
+    ...(sinceMs !== undefined && { sinceMs }),
+  };
   if (verb !== undefined && subject !== null) {
     const after = describeDetails(joined, event, pool);
     return { subject, phrase: { verb, ...(after && { after }) }, ...more };
@@ -161,7 +166,8 @@ function describeOperation(joined: JoinedAction, operation: Operation): Wording 
     return {
       subject: null,
       phrase: { predicate: 'a token was used, was revoked or expired' },
-      quote: description,
+      // Incus does not say what it is for.
+      ...(description.includes('token') && { quote: description }),
     };
   const [subject] = parseSubject(main);
   const mayBeCopy = isTransfer(main) && !joined.records.some(({ action }) => action.endsWith('-deleted'));

@@ -80,6 +80,50 @@ describe('one request is one entry', () => {
       ],
       'host |  | node-1 was upgraded from LXD 5.21.1 to 5.21.2',
     ],
+    [
+      'a rename on Incus, whose operation has the old name',
+      [
+        ran([0, 0], 'Renaming instance', 'db', null),
+        sent(0.3, 'instance-renamed', 'old', 'ben', { previousName: 'db' }),
+      ],
+      'edit | ben | Renamed db to old',
+    ],
+    [
+      'the removal of a client by the beginning of its fingerprint',
+      [
+        sent(0, 'certificate-deleted', `/certificates/${'ab'.repeat(32)}`, null, { location: 'node-2' }),
+        sent(0.1, 'certificate-deleted', `/certificates/${'ab'.repeat(6)}`, 'ana'),
+      ],
+      'access | ana | Removed the client abababababab',
+    ],
+    [
+      'the use of a token',
+      [
+        ran([-9, 0], 'Certificate add token', null, 'root', { id: 'a', class: 'token', status_code: 401 }),
+        sent(0.1, 'operation-cancelled', '/operations/a'),
+        sent(0.2, 'certificate-created', `/certificates/${'ab'.repeat(32)}`, null, { subjectName: 'ana' }),
+      ],
+      'access |  | The client ana was trusted',
+    ],
+    [
+      'the revocation of a token',
+      [
+        ran([-9, 0], 'Certificate add token', null, 'root', { id: 'a', class: 'token', status_code: 401 }),
+        sent(0.1, 'operation-cancelled', '/operations/a', 'ben'),
+      ],
+      'access | ben | A token was used, was revoked or expired: “Certificate add token”',
+    ],
+    [
+      'the edit of a profile that fails on another member',
+      [
+        ran([0.5, 0.7], 'Updating profile', '/profiles/web', '22'.repeat(32), {
+          location: 'node-2',
+          err: 'busy',
+        }),
+        ran([0, 1.1], 'Updating profile', '/profiles/web', 'ana', { err: 'node-2 is busy' }),
+      ],
+      'failed | ana | The edit of the profile web failed: “node-2 is busy”',
+    ],
     ['a launch', ciJob(0, 'db', 'ana').slice(0, 3), 'other | ana | Launched db'],
     [
       'a forced deletion, with its snapshots',
@@ -280,6 +324,11 @@ describe('transfers, as LXD 6.10 reports them', () => {
 
   it.each<[string, Row[], string[]]>([
     ['a move', move(), ['start-stop | ana | Moved db from node-1 to node-2']],
+    [
+      'a stop before a move',
+      [sent(-3, 'instance-stopped', 'db', 'ana'), ran([-4, -3], 'Stopping instance', 'db', 'ana'), ...move()],
+      ['start-stop | ana | Stopped db', 'start-stop | ana | Moved db from node-1 to node-2'],
+    ],
     [
       "somebody else's start after a move",
       [...move(), sent(9, 'instance-started', 'db', 'ben')],

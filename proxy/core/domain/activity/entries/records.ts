@@ -33,6 +33,8 @@ export type ActivityRecord = {
   project: string | null;
   /** Qualified names. A snapshot, backup or file belongs to its instance. */
   instances: string[];
+  /** The qualified name that a renamed instance had before. */
+  formerly?: string;
   members: string[];
   fromMs: number;
   atMs: number;
@@ -46,6 +48,8 @@ export type ActivityRecord = {
 
 export const EVACUATED = 'cluster-member-evacuated';
 export const RESTORED = 'cluster-member-restored';
+export const TOKEN_ENDED = 'token-ended';
+export const OPERATION_CANCELED = 'operation-cancelled';
 /** The action of the change that begins an evacuation or restore. */
 export const MAINTENANCE_STARTED = 'maintenance-started';
 
@@ -76,13 +80,25 @@ const qualify = (project: string | null | undefined, segment: string): string =>
 type Specific = Partial<ActivityRecord> & Pick<ActivityRecord, 'action'>;
 
 function fromEvent(event: LifecycleEvent, member: string | null): Specific {
-  const { action, source: path, project, requestor, movedTo = null, maintenanceOf: cause = null } = event;
+  const {
+    action,
+    source,
+    project,
+    requestor,
+    previousName,
+    movedTo = null,
+    maintenanceOf: cause = null,
+  } = event;
+  // One member has the fingerprint as the user typed it, and the others have all of it.
+  const path = source.replace(/^(\/1\.0\/certificates\/[0-9a-f]{12})[0-9a-f]+$/, '$1');
+  const isRename = action === 'instance-renamed' && previousName !== undefined;
   const [, instance] = INSTANCE_PATH.exec(path) ?? [];
   return {
     action,
     path,
     project: projectOf(path, project),
     instances: instance === undefined ? [] : [qualify(project, instance)],
+    ...(isRename && { formerly: qualifiedName({ project: project ?? 'default', name: previousName }) }),
     members: uniqueOf([member, movedTo, cause]),
     user: requestor?.username || null,
     people: event.edit?.authors ?? uniqueOf([actorOf(event)]),
@@ -106,14 +122,15 @@ function fromOperation(operation: Operation, atMs: number): Specific {
       : memberPath(member);
   const names = member === undefined ? instanceNamesOf(operation) : [];
   return {
-    action: operation.class === 'token' ? 'token-ended' : (actionOfOperation(description) ?? description),
+    action: operation.class === 'token' ? TOKEN_ENDED : (actionOfOperation(description) ?? description),
     path: path.replace(/^\/1\.0\/containers\//, '/1.0/instances/'),
     project: member === undefined ? projectOf(path, project) : null,
     instances: uniqueOf(names.map((name) => qualify(project, name))),
     fromMs: Math.min(createdAtMs ?? atMs, atMs),
     result: resultOf(operation),
     user: requestor,
-    people: uniqueOf([actorOfOperation(operation)]),
+    // Whoever has issued a token need not be the one who ends it.
+    people: operation.class === 'token' ? [] : uniqueOf([actorOfOperation(operation)]),
   };
 }
 

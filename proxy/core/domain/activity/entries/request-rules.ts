@@ -24,7 +24,7 @@ import {
   mayShareUser,
   overlap,
 } from './joined-action.ts';
-import { changeIn, eventIn, isTransfer, operationIn } from './records.ts';
+import { OPERATION_CANCELED, TOKEN_ENDED, changeIn, eventIn, isTransfer, operationIn } from './records.ts';
 
 /** A client sends the requests of one command within this time, as for `lxc delete --force`. */
 const SAME_COMMAND_MS = 10 * SECOND_MS;
@@ -35,11 +35,15 @@ function canHaveOperation({ main }: JoinedAction): boolean {
   return event !== undefined && event.sinceMs === undefined && !event.edit?.inherited;
 }
 
+/** On Incus, the operation of a rename has the old name. */
+const formerNames = ({ main }: JoinedAction): string[] =>
+  main.formerly === undefined ? [] : [main.formerly];
+
 /** Servers spell the paths of other objects differently in operations and events, so only the action is compared. */
 const OPERATION_OF_EVENT: Rule = {
   keysOf: (each) =>
     each.main.action.startsWith('instance-')
-      ? instancesOf(each).map((name) => `${familyOf(each)} ${name}`)
+      ? [...instancesOf(each), ...formerNames(each)].map((name) => `${familyOf(each)} ${name}`)
       : [familyOf(each)],
   isPart: (each) => isOperation(each) && !hasFailed(each) && !isMaintenance(each),
   belongsTo: (part, whole) =>
@@ -54,11 +58,9 @@ const OPERATION_OF_EVENT: Rule = {
 const NOTIFICATION: Rule = {
   keysOf: ({ main }) => [`${main.action} ${main.project} ${main.path}`],
   isPart: (each) =>
-    isOperation(each) &&
-    !hasFailed(each) &&
-    each.main.instances.length === 0 &&
-    each.main.people.every(isDescription),
+    isOperation(each) && each.main.instances.length === 0 && each.main.people.every(isDescription),
   belongsTo: (part, whole) =>
+    (!hasFailed(part) || whole.main.result === part.main.result) &&
     whole.fromMs < part.fromMs &&
     part.toMs <= whole.toMs &&
     part.main.members[0] !== whole.main.members[0] &&
@@ -116,6 +118,9 @@ function isStepOf(part: JoinedAction, whole: JoinedAction): boolean {
   const isMove = whole.main.action === MIGRATED;
   // The receiving member's operation can end just after the move.
   if (isMove && action === 'instance-created' && isOperation(part)) return overlap(part, whole);
+  const isInside = part.fromMs >= whole.fromMs && part.toMs <= whole.toMs;
+  // A client sends no further request for a move, so a stop or a start with its own operation is another command.
+  if (isMove && hasOperation(part) && eventIn(part.main)?.maintenanceOf === undefined) return isInside;
   const reachMs = isMove ? MINUTE_MS : SAME_COMMAND_MS;
   // The event of a move names nobody.
   const isOwn = isMove
@@ -124,7 +129,6 @@ function isStepOf(part: JoinedAction, whole: JoinedAction): boolean {
     : mayShareUser(part, whole);
   const isInOrder =
     family === 'stop' ? part.toMs <= whole.toMs : action === 'instance-started' && part.toMs >= whole.fromMs;
-  const isInside = part.fromMs >= whole.fromMs && part.toMs <= whole.toMs;
   return isInside || (isInOrder && gapBetween(part, whole) <= reachMs && isOwn);
 }
 
@@ -233,6 +237,23 @@ const BULK_REQUEST: Rule = {
   belongsTo: (part, whole) => whole.main.action.startsWith('instance-') && overlap(part, whole),
 };
 
+/** The server cancels the operation of a token when that is used or revoked. */
+const END_OF_TOKEN: Rule = {
+  keysOf: ({ main }) => [operationIn(main)?.id ?? eventIn(main)?.subject ?? ''],
+  isPart: ({ main }) => main.action === OPERATION_CANCELED,
+  belongsTo: (_part, whole) => whole.main.action === TOKEN_ENDED,
+  extends: true,
+};
+
+const USE_OF_TOKEN: Rule = {
+  keysOf: anywhere,
+  isPart: ({ main, records }) =>
+    main.action === TOKEN_ENDED && records.every((each) => !eventIn(each)?.requestor?.username),
+  belongsTo: (part, whole) =>
+    /^(?:certificate-created|cluster-member-added)$/.test(whole.main.action) &&
+    Math.abs(whole.main.atMs - part.toMs) <= EVENT_LAG_MS,
+};
+
 /** Each rule works on the result of those before it. */
 export const REQUEST_RULES: readonly Rule[] = [
   OPERATION_OF_EVENT,
@@ -250,4 +271,6 @@ export const REQUEST_RULES: readonly Rule[] = [
   FAILED_RUN,
   REPLICATION_STEP,
   BULK_REQUEST,
+  END_OF_TOKEN,
+  USE_OF_TOKEN,
 ];

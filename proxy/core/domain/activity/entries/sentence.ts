@@ -123,7 +123,7 @@ function describeVerb(group: EntryGroup, phrase: VerbPhrase, terms: Terms, isPro
   const isAlike = group.every((each) => 'verb' in each.phrase && each.phrase.after === phrase.after);
   const ending = [
     isAlike && phrase.after,
-    maintenanceOf && `for the maintenance of ${maintenanceOf}`,
+    maintenanceOf && `during the maintenance of ${maintenanceOf}`,
     edit?.inherited && 'through a profile',
   ]
     .map((words) => (words ? ` ${words}` : ''))
