@@ -117,7 +117,7 @@ test.describe('two clusters', () => {
 
       await page.getByRole('combobox', { name: 'Changes' }).selectOption('Status changed to Degraded');
       await expect(lines.filter({ hasText: 'lab' })).toHaveCount(0);
-      await expect(lines.first()).toContainText(/prod.*ok → degraded/);
+      await expect(lines.first()).toContainText(/ok → degraded.*prod$/);
       await page.getByRole('combobox', { name: 'Cluster' }).selectOption('lab');
       await expect(page).toHaveURL(/\/timeline\?level=degraded&cluster=lab$/);
       await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();

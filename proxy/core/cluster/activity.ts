@@ -1,5 +1,6 @@
 /** Reads the activity of a cluster. Pages, the digest and reports all get it here. Call within `catchStoreErrors`. */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { buildEntries } from '../domain/activity/entries/build.ts';
 import type { Entry } from '../domain/activity/entries/entry.ts';
 import { withOutcomes } from '../domain/activity/entries/outcomes.ts';
@@ -51,6 +52,8 @@ function buildLiveEntries({ changes, events, snapshot }: ClusterView): Entry[] {
   return buildEntries({ occurrences, changes: changes.toReversed() }).map(({ entry }) => entry);
 }
 
+const FAILING_READ_MS = 2 * SECOND_MS;
+
 /** While the history cannot be written, the live view continues it. */
 export async function readEntries(
   { history, view }: Pick<Source, 'history' | 'view'>,
@@ -59,8 +62,9 @@ export async function readEntries(
   const { reason, isHeld } = view().snapshot.recording;
   // Under a clock that was set back, the history has no end after which the view could continue it.
   if (reason === null || isHeld) return unwrap(history.activity(query));
-  const read = await history.activity(query);
-  const stored = read.ok
+  // A read waits behind a write that hangs.
+  const read = await Promise.race([history.activity(query), sleep(FAILING_READ_MS, null, { ref: false })]);
+  const stored = read?.ok
     ? read.value
     : { entries: [], routine: [], unreadable: 0, firstMs: null, lastMs: null };
   const fromMs = Math.max(query.fromMs, (stored.lastMs ?? 0) + 1);

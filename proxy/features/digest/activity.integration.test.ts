@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { buildEntries } from '#core/domain/activity/entries/build.ts';
 import { ciJob, ran, sent } from '#core/domain/testing/activity.ts';
 import { change } from '#core/domain/testing/history.ts';
@@ -219,6 +219,12 @@ describe('while the history cannot be written', () => {
   it('the live events replace it if it cannot be read either', async () => {
     const { store, list } = await start();
     await store.close();
+    expect(await list('unfold=groups')).toHaveLength(2);
+  });
+
+  it('the live events replace it if a read hangs', async () => {
+    const { store, list } = await start();
+    vi.spyOn(store, 'last').mockReturnValue(new Promise(() => {}));
     expect(await list('unfold=groups')).toHaveLength(2);
   });
 

@@ -18,7 +18,7 @@ import type { Report } from './report-data.ts';
 
 export type ExportData = Pick<
   Report,
-  'rangeHistory' | 'cut' | 'start' | 'end' | 'findings' | 'interruptions' | 'incident'
+  'rangeHistory' | 'cut' | 'hasAllChanges' | 'start' | 'end' | 'findings' | 'interruptions' | 'incident'
 >;
 
 type ExportOptions = {
@@ -44,7 +44,7 @@ export async function collectExportData(
   const statusHistory = read.value;
   if (statusHistory === undefined) return err(NO_HISTORY);
   return catchStoreErrors(async () => {
-    const { cut, ...lists } = await readLists(history, { fromMs, toMs }, listsEvents, signal);
+    const { cut, hasAllChanges, ...lists } = await readLists(history, { fromMs, toMs }, listsEvents, signal);
     const notes = await unwrap(store.notes(key, fromMs, toMs, false, incident?.id));
     const start = await verdictAt(history, Math.min(fromMs, nowMs));
     const end = await verdictAt(history, Math.min(toMs, nowMs));
@@ -56,7 +56,7 @@ export async function collectExportData(
         ? await readInterruptions(history, findings.instances, range, nowMs, signal)
         : [];
     stopIfAborted(signal);
-    return { rangeHistory, cut, start, end, incident, findings, interruptions };
+    return { rangeHistory, cut, hasAllChanges, start, end, incident, findings, interruptions };
   });
 }
 

@@ -28,7 +28,10 @@ function isCounted({ kind, before, after }: RecordedChange): boolean {
   );
 }
 
-type Lists = Required<Pick<RangeHistory, 'changes' | 'occurrences' | 'unlisted'>> & { cut: boolean };
+type Lists = Required<Pick<RangeHistory, 'changes' | 'occurrences' | 'unlisted'>> & {
+  cut: boolean;
+  hasAllChanges: boolean;
+};
 
 /**
  * Returns the newest `MAX_ITEMS` changes and events, oldest first. Of the older ones, it loads the rare
@@ -69,6 +72,7 @@ export async function readLists(
     occurrences: [...(listed?.items ?? []), ...rest.items].toReversed(),
     unlisted: rest.counts,
     cut: changes.next !== null || listed?.next !== null,
+    hasAllChanges: changes.next === null,
   };
 }
 

@@ -1,16 +1,15 @@
 /** Chooses the entries that a Markdown report lists beside the changes of state. */
 
-import type { Entry } from '#core/domain/activity/entries/entry.ts';
-import { groupEntries } from '#core/domain/activity/entries/rows.ts';
+import type { Entry, EntryGroup } from '#core/domain/activity/entries/entry.ts';
 import { describesState } from '#core/domain/activity/state-changes.ts';
 import { MIGRATED } from '#core/domain/instances/instance-events.ts';
 import { ACTIVITY_KINDS } from '#core/wire/activity-kinds.ts';
-import { type ChangeLine, describeLine } from './lead-up/change-line.ts';
+import { type ChangeLine, describeLine, groupAlike } from './lead-up/change-line.ts';
 
 /** `omitted` counts the less important rows that had no room. */
 export type RangeChanges = { lines: ChangeLine[]; omitted: number };
 
-const MAX_LINES = 500;
+const MAX_LINES = 2000;
 
 /** The report of an incident names no bystander's edit. */
 const isAlwaysListed = ({ kind, action, subject, isOperatorAction }: Entry): boolean =>
@@ -34,7 +33,11 @@ export function chooseRangeChanges(
     !stated.has(entry.id) &&
     !describesState(entry.action) &&
     (isAlwaysListed(entry) || (ofIncident === undefined && isListedForRange(entry)));
-  const groups = groupEntries(entries.filter(isListed)).toSorted(
+  const { separate = [], alike = [] } = Object.groupBy(entries.filter(isListed), (each) =>
+    isAlwaysListed(each) ? 'separate' : 'alike',
+  );
+  // The changes of state beside them need each time of work on a host.
+  const groups = [...separate.map((each): EntryGroup => [each]), ...groupAlike(alike)].toSorted(
     (a, b) => ACTIVITY_KINDS.indexOf(a[0].kind) - ACTIVITY_KINDS.indexOf(b[0].kind),
   );
   const lines = groups.slice(0, MAX_LINES).map((group) => describeLine(group, { namesAll: true }));

@@ -22,6 +22,8 @@ export type Report = Partial<IncidentChanges> & {
   rangeHistory: RangeHistory;
   /** Whether older entries were omitted because there are too many. */
   cut: boolean;
+  /** Set if those were only events, which a Markdown report takes from entries. */
+  hasAllChanges?: boolean;
   /** The verdicts at the start and end of the range. Null if recording had not started. */
   start: Verdict | null;
   end: Verdict | null;

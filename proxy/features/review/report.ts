@@ -2,6 +2,7 @@
 
 import { type ChronicleEntry, chronicle } from '#core/domain/activity/chronicle.ts';
 import { distinctChanges } from '#core/domain/activity/distinct.ts';
+import type { Entry } from '#core/domain/activity/entries/entry.ts';
 import { mergeFacets } from '#core/domain/activity/entries/rows.ts';
 import { withOutcome } from '#core/domain/activity/problem-changes.ts';
 import { selectStateChanges } from '#core/domain/activity/state-changes.ts';
@@ -28,7 +29,7 @@ import { formatPreciseDuration } from '#core/domain/text/duration.ts';
 import { plainMessage } from '#core/domain/text/plain-message.ts';
 import { inTurn } from '#core/util/take-turns.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
-import type { Passage, SummaryEntry } from '#core/wire/review.ts';
+import type { Passage, ReviewLogEntry, SummaryEntry } from '#core/wire/review.ts';
 import type { Verdict } from '#core/wire/verdict.ts';
 import { firstScreen } from './first-screen.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
@@ -179,7 +180,7 @@ function changes(report: Report, clock: Clock): string {
       return {
         atMs: line.atMs,
         member: other === undefined ? member : null,
-        cells: [fullTextOf(line), line.afterMs === undefined ? '' : describeUnseenTime(line.afterMs)],
+        cells: [fullTextOf(line), describeTime(line, group[0], clock)],
       };
     }),
   ];
@@ -198,9 +199,18 @@ function changes(report: Report, clock: Clock): string {
   ]
     .filter(Boolean)
     .join('\n\n');
-  return cut
+  return cut && !report.hasAllChanges
     ? `**The oldest changes are omitted because there are too many for one report. The summary counts all of them.**\n\n${whole}`
     : whole;
+}
+
+function describeTime(
+  { atMs, afterMs }: ReviewLogEntry,
+  { subject, startedAtMs = atMs }: Entry,
+  clock: Clock,
+): string {
+  if (afterMs !== undefined) return describeUnseenTime(afterMs);
+  return subject?.noun === 'member' && startedAtMs < atMs ? `began at ${clock.both(startedAtMs)}` : '';
 }
 
 function changeCells(entry: ChronicleEntry, clock: Clock): [what: string, why: string] {

@@ -1,8 +1,9 @@
-import { type ReactNode, useRef } from 'react';
+import { type ReactNode, lazy, useRef } from 'react';
 import { DAY_MS } from '~domain/time.ts';
 import type { DigestEvent } from '~wire/digest.ts';
 import type { DigestProps } from '#web/core/components/slots.tsx';
 import { UptimeSummary } from '#web/core/components/UptimeSummary.tsx';
+import { useAt } from '#web/core/url/at.tsx';
 import { useZone } from '#web/core/url/display.tsx';
 import { enumParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
@@ -11,6 +12,7 @@ import { formatFull, formatInstant } from '#web/lib/time/instant.ts';
 import { rangeParams } from '#web/lib/url.ts';
 import { Choice } from '#web/ui/Choice.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
+import { Suspense } from '#web/ui/Suspense.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { usePanelInUse } from '#web/ui/usePanelInUse.ts';
 import { dayLabel } from './day-label.ts';
@@ -20,6 +22,8 @@ import { daysOf, useDigest } from './useDigest.ts';
 const RANGES = ['1', '3', '7', '30'] as const;
 const RANGE_LABELS = { 1: '24 h', 3: '3 d', 7: '7 d', 30: '30 d' };
 const DAYS = enumParam('days', ['7', ...RANGES]);
+
+const LatestActivity = lazy(async () => ({ default: (await import('./LatestActivity.tsx')).LatestActivity }));
 
 const BODY = 'flex flex-1 flex-col gap-2.5 px-5 py-3 wrap-anywhere';
 
@@ -49,6 +53,8 @@ export function DigestPanels(props: DigestProps): ReactNode {
       {dayLabel(atMs, zone, nowMs)}
     </time>
   );
+  // Without the proxy, there is no activity either.
+  const isReplaced = useAt() === 'live' && Boolean(failure);
   const period = { fromMs: nowMs - Number(days) * DAY_MS, toMs: nowMs };
   const tools = (
     <>
@@ -97,9 +103,14 @@ export function DigestPanels(props: DigestProps): ReactNode {
         title={`Activity in the last ${shownDays === 1 ? '24 hours' : `${shownDays} days`}`}
         tools={tools}
       >
+        {isReplaced && (
+          <Suspense>
+            <LatestActivity {...props} />
+          </Suspense>
+        )}
         <div className={BODY}>
-          {status}
-          {digest && <DigestLines section={digest.happened} labelOf={dayOf} nameOf={nameOf} />}
+          {!isReplaced && status}
+          {!isReplaced && digest && <DigestLines section={digest.happened} labelOf={dayOf} nameOf={nameOf} />}
           <p className="mt-auto text-faint empty:hidden">
             {availabilityOf && <UptimeSummary snapshot={availabilityOf} />}
           </p>

@@ -88,7 +88,9 @@ export const entriesOf = (
   buildEntries({
     occurrences: occurrences.toSorted((a, b) => a.atMs - b.atMs),
     changes: changes.toSorted((a, b) => a.atMs - b.atMs),
-  }).map(({ entry }) => entry);
+  })
+    .map(({ entry }) => entry)
+    .toSorted((a, b) => a.atMs - b.atMs);
 
 /** Returns what the API lists with `unfold=groups`, without the routine work. */
 export const unfoldedRowsOf = (...rows: Parameters<typeof entriesOf>): ActivityRow[] =>

@@ -35,6 +35,7 @@ describe('the page', () => {
     '/clusters/prod/timeline',
     '/clusters/prod/timeline?range=6h&zone=local',
     '/clusters/prod/compare?from=2026-11-20T03:12:07Z&to=now',
+    '/clusters/prod/report',
     '/clusters/prod/resilience?members=node-1,node-2',
     '/clusters/prod/maintenance',
     '/clusters/prod/maintenance/0b0e2b0c-7a55-4f0e-9d0b-3f1d6a1c2e44',

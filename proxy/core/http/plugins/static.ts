@@ -23,7 +23,7 @@ import { PAGE_HEADERS, policyWith, withNonce } from './headers.ts';
 /** Valid page paths. Any other path gets the app with status 404, and the app shows its not-found page. */
 const PAGE_PATHS = [
   /^\/$/,
-  /^\/clusters\/[^/]+(?:\/(?:instances|usage|activity|timeline|compare|resilience))?$/,
+  /^\/clusters\/[^/]+(?:\/(?:instances|usage|activity|timeline|report|compare|resilience))?$/,
   /^\/clusters\/[^/]+\/maintenance(?:\/[^/]+)?$/,
   /^\/clusters\/[^/]+\/instances\/[^/]+\/[^/]+$/,
   /^\/(?:activity|timeline)$/,

@@ -161,6 +161,11 @@ function listChoices(reads: readonly Read[]): Pick<ActivityResponse, 'people' | 
 
 const isGroup = (item: Item): item is GroupItem => 'group' in item;
 
+const listEntries = ({ cluster, group }: GroupItem): GroupItem[] =>
+  group.map((entry) => toItem(cluster, [entry]));
+/** One edit of a profile can reach thousands of instances. */
+const isOfProfile = ({ group }: GroupItem): boolean => group[0].edit?.inherited === true;
+
 export async function listActivity(
   clusters: readonly Cluster[],
   query: ActivityListQuery,
@@ -181,15 +186,15 @@ export async function listActivity(
   ].filter(({ id }) => !except.includes(id));
   const chosen = folded.filter(({ id, kind }) => (row ?? id) === id && (kinds?.includes(kind) ?? true));
   const days = chosen.filter((each) => 'day' in each);
-  const entries = chosen
-    .filter(isGroup)
-    .flatMap(({ cluster, group }) => group.map((entry) => toItem(cluster, [entry])));
   const unfold = row === undefined ? query.unfold : 'all';
   const items: Item[] =
     unfold === 'all'
-      ? await unfoldRoutine(days, entries, query)
+      ? await unfoldRoutine(days, chosen.filter(isGroup).flatMap(listEntries), query)
       : unfold === 'groups'
-        ? [...entries, ...days]
+        ? [
+            ...chosen.filter(isGroup).flatMap((item) => (isOfProfile(item) ? item : listEntries(item))),
+            ...days,
+          ]
         : chosen;
   const remaining = items.filter((each) => !after || compare(after, each) < 0).toSorted(compare);
   const page = remaining.slice(0, limit);

@@ -1,6 +1,7 @@
 /** The lines in which an incident or a report lists entries. */
 
-import type { EntryGroup } from '#core/domain/activity/entries/entry.ts';
+import type { Entry, EntryGroup } from '#core/domain/activity/entries/entry.ts';
+import { groupEntries } from '#core/domain/activity/entries/rows.ts';
 import {
   describeEdits,
   describeMain,
@@ -12,6 +13,12 @@ import { hasNoEffect } from '#core/domain/activity/format-event.ts';
 import type { ChangePart, OtherChanges, ReviewLogEntry } from '#core/wire/review.ts';
 
 export type ChangeLine = { line: ReviewLogEntry; group: EntryGroup };
+
+/** Unlike a row of Activity, a line cannot be opened, so edits with different values never share one. */
+export const groupAlike = (entries: readonly Entry[]): EntryGroup[] =>
+  [...Map.groupBy(entries, ({ edit }) => JSON.stringify(edit)).values()].flatMap((same) =>
+    groupEntries(same.toSorted((a, b) => a.atMs - b.atMs)),
+  );
 
 /** `suffix` follows the sentence. */
 type LineOptions = { namesAll?: boolean; suffix?: string };

@@ -61,15 +61,15 @@ export const toEvent = ({
 /** Reads, commands, consoles and file transfers change nothing that Rollcall knows of. */
 const ACCESS = /-(?:exec|retrieved|ready)$|^instance-(?:console|file|log)/;
 
-function isChange({ action, result, subject, instances, routine, isOperatorAction }: Entry): boolean {
+/** `isOfFailed` is set for an entry about an instance that has a problem. */
+function isChange(entry: Entry, isOfFailed: boolean): boolean {
+  const { action, result, subject, instances, routine, isOperatorAction } = entry;
   if (action === 'instance-problem') return routine === undefined;
   if (describesState(action) || action === 'healing') return action === 'leader';
-  // The edit of a profile is saved even if it then fails for one of its instances.
-  if (action === PROFILE_UPDATED && instances.length > 0) return true;
-  // The incident states the failures of its instances. A failed evacuation has still moved some.
-  return (
-    !ACCESS.test(action) && (result === 'done' || subject?.noun === 'member' || isOperatorAction === true)
-  );
+  if (ACCESS.test(action)) return false;
+  // A failed evacuation has still moved some instances, and a failed edit of a profile may have been saved.
+  const hasEffect = subject?.noun === 'member' || (action === PROFILE_UPDATED && instances.length > 0);
+  return result === 'done' || hasEffect || isOperatorAction === true || isOfFailed;
 }
 
 const namesInstances = ({ action, instances }: Entry): boolean =>
@@ -163,7 +163,10 @@ export async function readConcerns(
   return {
     failed: namedReadings,
     includes: (entry) =>
-      isChange(entry) && (namesInstances(entry) ? includesInstance(entry) : includesOther(entry)),
+      isChange(
+        entry,
+        entry.instances.some((name) => named.has(name)),
+      ) && (namesInstances(entry) ? includesInstance(entry) : includesOther(entry)),
     withoutNamesakes(entries) {
       const edits = entries.flatMap((entry) =>
         entry.action === PROFILE_UPDATED ? { ...toEvent(entry), entry } : [],

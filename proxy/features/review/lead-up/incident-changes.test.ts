@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { accountOf } from '#core/domain/account/account.ts';
 import { fromRecord } from '#core/domain/account/recorded.ts';
+import { ran } from '#core/domain/testing/activity.ts';
 import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
 import { NOW_MS, instance, lifecycle, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { incidentRecords } from '#core/history/read/incidents.ts';
@@ -248,6 +249,13 @@ describe('the edits since the last start', () => {
     expect(await read()).toEqual(first);
     expect(Math.min(...search.mock.calls.map(([{ fromMs }]) => fromMs))).toBe(at(-3600));
   });
+});
+
+it('lists a failed start of the instance, unless its problem is about that', async () => {
+  const seconds = (at(-2) - NOW_MS) / SECOND;
+  const occurrences = [ran([seconds, seconds], 'Starting instance', 'db', null, { err: 'no init' })];
+  expect((await changesOf(occurrences, CRASH)).earlier).toEqual(['The start of db failed: “no init”']);
+  expect((await changesOf(occurrences, FAILED_RESTART)).earlier).toEqual([]);
 });
 
 describe('a command', () => {

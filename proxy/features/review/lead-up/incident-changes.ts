@@ -1,13 +1,14 @@
 /** Lists the entries about an incident's subjects before and during it, each once. They are facts, not causes. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Entry, EntryGroup } from '#core/domain/activity/entries/entry.ts';
+import type { Entry } from '#core/domain/activity/entries/entry.ts';
 import { EVACUATED, RESTORED } from '#core/domain/activity/entries/records.ts';
-import { groupEntries } from '#core/domain/activity/entries/rows.ts';
 import { hasNoEffect } from '#core/domain/activity/format-event.ts';
 import { PROFILE_EDIT_MS, PROFILE_UPDATED, coincidesWith } from '#core/domain/edits/edit-events.ts';
 import { describeRecentEdit } from '#core/domain/edits/edit-sentence.ts';
+import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
+import { instanceRefOf } from '#core/domain/problems/kind.ts';
 import { counted } from '#core/domain/summary/phrases.ts';
 import { createParagraphClock } from '#core/domain/text/local-time.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
@@ -16,7 +17,7 @@ import { unwrap } from '#core/history/read/store-reads.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Incident } from '#core/wire/incident.ts';
-import { type IncidentChanges, describeLine } from './change-line.ts';
+import { type IncidentChanges, describeLine, groupAlike } from './change-line.ts';
 import {
   type Candidate,
   MAX_CHANGES,
@@ -60,7 +61,10 @@ export async function readIncidentChanges(
   const all = [...recent.entries, ...later.entries];
   // The pending edits were already selected by their instance.
   const own = concerns.withoutNamesakes(
-    withoutRejectedEdits([...pending, ...all.filter(concerns.includes)], [...pending, ...all]),
+    withoutRejectedEdits(
+      [...pending, ...all.filter((each) => concerns.includes(each) && !isStatedFailure(each, problems))],
+      [...pending, ...all],
+    ),
   );
   const { leadUp = [], log = [] } = Object.groupBy(own, (each) =>
     isEarlier(each, times) ? 'leadUp' : 'log',
@@ -111,6 +115,19 @@ export async function readIncidentChanges(
   };
 }
 
+/** The problem of an instance can already be about the operation that failed. */
+const isStatedFailure = (
+  { result, instances, subject }: Entry,
+  problems: readonly AccountProblem[],
+): boolean =>
+  result !== 'done' &&
+  subject?.noun === 'instance' &&
+  problems.some(
+    (each) =>
+      ('operation' in each.params || 'startError' in each.params) &&
+      instances.includes(qualifiedName(instanceRefOf(each))),
+  );
+
 /** A launch is also the first start of its instance. */
 function listEvidence(entry: Entry): LifecycleEvent[] {
   const event = toEvent(entry);
@@ -154,7 +171,8 @@ function withoutSymptoms(entries: readonly Entry[], { onsetMs }: IncidentTimes):
   const last = new Map(entries.map((each) => [each.instances[0], each]));
   return entries.filter((entry) => {
     const { action, atMs, people, leaves, instances } = entry;
-    if (people.length > 0 || isEdit(entry)) return true;
+    if (people.length > 0 || isEdit(entry) || (entry.startedAtMs !== undefined && entry.result === 'failed'))
+      return true;
     // A last stop that nobody requested is how a crash or the shutdown of a host begins.
     if ((leaves === 'stopped' || action === 'instance-problem') && last.get(instances[0]) === entry)
       return false;
@@ -162,12 +180,6 @@ function withoutSymptoms(entries: readonly Entry[], { onsetMs }: IncidentTimes):
     return atMs < (action === 'roles' || action === 'leader' ? onsetMs - MINUTE_MS : onsetMs);
   });
 }
-
-/** Unlike a row of Activity, a line cannot be opened, so edits with different values never share one. */
-const groupAlike = (entries: readonly Entry[]): EntryGroup[] =>
-  [...Map.groupBy(entries, ({ edit }) => JSON.stringify(edit)).values()].flatMap((same) =>
-    groupEntries(same.toSorted((a, b) => a.atMs - b.atMs)),
-  );
 
 function listCandidates(
   entries: readonly Entry[],

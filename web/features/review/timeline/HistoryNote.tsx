@@ -54,7 +54,7 @@ export function HistoryNote({
           time range, so the timeline is incomplete.
         </p>
       )}
-      {sources.entries.some(({ isFolded }) => isFolded) && (
+      {sources.entries.some(({ action }) => action === 'routine') && (
         <p className="text-soft">
           Routine work, such as short-lived instances and scheduled snapshots, is listed in{' '}
           <TextLink to={routinePath} look="inline">

@@ -11,7 +11,7 @@ export const matchesText = (filter: TimelineFilter, member: string | null, entry
 
 export const matchesEvent = (
   filter: TimelineFilter,
-  { kind, member, text, by, isOperation }: TimelineEvent,
+  { kind, member, members = [], text, by, isOperation }: TimelineEvent,
 ): boolean =>
   (includesKind(filter, kind) || (isOperation === true && includesKind(filter, 'operations'))) &&
-  matchesText(filter, member, `${text} ${by ?? ''}`);
+  [member, ...members].some((each) => matchesText(filter, each, `${text} ${by ?? ''}`));

@@ -8,7 +8,7 @@ import type { ProductOfVersion } from './describe-change.ts';
 import { describe } from './describe.ts';
 import type { Entry } from './entry.ts';
 import { JOIN_REACH_MS, joinRecords } from './join.ts';
-import type { JoinedAction } from './joined-action.ts';
+import { type JoinedAction, isMaintenance } from './joined-action.ts';
 import { classify } from './kinds.ts';
 import { findPeople } from './people.ts';
 import { MAINTENANCE_STARTED, type StoredRows, changeIn, eventIn, listRecords } from './records.ts';
@@ -48,16 +48,19 @@ function findRequestTime({ records }: JoinedAction): number | undefined {
 /** `recordIds` are those of the rows that the entry stands for. */
 export type BuiltEntry = { entry: Entry; recordIds: string[] };
 
-/** Oldest first. */
+/** The result is not sorted. */
 export function buildEntries(rows: StoredRows, productOf: ProductOfVersion = () => undefined): BuiltEntry[] {
   const actions = joinRecords(listRecords(rows)).map((each) => ({ ...each, people: findPeople(each) }));
   const routineOf = findRoutine(actions);
   return actions.map((joined) => {
     const { main, records, people } = joined;
-    const { id, atMs, action, result, path, project, formerly } = main;
+    const { id, action, result, path, project, formerly } = main;
     // The edit of a profile belongs to the instances that it has reached.
     const instances =
       action === PROFILE_UPDATED ? uniqueOf(records.flatMap((each) => each.instances)) : main.instances;
+    // On Incus, an operation has the time of its last progress, and not that of its end.
+    const end = isMaintenance(joined) ? records.find(eventIn) : undefined;
+    const atMs = Math.max(main.atMs, end?.atMs ?? 0);
     const startedAtMs = findRequestTime(joined);
     const maintenanceOf = records.map((each) => eventIn(each)?.maintenanceOf).find(Boolean);
     const isOperatorAction = records.some(

@@ -382,6 +382,35 @@ describe('transfers, as LXD 6.10 reports them', () => {
   });
 });
 
+describe('actions in quick succession, as Incus 7 reports them', () => {
+  it('keeps each move', () => {
+    const moves = [1, 2, 1].flatMap((from, index) => {
+      const [at, location, movedTo] = [2.2 * index, `node-${from}`, `node-${3 - from}`];
+      return [
+        ran([at + 0.1, at + 0.1], 'Migrating instance', 'db', null, { class: 'websocket', location }),
+        ran([at + 0.2, at + 0.5], 'Creating instance', 'db', null, { location: movedTo }),
+        sent(at + 0.7, 'instance-migrated', 'db', 'ben', { location, movedTo }),
+        ran([at, at + 0.71], 'Migrating instance', 'db', null, { location }),
+      ];
+    });
+    expect(rowsOf(...moves)).toEqual([
+      'start-stop | ben | Moved db from node-1 to node-2 (2 times)',
+      'start-stop | ben | Moved db from node-2 to node-1',
+    ]);
+  });
+
+  it('dates each restore by its own event, although only the first has an operation', () => {
+    const occurrences = [
+      ran([0, 0.5], 'Restoring cluster member', null, null),
+      ...[1, 7].map((seconds) => sent(seconds, 'cluster-member-restored', MEMBER, 'ana')),
+    ];
+    const changes = [changed(7.2, { kind: 'maintenance', after: 'restore finished' })];
+    expect(buildEntries({ occurrences, changes }).map(({ entry }) => entry.atMs)).toEqual(
+      [1, 7].map(atSecond),
+    );
+  });
+});
+
 it('lists the stop of a forced deletion that the server refuses', () => {
   expect(
     rowsOf(

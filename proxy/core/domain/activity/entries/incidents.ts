@@ -21,11 +21,15 @@ function toEntry(incident: Incident, toMs: number): Entry {
   // A past title is about hosts and instances, if any were down.
   const ofCluster =
     isResolved && pastTitle && worst?.subject.kind === 'cluster' ? (worst.pastText ?? worst.text) : '';
-  const note = !isResolved
-    ? 'not resolved'
-    : predicate.toLowerCase().includes(ofCluster.toLowerCase())
-      ? ''
-      : ofCluster;
+  // The title of an instance's incident does not follow a host that fails later.
+  const host =
+    problems[0]?.subject.kind === 'instance' && problems.find(({ subject }) => subject.kind === 'member');
+  const ofHost =
+    host && !predicate.includes(host.subject.name ?? '') ? (isResolved && host.pastText) || host.text : '';
+  const note = [ofCluster, ofHost]
+    .filter((text) => !predicate.toLowerCase().includes(text.toLowerCase()))
+    .concat(isResolved ? [] : 'not resolved')
+    .join(', ');
   const isLaterWorse = problems[0] !== undefined && problems[0].severity !== severity;
   return {
     id: entryIdOfIncident(id),

@@ -49,8 +49,7 @@ function apply(actions: readonly JoinedAction[], rule: Rule): readonly JoinedAct
   const byKey = new Map(parts.flatMap(rule.keysOf).map((key): [string, JoinedAction[]] => [key, []]));
   for (const action of actions) for (const key of rule.keysOf(action)) byKey.get(key)?.push(action);
   const joined = new Set<JoinedAction>();
-  // The latest goes first, so that the earliest of equal records remains.
-  for (const part of parts.toReversed()) {
+  for (const part of rule.isOldestFirst ? parts : parts.toReversed()) {
     const lists = rule.keysOf(part).map((key) => byKey.get(key) ?? []);
     const whole = findWhole(rule, part, lists, joined);
     if (whole === undefined) continue;

@@ -14,6 +14,8 @@ export type Rule = {
   belongsTo(part: JoinedAction, whole: JoinedAction): boolean;
   /** Set if the part is the request itself, whose duration the whole gets. */
   extends?: true;
+  /** By default, the latest part goes first, so that the earliest of equal records remains. */
+  isOldestFirst?: true;
   /** Returns true for a whole that has such a part already, and only gets another if no other whole fits. */
   isTaken?(whole: JoinedAction): boolean;
 };

@@ -1,5 +1,6 @@
 /** Joins what Rollcall has observed or done itself with the server's records of the same action. */
 
+import { EVENT_LAG_MS } from '#core/domain/edits/edit-events.ts';
 import { CONFIRMATION_MS, MEMBER_EDITS } from '#core/domain/edits/member-edits.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import {
@@ -58,9 +59,12 @@ const END_OF_MAINTENANCE: Rule = {
   isPart: isMaintenance,
   belongsTo: (part, whole) =>
     weightOf(part) < weightOf(whole) &&
+    part.toMs >= whole.fromMs - EVENT_LAG_MS &&
     Math.abs(part.toMs - whole.main.atMs) <= CONFIRMATION_MS &&
     whole.records.every(({ source }) => source.kind !== part.main.source.kind),
   extends: true,
+  // A short attempt can lack a record, and must not take that of an earlier one.
+  isOldestFirst: true,
 };
 
 const MAINTENANCE_STATUS = /^(?:Evacuat|Restoring)/;

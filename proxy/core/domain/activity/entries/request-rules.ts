@@ -51,7 +51,8 @@ const OPERATION_OF_EVENT: Rule = {
     overlap(part, whole) &&
     (mayShareUser(part, whole) || whole.main.action === MIGRATED),
   extends: true,
-  isTaken: hasOperation,
+  // A move has an operation on each member.
+  isTaken: (whole) => hasOperation(whole) && whole.main.action !== MIGRATED,
 };
 
 /** The member that gets a request passes it on, and each other member runs an operation under that member's certificate. */
@@ -77,6 +78,8 @@ const ECHO: Rule = {
     part.main.result === whole.main.result &&
     part.main.people.length <= whole.main.people.length &&
     isEvent(part) === isEvent(whole) &&
+    // Two members report two moves of one instance.
+    !(isEvent(part) && part.main.action === MIGRATED) &&
     (part.main.members[0] !== whole.main.members[0] || part.main.action !== whole.main.action),
 };
 

@@ -12,6 +12,7 @@ import {
 import type { ActionRun } from '~wire/action.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
+import { matchesEvent } from '../filter.ts';
 import { collectEvents } from './collect-events.ts';
 import type { EventSources } from './event-sources.ts';
 
@@ -53,6 +54,16 @@ describe('collectEvents', () => {
       ['events', 'node-1', 'ops', 'Started web-1'],
       ['roles', 'node-1', null, 'is no longer database voter'],
     ]);
+  });
+
+  it('finds a move by either member', () => {
+    const [move] = collectEvents(
+      told({ occurrences: [sent(0, 'instance-migrated', 'db', 'ana', { movedTo: 'node-2' })] }),
+    );
+    const found = ['node-1', 'node-2', 'node-3'].map(
+      (member) => move && matchesEvent({ member, text: '', kinds: [] }, move),
+    );
+    expect(found).toEqual([true, true, false]);
   });
 
   it('has a change once that is both recorded and live', () => {

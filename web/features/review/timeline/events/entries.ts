@@ -21,8 +21,8 @@ const KINDS: readonly (readonly [TimelineKind, RegExp])[] = [
 const SHAPES = { done: null, failed: 'offline', canceled: 'attention', unknown: 'attention' } as const;
 
 /** The timeline draws states, incidents, warnings and maintenance runs as intervals. */
-export const isListed = ({ action, isFolded }: ActivityRow): boolean =>
-  !isFolded && !describesState(action) && action !== 'rollcall-run';
+export const isListed = ({ action }: ActivityRow): boolean =>
+  action !== 'routine' && !describesState(action) && action !== 'rollcall-run';
 
 export function fromEntry(row: ActivityRow): TimelineEvent {
   const { id, action, atMs, sinceMs = null, startedAtMs, members, result, parts, by } = row;
@@ -33,7 +33,8 @@ export function fromEntry(row: ActivityRow): TimelineEvent {
     atMs: startedAtMs ?? atMs,
     endMs: atMs,
     sinceMs,
-    member: members[0] ?? null,
+    member: row.isFolded && members.length > 1 ? null : (members[0] ?? null),
+    members,
     text: parts.map(({ text }) => text).join(''),
     by,
     shape: SHAPES[result],

@@ -15,6 +15,8 @@ export type TimelineEvent = {
   sinceMs: number | null;
   /** Null for a cluster-wide event. */
   member: string | null;
+  /** All members that an entry concerns, such as both ends of a move. */
+  members?: readonly string[];
   text: string;
   /** A shorter text, for a row that already names the kind of event. */
   label?: string;
