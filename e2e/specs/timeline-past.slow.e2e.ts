@@ -169,11 +169,11 @@ test.describe('recorded history', () => {
         await expectAccessible(page, 'filtered');
 
         await page.getByRole('button', { name: 'Table', exact: true }).click();
-        await filter.getByRole('searchbox', { name: 'Search events' }).fill('creating');
-        await expect(entries.first()).toContainText('Creating instance');
+        await filter.getByRole('searchbox', { name: 'Search events' }).fill('creat');
+        await expect(entries.first()).toContainText(/Created web-\d+|The creation of web-\d+/);
         await expect(entries.filter({ hasNotText: 'node-2' })).toHaveCount(0);
         await expect(page).toHaveURL(/[?&]member=node-2&/);
-        await expect(page).toHaveURL(/[?&]q=creating\b/);
+        await expect(page).toHaveURL(/[?&]q=creat\b/);
         const count = await page.getByRole('table', { name: 'Timeline' }).getAttribute('aria-rowcount');
         const other = await newVisitor();
         await other.page.goto(page.url());
@@ -186,8 +186,8 @@ test.describe('recorded history', () => {
 
     await checkedStep(page, 'shows operations and warnings with their duration', async () => {
       const { entries } = await openTimeline(page, '?range=7d&as=table&kind=operations,warnings');
-      const failed = entries.filter({ hasText: 'Failure, No space left on device' });
-      await expect(failed.first()).toContainText(/Creating instance web-\d+/);
+      const failed = entries.filter({ hasText: 'No space left on device' });
+      await expect(failed.first()).toContainText(/The creation of web-\d+ failed/);
       await page.goto(page.url().replace('operations,warnings', 'warnings'));
       await expect(entries.filter({ hasText: 'Offline cluster member' }).first()).toContainText('6 h');
     });

@@ -43,6 +43,8 @@ export type DigestProps = {
   nameOf?: (cluster: string) => string;
   /** The cluster whose database availability is shown. */
   availabilityOf?: ClusterSnapshot;
+  /** While this fails, the digest can be late or missing. */
+  recording?: ClusterSnapshot['recording'];
   /** The digest is loaded again when one of these opens or ends. */
   incidents: readonly ({ id: string } | null | undefined)[];
   nowMs: number;

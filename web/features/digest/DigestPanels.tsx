@@ -29,7 +29,7 @@ const BODY = 'flex flex-1 flex-col gap-2.5 px-5 py-3 wrap-anywhere';
 
 /** What is worth a look, and what happened in the chosen range. */
 export function DigestPanels(props: DigestProps): ReactNode {
-  const { cluster, availabilityOf, nameOf, nowMs } = props;
+  const { cluster, availabilityOf, recording, nameOf, nowMs } = props;
   const [paths, zone, ref] = [usePaths(), useZone(), useRef<HTMLElement>(null)];
   const [days, setDays] = useRemembered('days', DAYS, 'digestDays');
   const { digest, failure } = useDigest(props, days, usePanelInUse(ref));
@@ -53,8 +53,7 @@ export function DigestPanels(props: DigestProps): ReactNode {
       {dayLabel(atMs, zone, nowMs)}
     </time>
   );
-  // Without the proxy, there is no activity either.
-  const isReplaced = useAt() === 'live' && Boolean(failure);
+  const isReplaced = useAt() === 'live' && recording?.state === 'failing' && !recording.isHeld;
   const period = { fromMs: nowMs - Number(days) * DAY_MS, toMs: nowMs };
   const tools = (
     <>

@@ -3,8 +3,8 @@ import { type ActivityScope, useActivity } from '#web/core/api/activity.ts';
 import { ActivityRows, describeMembers } from '#web/core/components/activity/ActivityRows.tsx';
 import type { DigestProps } from '#web/core/components/slots.tsx';
 
-/** Stands in for a digest that cannot be read, because Activity can continue without the history. */
-export function LatestActivity({ cluster = '', nameOf, nowMs }: DigestProps) {
+/** Stands in for the digest while the history fails, because Activity can continue without it. */
+export function LatestActivity({ cluster = '', nowMs }: DigestProps) {
   const scope: ActivityScope = { range: { lengthMs: DAY_MS }, filter: { cluster } };
   return (
     <div
@@ -16,7 +16,7 @@ export function LatestActivity({ cluster = '', nameOf, nowMs }: DigestProps) {
       <ActivityRows
         state={useActivity(scope)}
         scope={scope}
-        placeOf={(row) => (nameOf && row.cluster !== null ? nameOf(row.cluster) : describeMembers(row))}
+        placeOf={describeMembers}
         nowMs={nowMs}
         empty={null}
       />

@@ -99,6 +99,7 @@ function ClusterOverview({ board }: { board: ClusterDashboard }) {
           <Digest
             cluster={snapshot.cluster.key}
             availabilityOf={snapshot}
+            recording={snapshot.recording}
             incidents={[snapshot.incident]}
             nowMs={nowMs}
           />

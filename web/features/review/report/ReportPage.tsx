@@ -19,7 +19,7 @@ import { periodParam } from '../url/period.ts';
 
 const PERIOD = periodParam({ kind: 'last', range: '7d' });
 const DOCUMENT =
-  'flex flex-col gap-3 rounded-md border border-line bg-surface px-5 py-4 wrap-anywhere [&_h1]:text-xl [&_h1]:font-medium [&_h2]:mt-3 [&_h2]:text-lg [&_h2]:font-semibold [&_table]:w-full [&_table]:min-w-160 [&_table]:text-sm [&_table]:wrap-normal [&_:is(th,td)]:border-b [&_:is(th,td)]:border-line [&_:is(th,td)]:py-1 [&_:is(th,td)]:pr-4 [&_:is(th,td)]:text-left [&_:is(th,td)]:align-top';
+  'flex flex-col gap-3 rounded-md border border-line bg-surface px-5 py-4 wrap-anywhere [&_h1]:text-xl [&_h1]:font-medium [&_h2]:mt-3 [&_h2]:text-lg [&_h2]:font-semibold [&_table]:w-full [&_table]:text-sm [&_table]:wrap-normal [&_:is(th,td)]:border-b [&_:is(th,td)]:border-line [&_:is(th,td)]:py-1 [&_:is(th,td)]:pr-4 [&_:is(th,td)]:text-left [&_:is(th,td)]:align-top';
 
 /** The report of a range, as it is downloaded and printed. */
 export function ReportPage() {

@@ -24,8 +24,8 @@ function toEntry(incident: Incident, toMs: number): Entry {
   // The title of an instance's incident does not follow a host that fails later.
   const host =
     problems[0]?.subject.kind === 'instance' && problems.find(({ subject }) => subject.kind === 'member');
-  const ofHost =
-    host && !predicate.includes(host.subject.name ?? '') ? (isResolved && host.pastText) || host.text : '';
+  const isNamed = !host || predicate.includes(host.subject.name ?? '');
+  const ofHost = isNamed ? '' : `later, ${(isResolved && host.pastText) || host.text}`;
   const note = [ofCluster, ofHost]
     .filter((text) => !predicate.toLowerCase().includes(text.toLowerCase()))
     .concat(isResolved ? [] : 'not resolved')

@@ -38,7 +38,12 @@ export function OverviewTab() {
           nowMs={board.nowMs}
           className="text-sm text-soft"
         />
-        <Digest cluster={board.cluster} incidents={[board.view.snapshot.incident]} nowMs={board.nowMs} />
+        <Digest
+          cluster={board.cluster}
+          recording={board.view.snapshot.recording}
+          incidents={[board.view.snapshot.incident]}
+          nowMs={board.nowMs}
+        />
         <ServerInstances />
         <OverviewLists board={board} />
         <div className="grid grid-cols-[minmax(0,1fr)] items-start gap-3 xl:grid-cols-[minmax(0,1fr)_22.5rem]">

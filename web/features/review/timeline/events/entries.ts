@@ -1,6 +1,7 @@
 /** Converts the entries of Activity to timeline events. */
 
 import { describesState } from '~domain/activity/state-changes.ts';
+import { SECOND_MS } from '~domain/time.ts';
 import type { ActivityRow } from '~wire/activity.ts';
 import type { TimelineKind } from '#web/features/review/url/timeline-filter.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
@@ -30,7 +31,7 @@ export function fromEntry(row: ActivityRow): TimelineEvent {
     key: `entry-${id}`,
     kind: KINDS.find(([, pattern]) => pattern.test(action))?.[0] ?? 'events',
     ...(startedAtMs !== undefined && { isOperation: true }),
-    atMs: startedAtMs ?? atMs,
+    atMs: startedAtMs !== undefined && atMs - startedAtMs >= SECOND_MS ? startedAtMs : atMs,
     endMs: atMs,
     sinceMs,
     member: row.isFolded && members.length > 1 ? null : (members[0] ?? null),
