@@ -34,6 +34,7 @@ export const PAGES: Readonly<Record<string, ExpectedPage>> = {
   '/clusters/:cluster/members/:member/raw': { title: MEMBER, shows: 'pre' },
   '/clusters/:cluster/members/:member/storage': { title: MEMBER },
   '/clusters/:cluster/members/:member/usage': { title: MEMBER, shows: 'figure' },
+  '/clusters/:cluster/report': { title: 'Report · prod', shows: 'article h1' },
   '/clusters/:cluster/resilience': { title: 'Resilience · prod', shows: 'input[type=checkbox]' },
   '/clusters/:cluster/timeline': { title: 'Timeline · prod' },
   '/clusters/:cluster/usage': { title: 'Usage · prod', shows: 'figure' },

@@ -204,7 +204,7 @@ export const VIEWS: Readonly<Record<string, readonly View[]>> = {
       [press('Enter')],
     ),
   ],
-  report: always(`${CLUSTER}/report?from=:before&to=:now`),
+  report: always(`${CLUSTER}/report?from=:before&to=:now`, ['resolved']),
   'timeline-of-all': [
     ...always('/timeline', ['resolved', 'site']),
     at('site', '/timeline?cluster=edge-dresden', [enter('Cluster', 'edge-bremen')]),

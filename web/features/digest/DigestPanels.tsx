@@ -33,8 +33,9 @@ export function DigestPanels(props: DigestProps): ReactNode {
   const [paths, zone, ref] = [usePaths(), useZone(), useRef<HTMLElement>(null)];
   const [days, setDays] = useRemembered('days', DAYS, 'digestDays');
   const { digest, failure } = useDigest(props, days, usePanelInUse(ref));
+  const isReplaced = useAt() === 'live' && recording?.state === 'failing' && !recording.isHeld;
   // The title describes the lines, which stay until those of another range arrive.
-  const shownDays = digest === undefined ? Number(days) : daysOf(digest);
+  const shownDays = digest === undefined || isReplaced ? Number(days) : daysOf(digest);
   const problem = digest
     ? `Not updated since ${formatInstant(digest.toMs, zone, nowMs)}.`
     : 'Failed to load.';
@@ -53,7 +54,6 @@ export function DigestPanels(props: DigestProps): ReactNode {
       {dayLabel(atMs, zone, nowMs)}
     </time>
   );
-  const isReplaced = useAt() === 'live' && recording?.state === 'failing' && !recording.isHeld;
   const period = { fromMs: nowMs - Number(days) * DAY_MS, toMs: nowMs };
   const tools = (
     <>
@@ -104,7 +104,7 @@ export function DigestPanels(props: DigestProps): ReactNode {
       >
         {isReplaced && (
           <Suspense>
-            <LatestActivity {...props} />
+            <LatestActivity {...props} days={Number(days)} />
           </Suspense>
         )}
         <div className={BODY}>

@@ -4,8 +4,8 @@ import { ActivityRows, describeMembers } from '#web/core/components/activity/Act
 import type { DigestProps } from '#web/core/components/slots.tsx';
 
 /** Stands in for the digest while the history fails, because Activity can continue without it. */
-export function LatestActivity({ cluster = '', nowMs }: DigestProps) {
-  const scope: ActivityScope = { range: { lengthMs: DAY_MS }, filter: { cluster } };
+export function LatestActivity({ cluster = '', days, nowMs }: DigestProps & { days: number }) {
+  const scope: ActivityScope = { range: { lengthMs: days * DAY_MS }, filter: { cluster } };
   return (
     <div
       tabIndex={0}
