@@ -48,6 +48,35 @@ describe('one request is one entry', () => {
       'start-stop | ana | Started db',
     ],
     [
+      "a replicator's run, which moves nothing",
+      [
+        ran([0.5, 1], 'Migrating instance', 'db', '22'.repeat(32), { location: 'node-2' }),
+        ran([0, 1.1], 'Replicating instance', 'db'),
+        sent(1.2, 'replicator-run', '/replicators/offsite', 'ana'),
+        ran([0, 1.3], 'Running replicator', '/replicators/offsite'),
+      ],
+      'other | ana | Ran the replicator offsite',
+    ],
+    [
+      'an instance that LXD 6.10 receives from another server',
+      [
+        sent(0, 'instance-created', 'db', 'ana'),
+        ran([0, 5], 'Creating instance', '/projects/default', 'ana'),
+      ],
+      'other | ana | Created db',
+    ],
+    [
+      'a transfer that fails before the instance has a name',
+      [
+        ran([0, 5], 'Creating instance', '/projects/default', 'ana', {
+          status: 'Failure',
+          status_code: 400,
+          err: 'no space',
+        }),
+      ],
+      'failed | ana | “Creating instance” failed: “no space”',
+    ],
+    [
       'a forced stop',
       [
         sent(0.1, 'instance-paused', 'db', 'ana'),

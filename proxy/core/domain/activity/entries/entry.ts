@@ -7,7 +7,7 @@ import type { ActivityKind, ActivityResult } from '#core/wire/activity.ts';
 import type { Edit } from '#core/wire/event.ts';
 
 /** Summaries store entries. Raise this with any change to their fields, kinds or wording, so that they are built again. */
-export const ENTRY_RULES_VERSION = 2;
+export const ENTRY_RULES_VERSION = 3;
 
 /** `noun` is singular, such as `instance` or `network ACL`. An instance's `name` includes its project. */
 export type Subject = { noun: string; name: string };

@@ -121,10 +121,12 @@ function fromOperation(operation: Operation, atMs: number): Specific {
         '')
       : memberPath(member);
   const names = member === undefined ? instanceNamesOf(operation) : [];
+  const action = operation.class === 'token' ? TOKEN_ENDED : (actionOfOperation(description) ?? description);
+  const lacksInstance = action.startsWith('instance-') && path.startsWith('/1.0/projects/');
   return {
-    action: operation.class === 'token' ? TOKEN_ENDED : (actionOfOperation(description) ?? description),
-    path: path.replace(/^\/1\.0\/containers\//, '/1.0/instances/'),
-    project: member === undefined ? projectOf(path, project) : null,
+    action,
+    path: lacksInstance ? '' : path.replace(/^\/1\.0\/containers\//, '/1.0/instances/'),
+    project: member === undefined ? projectOf(lacksInstance ? '/1.0/instances' : path, project) : null,
     instances: uniqueOf(names.map((name) => qualify(project, name))),
     fromMs: Math.min(createdAtMs ?? atMs, atMs),
     result: resultOf(operation),

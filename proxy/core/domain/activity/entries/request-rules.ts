@@ -219,6 +219,24 @@ const REJECTED_EDIT: Rule = {
 const isOfReplication = ({ records }: JoinedAction): boolean =>
   records.some((each) => /replicat/i.test(operationIn(each)?.description ?? ''));
 
+/** The member that has the instance sends it with the operation of a move, although the instance stays. */
+const TRANSFER_OF_REPLICA: Rule = {
+  keysOf: instancesOf,
+  isPart: (each) => each.main.action === MIGRATED && each.records.every(operationIn),
+  belongsTo: (part, whole) =>
+    whole.main.action === 'Replicating instance' &&
+    overlap(part, whole) &&
+    (!hasFailed(part) || hasFailed(whole)),
+};
+
+/** On LXD 6, the operation that receives an instance from another server names only the project. */
+const RECEIVED_INSTANCE: Rule = {
+  keysOf: ({ main }) => (main.action === 'instance-created' ? [`${main.project} ${main.user}`] : []),
+  isPart: (each) => isOperation(each) && !hasFailed(each) && each.main.instances.length === 0,
+  belongsTo: (part, whole) => isEvent(whole) && overlap(part, whole),
+  isTaken: hasOperation,
+};
+
 const REPLICATION_STEP: Rule = {
   keysOf: anywhere,
   isPart: (each) => isOfReplication(each) && !hasFailed(each),
@@ -260,8 +278,10 @@ const USE_OF_TOKEN: Rule = {
 /** Each rule works on the result of those before it. */
 export const REQUEST_RULES: readonly Rule[] = [
   OPERATION_OF_EVENT,
+  RECEIVED_INSTANCE,
   NOTIFICATION,
   ECHO,
+  TRANSFER_OF_REPLICA,
   STEP,
   TEMPORARY_COPY,
   stepOfVolumeMove('storage-volume-created', 'storage-volume-migrated'),
