@@ -28,6 +28,7 @@ function coreImports(layer: string): string[] {
 /** The other features that a feature may import. `boundaries.test.ts` rejects a cycle. */
 export const FEATURE_USES: Record<'proxy' | 'web', Record<string, string[]>> = {
   proxy: {
+    alerts: ['review'],
     demo: ['alerts', '../sim'],
     digest: ['resilience'],
     doctor: ['setup'],

@@ -144,7 +144,10 @@ export type ProcessStep =
   | { kind: 'restart-rollcall'; clean: boolean; forS: number };
 
 /** A fault from `quiet/faults.ts`. A scenario has at most one. */
-export type QuietStep = { kind: 'quiet'; code: QuietCode; instance: string; member: string; forS: number };
+/** The simulation stages no replicators, clients or pauses. */
+export type StagedCode = Exclude<QuietCode, 'instance-paused' | 'replicator-failing' | 'client-expiring'>;
+
+export type QuietStep = { kind: 'quiet'; code: StagedCode; instance: string; member: string; forS: number };
 
 export type ClusterStep =
   | HostStep

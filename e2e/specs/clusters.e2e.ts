@@ -11,7 +11,7 @@ test('a small site has a row for each server, and its first problem is the headl
   const table = page.getByRole('table', { name: 'Servers' });
   const rows = table.locator('tbody tr');
   const names = table.getByRole('rowheader');
-  await expect(board.title).toHaveText('Both clusters are fine.');
+  await expect(board.title).toHaveText(/^All servers are up\./);
   await expect(table.getByRole('columnheader')).toHaveText([
     'Name',
     'Status',
@@ -124,7 +124,7 @@ test(
 
       await page.getByRole('button', { name: 'Cluster: lab' }).click();
       await menu.getByRole('link', { name: 'All clusters' }).click();
-      await expect(board.title).toHaveText('Both clusters are fine.');
+      await expect(board.title).toHaveText(/^All servers are up\./);
     });
 
     await checkedStep(page, 'a cluster that hangs does not disturb the other', async () => {
@@ -153,7 +153,7 @@ test.describe('with the proxy down', () => {
     { tag: '@slow' },
     async ({ board, page, rollcall }) => {
       await page.goto('/');
-      await expect(board.title).toHaveText('Both clusters are fine.');
+      await expect(board.title).toHaveText(/^All servers are up\./);
       await expect(page.getByRole('banner')).toContainText('live');
       await rollcall.kill();
       await expect(board.title).toContainText('No data');

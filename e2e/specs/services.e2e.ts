@@ -32,8 +32,12 @@ test('shows cluster links and replicators with their problems', async ({ board, 
   await board.open('/clusters/prod');
   const panel = page.getByRole('region', { name: 'Placement and replication' });
   await expect(panel).toContainText('Link to site-b: 127.0.0.191:8443 is unreachable.');
-  await expect(panel).toContainText(
-    'Overdue: nightly replicates project dr to site-b, @daily; ran 3 d ago (completed).',
+  const looks = page.getByRole('region', { name: 'Worth a look' });
+  await expect(looks).toContainText(
+    /Replicator nightly of project dr is overdue\. Its last good copy is 3\sd old\./,
   );
+  await expect(page.getByText(/^(Replicator|Overdue:) nightly/)).toHaveCount(1);
+  await page.getByRole('link', { name: /things? needs? a look/ }).click();
+  await expect(looks).toBeInViewport();
   await expectAccessible(page, 'links and replicators');
 });

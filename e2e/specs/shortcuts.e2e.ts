@@ -38,7 +38,7 @@ test.describe('pages', () => {
       await expect(page.locator('html[data-contrast]')).toHaveCount(1);
       await awaitKeyboard(page);
       await pressAll(page, 'g h');
-      await expect(board.title).toHaveText('Both clusters are fine.');
+      await expect(board.title).toHaveText(/^All servers are up\./);
       await awaitKeyboard(page);
       await pressAll(page, 'g w');
       await expect(page).toHaveURL(/\/wall\?theme=dark$/);

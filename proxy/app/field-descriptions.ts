@@ -225,6 +225,12 @@ export function registerFieldDescriptions(): void {
     currentAddresses:
       'Omitted at earlier times, and until the addresses of the running instance have been read.',
     newestSnapshot: 'Omitted at earlier times, and while the snapshots have not been read.',
+    newestBackup:
+      'The newest backup that the server stores. Omitted at earlier times, and while the backups have not been read.',
+    exportedAtMs:
+      'When a client last requested an export while Rollcall was watching. The client may not have saved it.',
+    replica:
+      'The newest copy that a replicator has made, and the name of its cluster link. Omitted at earlier times.',
     ignore: '`user.rollcall.ignore`, cut to 200 characters. It can have entries that are not valid codes.',
     watched: 'Whether the instance is watched, by any setting. Set only in live lists.',
   });

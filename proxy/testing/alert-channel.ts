@@ -18,6 +18,7 @@ export const testChannel = (
   secret: null,
   extraKinds: [],
   digest: null,
+  digestTime: '08:00',
   levels: null,
   clusters: null,
   members: null,

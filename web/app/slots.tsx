@@ -32,7 +32,10 @@ const HeaderActions = onDemand(async () => {
   return (await actions()).HeaderActions;
 });
 const HeaderSilence = onDemand(async () => (await alerts()).HeaderSilence);
-const DigestPanels = onDemand(async () => (await import('../features/digest/DigestPanels.tsx')).DigestPanels);
+const digest = () => import('../features/digest/DigestPanels.tsx');
+const DigestPanels = onDemand(async () => (await digest()).DigestPanels);
+// The panels report the failure.
+const LookLink = onDemand(async () => (await digest()).LookLink, null);
 
 /** Hydration would wait for the code of server-rendered panels, so the first page only reserves their space. */
 function Digest(props: DigestProps): ReactNode {
@@ -44,6 +47,11 @@ function Digest(props: DigestProps): ReactNode {
   );
 }
 
+const LookCount: Slots['LookCount'] = (props) => {
+  const [isHydrating, at] = [useHydrating(), useAt()];
+  return !isHydrating && <LookLink key={`${props.cluster} ${at}`} {...props} />;
+};
+
 export const SLOTS: Slots = {
   AssumedHealing: onDemand(
     async () => (await import('../features/resilience/AssumedHealing.tsx')).AssumedHealing,
@@ -52,6 +60,7 @@ export const SLOTS: Slots = {
   BandIncident: onDemand(async () => (await alerts()).BandAcknowledge),
   BandOutlook: onDemand(async () => (await outlook()).MemberOutlook),
   Digest,
+  LookCount,
   HeaderTools: (props) => (
     <>
       <HeaderSilence {...props} />

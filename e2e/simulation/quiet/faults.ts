@@ -1,6 +1,6 @@
 /** The fault that causes each quiet failure. */
 
-import type { QuietCode } from '#core/domain/problems/sensor-reading.ts';
+import type { StagedCode } from '../scenario.ts';
 import { checkFails } from './check-fails.ts';
 import { clockDrifts } from './clock-drifts.ts';
 import type { QuietFault } from './fault.ts';
@@ -9,7 +9,7 @@ import { poolHangs } from './pool-hangs.ts';
 import { snapshotsFail } from './snapshots.ts';
 import { diskFills, memoryFills, processesAreKilled } from './usage.ts';
 
-export const QUIET_FAULTS: Readonly<Record<QuietCode, QuietFault>> = {
+export const QUIET_FAULTS: Readonly<Record<StagedCode, QuietFault>> = {
   'check-failing': checkFails,
   'operation-stuck': operationHangs,
   'clock-skew': clockDrifts,

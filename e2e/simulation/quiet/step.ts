@@ -2,7 +2,7 @@ import { QUIET_CODES } from '#core/domain/problems/sensor-reading.ts';
 import { hashOf, pick, seededRandom } from '#sim/random.ts';
 import { isVisible } from '../check/observability.ts';
 import { QUIET_TIMES } from '../check/tolerances.ts';
-import type { Setup, Step } from '../scenario.ts';
+import type { Setup, StagedCode, Step } from '../scenario.ts';
 import { QUIET_FAULTS } from './faults.ts';
 
 /** These runs are long, so each fault gets one seed in 50: 40, 90 and so on for the first code. */
@@ -12,10 +12,12 @@ const SEED_PERIOD = 50;
 const OTHER_STEPS_S = 400;
 const BRIEF_SHARE = 0.2;
 
+const CODES = QUIET_CODES.filter((code): code is StagedCode => code in QUIET_FAULTS);
+
 /** Has its own random sequence, so that the other steps of a seed do not depend on it. */
 export function quietStepsOf(seed: number, setup: Setup): Step[] {
   const random = seededRandom(hashOf(`quiet/${seed}`));
-  const code = QUIET_CODES[(seed % SEED_PERIOD) - FIRST_SEED];
+  const code = CODES[(seed % SEED_PERIOD) - FIRST_SEED];
   const fault = code && QUIET_FAULTS[code];
   if (!code || !fault || fault.isObservable?.(setup) === false) return [];
   const candidates = setup.instances

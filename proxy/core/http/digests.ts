@@ -9,6 +9,8 @@ export type DigestRequest = {
   toMs: number | null;
   /** Keeps only what concerns the instances of these projects. */
   projects?: readonly string[] | null;
+  /** Finds reached limits and overloads on every day of the range, not only the last. Each day is a costly read. */
+  coversAllDays?: boolean;
 };
 
 /** The overview, reports and the periodic message all get their digest here. */

@@ -14,7 +14,11 @@ export type DigestPart = z.infer<typeof DigestPart>;
 const DigestLine = z.object({ cluster: z.string(), parts: z.array(DigestPart) });
 
 /** `topic` is a short label, such as `Space` or `CPU`. New values can appear. */
-export const DigestFinding = z.extend(DigestLine, { topic: z.string() });
+export const DigestFinding = z.extend(DigestLine, {
+  topic: z.string(),
+  /** Set if the line is an open notice. It is the key of its first problem. */
+  problem: z.exactOptional(z.string()),
+});
 export type DigestFinding = z.infer<typeof DigestFinding>;
 
 export const DigestEvent = z.extend(DigestLine, {
@@ -45,7 +49,14 @@ export const Digest = z.object({
   fromMs: z.number(),
   toMs: z.number(),
   /** Describes `toMs` and the day before it, whatever the range. The most important line comes first. */
-  worthALook: z.object({ lines: z.array(DigestFinding), notes: Notes }),
+  worthALook: z.object({
+    lines: z.array(DigestFinding),
+    /** The next most important lines. The notes count the rest. */
+    more: z.array(DigestFinding),
+    /** The number of all lines. */
+    count: z.number(),
+    notes: Notes,
+  }),
   /** The most important rows of the range's activity, newest first. An open incident is only counted. */
   happened: z.object({ lines: z.array(DigestEvent), notes: Notes }),
 });

@@ -6,8 +6,8 @@ import * as z from 'zod/mini';
 export const CurrentAddresses = z.object({ values: z.array(z.string()), observedAtMs: z.number() });
 export type CurrentAddresses = z.infer<typeof CurrentAddresses>;
 
-/** `value` is null if the instance has no snapshot. */
-export const NewestSnapshotReading = z.object({
+/** An instance's newest snapshot or backup. `value` is null if it has none. */
+export const NewestReading = z.object({
   value: z.nullable(z.object({ name: z.string(), createdAtMs: z.number() })),
   observedAtMs: z.number(),
 });
@@ -38,7 +38,8 @@ export const Inspection = z.object({
     }),
   ),
   snapshots: z.optional(z.object({ lastAtMs: z.nullable(z.number()), observedAtMs: z.number() })),
-  newestSnapshot: z.optional(NewestSnapshotReading),
+  newestSnapshot: z.optional(NewestReading),
+  newestBackup: z.optional(NewestReading),
   snapshotsTimedOut: z.optional(z.literal(true)),
 });
 export type Inspection = z.infer<typeof Inspection>;

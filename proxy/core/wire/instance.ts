@@ -4,7 +4,7 @@
  */
 
 import * as z from 'zod/mini';
-import { CurrentAddresses, NewestSnapshotReading } from './inspection.ts';
+import { CurrentAddresses, NewestReading } from './inspection.ts';
 import { InstanceReason } from './instance-reason.ts';
 
 /** Read from `GET /1.0/instances?recursion=1` (API extension `instances`). */
@@ -31,7 +31,13 @@ export const Instance = z.object({
   /** Addresses configured on the instance's devices. Dynamically assigned addresses are not included. */
   addresses: z.exactOptional(z.array(z.string())),
   currentAddresses: z.exactOptional(CurrentAddresses),
-  newestSnapshot: z.exactOptional(NewestSnapshotReading),
+  newestSnapshot: z.exactOptional(NewestReading),
+  /** The newest backup that the server stores. */
+  newestBackup: z.exactOptional(NewestReading),
+  /** When a client last requested an export while Rollcall was watching. It may not have saved it. */
+  exportedAtMs: z.exactOptional(z.number()),
+  /** The newest copy that a replicator has made. It has the state of `atMs`, and `link` names the other cluster. */
+  replica: z.exactOptional(z.object({ link: z.string(), atMs: z.number(), finishedAtMs: z.number() })),
   /**
    * The member that the instance was evacuated from and returns to on restore (`volatile.evacuate.origin`).
    */

@@ -126,6 +126,8 @@ const READINGS = {
   address: text,
   certificate: text,
   notAfterMs: number,
+  /** The state that a replicator's last successful run has copied. */
+  copyAtMs: number,
   reason: text,
   description: text,
   seconds: number,

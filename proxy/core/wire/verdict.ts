@@ -73,6 +73,9 @@ export const ReasonCode = z.enum([
   'instance-frozen',
   'address-lost',
   'backup-failed',
+  'instance-paused',
+  'replicator-failing',
+  'client-expiring',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 

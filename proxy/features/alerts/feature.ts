@@ -4,8 +4,10 @@ import { createRecordParser } from '#core/history/read/record-parser.ts';
 import type { Digests } from '#core/http/digests.ts';
 import type { Feature } from '#core/http/feature.ts';
 import { measureClockJumps } from '#core/util/monotonic-clock.ts';
+import { readKeyFigures } from '../review/key-figures.ts';
 import { startAlerting, withTimeout } from './alerting.ts';
 import { createDecisionLog } from './decision-log.ts';
+import type { DigestSources } from './digest/message.ts';
 import { createDigestCheck } from './digest/schedule.ts';
 import { sendDigestsNow } from './digest/send-now.ts';
 import { createRecentEdits } from './edits/recent-edits.ts';
@@ -39,7 +41,9 @@ export const alertsFeature: Feature<{ digests: Digests }> = async (app, deps) =>
   const derive = createImpactDerivation({ ...deps, incidents });
   const parse = createRecordParser(deps.log);
   const impactsOf = createImpactReader({ ...deps, derive, parse });
-  const digestDeps = { ...deps, channels, publicUrl, timeZone, send, isActive };
+  const keyFigures: DigestSources['keyFigures'] = (cluster, range) =>
+    readKeyFigures(cluster, deps.store, range, deps.now());
+  const digestDeps = { ...deps, keyFigures, channels, publicUrl, timeZone, send, isActive };
   const sendDigests = (selected: readonly AlertChannel[]) => sendDigestsNow(digestDeps, selected, deps.now());
   registerAlerts(app, { ...deps, alerting, channels, sendDigests });
   registerIncidents(app, { ...deps, alerting, channels, incidents, derive, impactsOf, parse });

@@ -1,6 +1,7 @@
 import { pino } from 'pino';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { CLUSTER } from '#core/domain/problems/kind.ts';
 import { type Metric, toStoredValue } from '#core/domain/resources/metrics.ts';
 import { highest } from '#core/domain/resources/top-user.ts';
 import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
@@ -9,9 +10,11 @@ import {
   NOW_MS,
   type SnapshotOverrides,
   instance,
+  operation,
   snapshotOf,
   threeHealthy,
   vitals,
+  warning,
 } from '#core/domain/testing/snapshots.ts';
 import { instanceKind } from '#core/history/facts.ts';
 import { incidentRecords } from '#core/history/read/incidents.ts';
@@ -32,6 +35,8 @@ import {
 } from '#core/history/testing/batches.ts';
 import { memberFacts } from '#core/history/testing/member-facts.ts';
 import { Digest } from '#core/wire/digest.ts';
+import type { ProblemSubject } from '#core/wire/incident.ts';
+import type { ReasonCode } from '#core/wire/verdict.ts';
 import { makeApp } from '#testing/app.ts';
 import { createTestClusters } from '#testing/clusters.ts';
 import { createDigests } from './digests.ts';
@@ -221,7 +226,7 @@ it('stays quiet for a week with nightly peaks, backups and a short restart', asy
 });
 
 describe('an instance at a limit', () => {
-  const withUsage = (usage: object[], more = {}) => ({
+  const withUsage = (usage: ReturnType<typeof used>, more = {}) => ({
     facts: [placed('db', more), placed('idle')],
     usage: [...usage, ...used('idle', ago(DAY), NOW_MS, {})],
   });
@@ -279,7 +284,7 @@ describe('an instance at a limit', () => {
 
   it('does not hide other kinds of lines, and the rest is counted', async () => {
     const names = Array.from({ length: 9 }, (_, index) => `web-${index}`);
-    const lines = await look({
+    const { read } = await site({
       facts: names.map((name) => placed(name)),
       usage: [
         ...used('web-0', ago(DAY), ago(2 * HOUR), {}),
@@ -287,10 +292,86 @@ describe('an instance at a limit', () => {
       ],
       samples: measured('load1', ago(2 * HOUR), NOW_MS, () => 18),
     });
-    expect(lines.slice(5)).toEqual([
-      'node-1 was overloaded for 2 of the last 24 hours.',
-      'Also 4 more reached limits.',
+    const { worthALook } = await read();
+    expect(textsOf(worthALook).slice(5)).toEqual(['node-1 was overloaded for 2 of the last 24 hours.']);
+    expect([worthALook.more.length, worthALook.count]).toEqual([4, 10]);
+  });
+
+  it('is named for an earlier day only if the request covers all days', async () => {
+    const saturday = used('db', ago(2 * DAY + 8 * HOUR), ago(2 * DAY + 3 * HOUR), { cpuCores: 2 });
+    const nights = [1, 3, 4, 5].flatMap((day) =>
+      used('idle', ago(day * DAY + HOUR), ago(day * DAY + HOUR / 2), { cpuCores: 2 }),
+    );
+    const { read } = await site(withUsage([...saturday, ...nights]));
+    expect(textsOf((await read()).worthALook)).toEqual([QUIET]);
+    expect(textsOf((await read({ coversAllDays: true })).worthALook)).toEqual([
+      expect.stringMatching(/^db was at its limit of 200% CPU for 5 of the 24 hours before 2026-11-21 03:12/),
     ]);
+  });
+});
+
+describe('what is open', () => {
+  const notice = (code: ReasonCode, subject: ProblemSubject, params: Record<string, string | number>) =>
+    problemInterval(code, subject, ago(HOUR), null, { level: 'notice', params });
+  const db = { kind: 'instance' as const, name: 'db', project: 'shop', member: 'node-1' };
+  const problems = [
+    notice('backup-failed', db, { error: 'disk full' }),
+    notice('replicator-failing', CLUSTER, { id: 'ci/offsite', condition: 'failed' }),
+    notice('client-expiring', CLUSTER, { id: 'ab12', description: 'runner', notAfterMs: NOW_MS + 5 * DAY }),
+  ];
+  const high = (type: string, more: object = {}) =>
+    warning(type, {
+      type,
+      severity: 'high',
+      status: 'new',
+      location: '',
+      project: '',
+      last_message: '',
+      ...more,
+    });
+  const warnings = [
+    high('Replicator run failed', { project: 'ci', entity_url: '/1.0/replicators/offsite?project=ci' }),
+    high('Invented', { location: 'node-2', last_message: 'it broke' }),
+    high('Known', { status: 'acknowledged' }),
+    high('Minor', { severity: 'moderate' }),
+  ];
+
+  it('has each notice with a link, and the severe warnings that no problem explains', async () => {
+    const { worthALook } = await (await site({ snapshot: { problems, warnings } })).read();
+    expect(worthALook.lines.map(({ parts }) => textOf(parts))).toEqual([
+      'A backup of shop/db failed: disk full',
+      'Replicator offsite of project ci failed. No successful run is known.',
+      'The certificate of client runner (ab12) expires in 5 d.',
+      'Invented on node-2: it broke',
+    ]);
+    expect(worthALook.lines.map(({ parts }) => parts.find(({ path }) => path)?.path)).toEqual([
+      '/clusters/prod/instances/shop/db',
+      ...Array(3).fill('/clusters/prod'),
+    ]);
+  });
+
+  it('only counts the activity of a failure while it has a line', async () => {
+    const failed = operation('op', {
+      description: 'Backing up instance',
+      status: 'Failure',
+      status_code: 400,
+      err: 'disk full',
+      project: 'shop',
+      subjects: ['/1.0/instances/db'],
+    });
+    const occurrences = [{ kind: 'operation', atMs: ago(HOUR), member: 'node-1', operation: failed }];
+    expect((await past({ occurrences }))[0]).toContain('disk full');
+    expect((await past({ occurrences, snapshot: { problems } }))[0]).toBe('1 failure.');
+  });
+
+  it.each([
+    ['shop', 'shop/db'],
+    ['ci', 'offsite'],
+  ])('shows the team of %s only its own', async (project, name) => {
+    const { worthALook } = await (
+      await site({ snapshot: { problems, warnings } })
+    ).read({ projects: [project] });
+    expect(worthALook.lines.map(({ parts }) => textOf(parts))).toEqual([expect.stringContaining(name)]);
   });
 });
 

@@ -2,6 +2,7 @@
 
 import { createMatcher, timeOfGroup } from '#core/domain/activity/entries/rows.ts';
 import { describeRoutine } from '#core/domain/activity/entries/sentence.ts';
+import { OTHER_TOPIC } from '#core/domain/briefing/notices.ts';
 import { nameList } from '#core/domain/problems/phrases.ts';
 import { highest } from '#core/domain/resources/top-user.ts';
 import { counted } from '#core/domain/summary/phrases.ts';
@@ -10,12 +11,14 @@ import { listOf, pathOf, sentence } from '#core/domain/text/parts.ts';
 import { formatCount } from '#core/domain/text/quantities.ts';
 import { ACTIVITY_KINDS } from '#core/wire/activity-kinds.ts';
 import type { ActivityKind } from '#core/wire/activity.ts';
-import { type Digest, DigestEvent, type DigestPart } from '#core/wire/digest.ts';
+import { type Digest, DigestEvent, type DigestFinding, type DigestPart } from '#core/wire/digest.ts';
 import { type DigestRow, describeRow, listRows } from './events.ts';
 import { doubtsOf, findingsOf } from './findings.ts';
 import type { ClusterFacts } from './read.ts';
+import { type FindingCandidate, noticeLines } from './reported.ts';
 
 const MAX_FINDINGS = 6;
+const MAX_MORE_FINDINGS = 50;
 const MAX_EVENTS = 8;
 
 /** The turn in which each topic gets its first line. It gets another in each later turn. */
@@ -65,10 +68,20 @@ const nameOf = ({ snapshot }: ClusterFacts): string => snapshot.cluster.name;
 
 function worthALook(all: readonly ClusterFacts[], { projects }: DigestScope): Digest['worthALook'] {
   const byCluster = all.map((facts) => findingsOf(facts, projects));
-  const kinds = (byCluster[0] ?? []).map((_, kind) => inTurns(byCluster.map((lists) => lists[kind] ?? [])));
-  const chosen = new Set(inTurns(kinds).slice(0, MAX_FINDINGS));
+  const notices = inTurns(all.map((facts) => noticeLines(facts, projects))).toSorted(
+    (a, b) =>
+      Number(a.topic === OTHER_TOPIC) - Number(b.topic === OTHER_TOPIC) ||
+      (a.expiresAtMs ?? 0) - (b.expiresAtMs ?? 0),
+  );
+  const kinds: FindingCandidate[][] = [
+    ...Map.groupBy(notices, ({ code }) => code).values(),
+    ...(byCluster[0] ?? []).map((_, kind) => inTurns(byCluster.map((lists) => lists[kind] ?? []))),
+  ];
+  const ranked = inTurns(kinds);
+  const chosen = new Set(ranked.slice(0, MAX_FINDINGS));
+  const next = new Set(ranked.slice(MAX_FINDINGS, MAX_FINDINGS + MAX_MORE_FINDINGS));
   const rest = Map.groupBy(
-    kinds.flat().filter((each) => !chosen.has(each)),
+    ranked.slice(chosen.size + next.size),
     ({ cluster, others }) => `${others.noun} ${cluster}`,
   );
   const counts = [...rest.values()].flatMap(([first, ...more]) => {
@@ -92,8 +105,12 @@ function worthALook(all: readonly ClusterFacts[], { projects }: DigestScope): Di
         : sentence`This may be incomplete: ${clauses}.`,
     );
   else if (chosen.size === 0) notes.push(sentence`Nothing needs a look.`);
-  const lines = kinds.flat().flatMap((each) => (chosen.has(each) ? each : []));
-  return { lines: lines.map(({ cluster, topic, parts }) => ({ cluster, topic, parts })), notes };
+  const inOrder = (some: ReadonlySet<unknown>): DigestFinding[] =>
+    kinds
+      .flat()
+      .filter((each) => some.has(each))
+      .map(({ others: _others, code: _code, expiresAtMs: _expiresAtMs, ...line }) => line);
+  return { lines: inOrder(chosen), more: inOrder(next), count: ranked.length, notes };
 }
 
 /** Takes turns, so that many lines of one topic cannot hide another. */

@@ -33,10 +33,10 @@ export function createDigests({ store, log, now }: Pick<FeatureDeps, 'store' | '
   }
   const sources: DigestSources = { store, parse: createRecordParser(log), now, shared };
 
-  const build: Digests = ({ clusters, lengthMs, toMs: atMs, projects = null }) =>
+  const build: Digests = ({ clusters, lengthMs, toMs: atMs, projects = null, coversAllDays = false }) =>
     catchStoreErrors(async () => {
       const toMs = atMs ?? now();
-      const query = { fromMs: toMs - lengthMs, toMs, atMs, projects };
+      const query = { fromMs: toMs - lengthMs, toMs, atMs, projects, coversAllDays };
       const all: ClusterFacts[] = [];
       for (const cluster of clusters) all.push(await readClusterFacts(sources, cluster, query));
       return digestOf(all, query);
@@ -49,6 +49,7 @@ export function createDigests({ store, log, now }: Pick<FeatureDeps, 'store' | '
       request.clusters.map((each) => each.key),
       request.lengthMs,
       request.projects,
+      request.coversAllDays,
     ]);
     const known = live.get(key);
     if (known !== undefined && Math.abs(now() - known.atMs) < LIVE_SHARED_MS) return known.result;

@@ -12,6 +12,7 @@ import { sentence } from '#core/domain/text/parts.ts';
 import { MINUTE_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { DigestEvent } from '#core/wire/digest.ts';
 import type { ClusterFacts } from './read.ts';
+import { isStillOpen } from './reported.ts';
 
 /** `topic` is null for a row that is only counted. The lower `rank` comes first within its topic. */
 export type DigestRow = {
@@ -39,6 +40,7 @@ const TOPICS: ReadonlyMap<string, DigestEvent['kind']> = new Map([
 function createTopics({
   activity: { entries, instances },
   watch,
+  snapshot,
 }: ClusterFacts): (group: EntryGroup) => DigestRow['topic'] {
   const bySubject = Map.groupBy(entries, ({ subject }) => subject?.name);
   const around = (entry: Entry, beforeMs: number, afterMs: number): Entry[] =>
@@ -66,6 +68,7 @@ function createTopics({
     const [{ kind, action, atMs, untilMs }] = group;
     if (action === 'incident') return untilMs === undefined ? null : 'incident';
     if (action === 'data-gap') return (untilMs ?? atMs) - atMs >= LONG_GAP_MS ? 'gap' : null;
+    if (group.every((entry) => isStillOpen(entry, snapshot))) return null;
     if (kind === 'failed' || kind === 'less-protection' || kind === 'access') return kind;
     if (kind === 'data-removed') return TOPICS.get(action) ?? kind;
     if (kind === 'edit') return group.some(changesRunning) ? 'edit' : null;

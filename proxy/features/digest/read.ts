@@ -8,6 +8,7 @@ import { qualifiedName } from '#core/domain/instances/instance-name.ts';
 import type { WatchRules } from '#core/domain/instances/instance-watch.ts';
 import { haveSameLimit } from '#core/domain/resources/at-limit.ts';
 import { poolSpacesOf } from '#core/domain/resources/pools.ts';
+import { DAY_MS, HOUR_MS } from '#core/domain/time.ts';
 import type { Saturation } from '#core/history/read/breakdown/saturation.ts';
 import { listResolvedIncidents } from '#core/history/read/incidents.ts';
 import type { RecordParser } from '#core/history/read/record-parser.ts';
@@ -28,6 +29,8 @@ export type FillingPool = PoolGrowth & {
   grower?: { name: string; bytes: number; ms: number };
 };
 
+export type DayOfSaturation = Pick<Saturation, 'atLimit' | 'overloads'> & { toMs: number };
+
 export type ClusterFacts = Range & {
   key: string;
   /** The time of the links. It is null for the live pages. */
@@ -36,6 +39,8 @@ export type ClusterFacts = Range & {
   pools: FillingPool[];
   findings: readonly ResilienceFinding[];
   saturation: Saturation;
+  /** The days of the range before its last, newest first, if they were requested. */
+  earlierDays: DayOfSaturation[];
   activity: ClusterActivity;
   watch: WatchRules | undefined;
   incidents: IncidentSummary[];
@@ -51,7 +56,11 @@ export type DigestSources = {
   shared<T>(key: readonly unknown[], read: () => Promise<T>): Promise<T>;
 };
 
-export type FactsQuery = Range & { atMs: number | null; projects: readonly string[] | null };
+export type FactsQuery = Range & {
+  atMs: number | null;
+  projects: readonly string[] | null;
+  coversAllDays: boolean;
+};
 
 /** Each reads a week of sizes. */
 const MAX_GROWERS = 3;
@@ -116,6 +125,15 @@ export async function readClusterFacts(
       ? each
       : { ...each, state: 'former' as const },
   );
+  const earlierDays: DayOfSaturation[] = [];
+  // A daily digest can be an hour longer than a day.
+  const firstMs = Math.max(fromMs, snapshot.recording.firstMs ?? toMs) + HOUR_MS;
+  for (let endMs = toMs - DAY_MS; query.coversAllDays && endMs > firstMs; endMs -= DAY_MS) {
+    const day = await shared([key, endMs, 'saturation'], () =>
+      unwrap(history.saturation({ atMs: endMs, threads })),
+    );
+    earlierDays.push({ ...day, toMs: endMs });
+  }
   const incidents = await readIncidents(sources, cluster, query);
   const earlier = { clusters: [key], severities: [], fromMs: undefined, toMs: fromMs };
   // At a past time, the first of these can still be open.
@@ -132,6 +150,7 @@ export async function readClusterFacts(
     pools,
     findings: analysis.assessment().findings,
     saturation: { ...saturation, atLimit },
+    earlierDays,
     activity: await readClusterActivity(cluster, { fromMs, toMs: toMs + 1, atMs }),
     watch: cluster.monitoring()?.watch,
     incidents,

@@ -11,36 +11,53 @@ import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 
 type Space = { used: number; total: number };
 
-/** `pool` is null for memory. `space` leaves out the `unread` members. */
-type Usage = { pool: string | null; space: Space | null; unread: string[]; hasReplicas: boolean };
+/** `pool` is null for memory. `space` leaves out the `unread` members. A local pool has a usage for each `member`. */
+type Usage = {
+  pool: string | null;
+  member: string | null;
+  space: Space | null;
+  unread: string[];
+  hasReplicas: boolean;
+};
 
 export type GrowthRow = Usage & { change: Space | null };
 
-/** The times are those of the readings. Memory comes first, then the pools from the fullest down. */
+/** The times are those of the readings. Memory comes first, then the pools from the fullest down. A local pool has the figures of its fullest member. */
 export type CapacityGrowth = Range & { rows: GrowthRow[] };
 
 function usagesOf(snapshot: ClusterSnapshot): Usage[] {
   const members = snapshot.members.map((member) => ({
     ...readingsOf(member, snapshot, snapshot.observedAtMs),
     name: member.server_name,
-    pools: poolSpacesOf(member.vitals).map(({ name }) => name),
+    pools: poolSpacesOf(member.vitals),
   }));
   const unread = members.flatMap(({ name, memory }) => (memory?.isCurrent ? [] : name));
-  const pools = snapshot.pools
-    .toSorted((a, b) => share(b.usedBytes, b.totalBytes) - share(a.usedBytes, a.totalBytes))
-    .map(({ name, remote, usedBytes: used, totalBytes: total, lastReadAtMs }) => ({
-      pool: name,
-      space: total > 0 && lastReadAtMs === undefined ? { used, total } : null,
-      unread: remote ? [] : members.flatMap((each) => (each.pools.includes(name) ? [] : each.name)),
-      hasReplicas: countsReplicas(snapshot, name),
-    }));
-  return [{ pool: null, space: totalMemoryOf(members), unread, hasReplicas: false }, ...pools];
+  const pools = snapshot.pools.flatMap(({ name, remote, usedBytes, totalBytes, lastReadAtMs }): Usage[] => {
+    const common = { pool: name, member: null, unread: [], hasReplicas: countsReplicas(snapshot, name) };
+    if (totalBytes <= 0 || lastReadAtMs !== undefined) return [{ ...common, space: null }];
+    const own = members.flatMap((each) => {
+      const space = each.pools.find((pool) => pool.name === name);
+      return space ? [{ member: each.name, space: { used: space.usedBytes, total: space.totalBytes } }] : [];
+    });
+    if (remote || members.length === 1 || own.length === 0)
+      return [{ ...common, space: { used: usedBytes, total: totalBytes } }];
+    const others = members.flatMap((each) =>
+      own.some(({ member }) => member === each.name) ? [] : each.name,
+    );
+    return own.map((each) => ({ ...common, ...each, unread: others }));
+  });
+  const usedShare = ({ space }: Usage): number => (space ? share(space.used, space.total) : 0);
+  return [
+    { pool: null, member: null, space: totalMemoryOf(members), unread, hasReplicas: false },
+    ...pools.toSorted((a, b) => usedShare(b) - usedShare(a)),
+  ];
 }
 
 /** A member that only one reading lacks, or another way of counting, would look like growth. */
 function changeOf(before: Usage | undefined, after: Usage): Space | null {
   if (!before?.space || !after.space) return null;
-  if (before.unread.join() !== after.unread.join() || before.hasReplicas !== after.hasReplicas) return null;
+  const hasOtherMembers = after.member === null && before.unread.join() !== after.unread.join();
+  if (hasOtherMembers || before.hasReplicas !== after.hasReplicas) return null;
   return { used: after.space.used - before.space.used, total: after.space.total - before.space.total };
 }
 
@@ -59,10 +76,16 @@ export async function readCapacityGrowth(
   // The history begins before its first samples.
   const startMs = Math.max(fromMs, (end.recording.firstMs ?? toMs) + MAX_SAMPLE_AGE_MS);
   const start = startMs < end.observedAtMs ? await lastSeen(history, startMs) : null;
-  const before = new Map(start && usagesOf(start).map((each) => [each.pool, each]));
+  const before = start ? usagesOf(start) : [];
+  const fullest = [...Map.groupBy(usagesOf(end), ({ pool }) => pool).values()].flatMap((all) =>
+    all.slice(0, 1),
+  );
   return {
     fromMs: start?.observedAtMs ?? fromMs,
     toMs: end.observedAtMs,
-    rows: usagesOf(end).map((each) => ({ ...each, change: changeOf(before.get(each.pool), each) })),
+    rows: fullest.map((each) => {
+      const earlier = before.find(({ pool, member }) => pool === each.pool && member === each.member);
+      return { ...each, change: changeOf(earlier, each) };
+    }),
   };
 }

@@ -46,7 +46,7 @@ const capacityOf = (start: ClusterSnapshot, end: ClusterSnapshot) =>
 
 const DIGEST: Digest = {
   ...RANGE,
-  worthALook: { lines: [], notes: [[{ text: 'Nothing needs a look.' }]] },
+  worthALook: { lines: [], more: [], count: 0, notes: [[{ text: 'Nothing needs a look.' }]] },
   happened: { lines: [], notes: [[{ text: 'No incidents.' }]] },
 };
 
@@ -108,8 +108,11 @@ it('begins with the key figures, the capacity and the digest', async () => {
     { text: '.' },
   ];
   const screen = await screenOf({
-    start: clusterOf({ pools: [pool('local', 650, { totalBytes: 800 * GIB })] }),
-    end: clusterOf({ members: [host('node-1', 20), host('node-2'), host('node-3')] }),
+    start: clusterOf({ pools: [pool('ceph', 650, { totalBytes: 800 * GIB, remote: true })] }),
+    end: clusterOf({
+      members: [host('node-1', 20), host('node-2'), host('node-3')],
+      pools: [pool('ceph', 600, { remote: true })],
+    }),
     digest: {
       ...DIGEST,
       happened: {
@@ -126,7 +129,7 @@ it('begins with the key figures, the capacity and the digest', async () => {
 | Capacity at 2026-11-23 03:12 | Used | Total | Change since 2026-10-24 03:12 |
 | --- | --- | --- | --- |
 | Memory | 52.0 GiB (27%) | 192 GiB | +4.00 GiB used |
-| Pool local | 600 GiB (60%) | 0.977 TiB | −50.0 GiB used, +200 GiB total |
+| Pool ceph | 600 GiB (60%) | 0.977 TiB | −50.0 GiB used, +200 GiB total |
 
 ## Worth a look at 2026-11-23 03:12
 
@@ -145,9 +148,23 @@ it('does not show a member that could not be read as a change', async () => {
   const start = clusterOf({ pools: [pool('local', 600), pool('shared', 690, { remote: true })] });
   const screen = await screenOf({ start, end });
   expect(screen).toContain('| Memory, without node-3 | 32.0 GiB (25%) | 128 GiB | unknown |');
-  expect(screen).toMatch(/\| Pool local, without node-3 \|.+\| unknown \|/);
+  expect(screen).toMatch(/\| Pool local on node-1, its fullest member, without node-3 \|.+\| \+0 B used \|/);
   expect(screen).toMatch(/\| Pool shared \|.+\| \+10.0 GiB used \|/);
   expect(await screenOf({ start: end, end })).toMatch(/\| Memory, without node-3 \|.+\| \+0 B used \|/);
+});
+
+it('gives a local pool the figures of its fullest member', async () => {
+  const withPools = (...usedGib: number[]) =>
+    clusterOf({
+      members: usedGib.map((used, index) =>
+        online(`node-${index + 1}`, undefined, {
+          vitals: vitals({ fullestPool: { name: 'local', usedBytes: used * GIB, totalBytes: 100 * GIB } }),
+        }),
+      ),
+    });
+  expect(await screenOf({ start: withPools(50, 6, 2), end: withPools(2, 86, 2) })).toContain(
+    '| Pool local on node-2, its fullest member | 86.0 GiB (86%) | 100 GiB | +80.0 GiB used |',
+  );
 });
 
 it('has no figure for what was not measured', async () => {

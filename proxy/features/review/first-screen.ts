@@ -1,23 +1,15 @@
 /** The first screen of a range's Markdown report: the key figures and the digest. */
 
 import type { Terms } from '#core/domain/members/terms.ts';
-import { nameList } from '#core/domain/problems/phrases.ts';
 import { REPLICAS_NOTE } from '#core/domain/resources/pools.ts';
-import { share } from '#core/domain/resources/usage.ts';
-import { type ClusterAvailability, describeAvailableShare } from '#core/domain/summary/availability.ts';
+import type { ClusterAvailability } from '#core/domain/summary/availability.ts';
 import { counted } from '#core/domain/summary/phrases.ts';
-import { formatBytes, formatShare as formatPercent } from '#core/domain/text/quantities.ts';
-import { formatShare } from '#core/domain/text/share.ts';
-import type { Digest, DigestPart } from '#core/wire/digest.ts';
-import type { CapacityGrowth, GrowthRow } from './capacity-growth.ts';
-import type { Findings } from './findings.ts';
+import type { DigestPart } from '#core/wire/digest.ts';
+import type { CapacityGrowth } from './capacity-growth.ts';
+import { MAX_CAPACITY_ROWS, capacityCells, keyFigures } from './key-figures.ts';
 import { section, table, zonedFormatter } from './layout.ts';
 import { markdownLink, markdownText } from './markdown-text.ts';
-import { describeDowntimes } from './opening.ts';
 import type { Report } from './report-data.ts';
-
-/** Memory and four pools. */
-const MAX_CAPACITY_ROWS = 5;
 
 type Time = (atMs: number) => string;
 
@@ -34,23 +26,20 @@ export function firstScreen(report: Report, times: ClusterAvailability, terms: T
     [lines.map((line) => `- ${label(line)}: ${sentence(line.parts)}`).join('\n'), ...notes.map(sentence)]
       .filter(Boolean)
       .join('\n\n');
-  const known =
-    times.recordedShare === 1
-      ? ''
-      : ` The status is known for ${formatShare(times.recordedShare)} of the range.`;
+  const { worthALook } = digest;
   return [
     report.toMs > digest.toMs
       ? `This range has not ended. The report covers it until ${time(digest.toMs)}.`
       : '',
-    [
-      `- **Availability:** ${times.availableShare === null ? 'Unknown.' : describeAvailableShare(times, terms) + known}`,
-      ...incidentItems(report, digest),
-      `- **Instances:** ${describeInstances(report.findings)}`,
-    ].join('\n'),
+    keyFigures(report, digest, times, terms, markdownText)
+      .map(({ label, text }) => `- **${label}:** ${text}`)
+      .join('\n'),
     capacityTable(capacity, time),
     section(
       `Worth a look at ${time(digest.toMs)}`,
-      list(digest.worthALook, ({ topic }) => markdownText(topic)),
+      list({ ...worthALook, lines: [...worthALook.lines, ...worthALook.more] }, ({ topic }) =>
+        markdownText(topic),
+      ),
     ),
     section(
       'What happened',
@@ -67,51 +56,17 @@ function formatPart({ text, path, isStrong }: DigestPart, rootUrl: string): stri
   });
 }
 
-/** The digest says so if there was none, but it has no line for an open incident. */
-function incidentItems({ rangeHistory: { incidents = [] } }: Report, { fromMs, toMs }: Digest): string[] {
-  const within = incidents.filter((each) => each.startedAtMs < toMs && (each.endedAtMs ?? toMs) > fromMs);
-  const open = within.find(({ endedAtMs }) => endedAtMs === null || endedAtMs > toMs);
-  const rest = open ? ` Open at the end of the range: ${markdownText(open.pastTitle ?? open.title)}.` : '';
-  return within.length === 0 ? [] : [`- **Incidents:** ${within.length} in total.${rest}`];
-}
-
-function describeInstances({ instances, instanceAccess }: Findings): string {
-  if (instanceAccess === 'none') return 'Unknown, because Rollcall could not read them.';
-  const down = describeDowntimes(instances);
-  const unknown = instances.filter(
-    ({ downtime, outcome, effect }) => !downtime && outcome !== 'keptRunning' && effect !== 'degraded',
-  );
-  return [
-    down === null ? 'None was seen down.' : `${down} in total.`,
-    unknown.length > 0 && `The downtime of ${counted(unknown.length, 'affected instance')} is unknown.`,
-    instanceAccess === 'some-projects' && 'Rollcall could see only some projects.',
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
 function capacityTable({ fromMs, toMs, rows }: CapacityGrowth, time: Time): string {
   const shown = rows.slice(0, MAX_CAPACITY_ROWS);
   const titles = [`Capacity at ${time(toMs)}`, 'Used', 'Total', `Change since ${time(fromMs)}`];
   return [
-    table(titles, shown.map(capacityCells)),
+    table(
+      titles,
+      shown.map(capacityCells).map(([name, ...figures]) => [markdownText(name), ...figures]),
+    ),
     rows.length > shown.length && `Not listed: ${counted(rows.length - shown.length, 'emptier pool')}.`,
     shown.some(({ hasReplicas }) => hasReplicas) && REPLICAS_NOTE,
   ]
     .filter(Boolean)
     .join('\n\n');
-}
-
-const signed = (bytes: number): string => `${bytes < 0 ? '−' : '+'}${formatBytes(Math.abs(bytes))}`;
-
-function capacityCells({ pool, space, unread, change }: GrowthRow): string[] {
-  const name = pool === null ? 'Memory' : `Pool ${pool}`;
-  if (space === null) return [markdownText(name), 'unknown', 'unknown', 'unknown'];
-  const added = change?.total ? `, ${signed(change.total)} total` : '';
-  return [
-    markdownText(unread.length === 0 ? name : `${name}, without ${nameList(unread)}`),
-    `${formatBytes(space.used)} (${formatPercent(share(space.used, space.total))})`,
-    formatBytes(space.total),
-    change === null ? 'unknown' : `${signed(change.used)} used${added}`,
-  ];
 }

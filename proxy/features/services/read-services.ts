@@ -5,13 +5,14 @@
 
 import { z } from 'zod';
 import type { Cluster } from '#core/cluster/cluster.ts';
+import type { ReplicatorList } from '#core/cluster/state/replicators.ts';
 import { isLimitedToProjects } from '#core/domain/access/grant.ts';
+import { hasRunTimes, isOverdue } from '#core/domain/instances/replicator.ts';
 import { parseEnvelope } from '#core/lxd/envelope.ts';
-import { instant, stringMap, strings, text } from '#core/lxd/read/read.ts';
+import { stringMap, strings, text } from '#core/lxd/read/read.ts';
 import { type Result } from '#core/util/result.ts';
 import type { ClusterLink, PlacementGroup, Rebalancing, Replicator, Services } from '#core/wire/services.ts';
 import type { Failure } from '#core/wire/snapshot.ts';
-import { hasRunTimes, isOverdue } from './overdue.ts';
 import { policyViolation, instancesIn } from './placement.ts';
 
 const LINKS = '/1.0/cluster/links';
@@ -20,13 +21,6 @@ const LinkState = z.object({
   cluster_link_members: z.array(z.object({ address: text(), status: text('Unknown') })).nullish(),
 });
 const Group = z.object({ name: z.string(), project: text('default'), config: stringMap, used_by: strings });
-const LxdReplicator = z.object({
-  name: z.string(),
-  project: text('default'),
-  config: stringMap,
-  last_run_at: instant,
-  last_run_status: text(),
-});
 const ServerConfig = z.object({ config: stringMap });
 
 type Part<T> = { state: 'ok' | 'refused' | 'unsupported' | 'failed'; value: T[] };
@@ -67,7 +61,7 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
     ifSupported(extensions.has(extension), load);
   const instances = cluster.members.allInstances().value ?? [];
 
-  const [links, placementGroups, replicators, rebalancing] = await Promise.all([
+  const [links, placementGroups, rebalancing] = await Promise.all([
     ifExtension('cluster_links', () =>
       list(`${LINKS}?recursion=1`, Link, async (link): Promise<ClusterLink> => {
         const state = await read(`${LINKS}/${encodeURIComponent(link.name)}/state`, LinkState);
@@ -86,23 +80,6 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
         },
       ),
     ),
-    ifExtension('replicators', () =>
-      list('/1.0/replicators?recursion=1&all-projects=true', LxdReplicator, (one): Replicator => {
-        const { name, project, config, last_run_at: lastRunAtMs, last_run_status: lastRunStatus } = one;
-        const schedule = config['schedule'] ?? '';
-        const overdue = lastRunAtMs !== null && isOverdue(schedule, lastRunAtMs, nowMs);
-        return {
-          name,
-          project,
-          link: config['cluster'] ?? '',
-          schedule,
-          lastRunAtMs,
-          lastRunStatus,
-          overdue,
-          ...(schedule !== '' && !hasRunTimes(schedule) && { unmonitored: true }),
-        };
-      }),
-    ),
     ifExtension('cluster_rebalance', async (): Promise<Part<Rebalancing>> => {
       // The server returns its configuration only to clients with write access.
       if (snapshot.trust.grant?.kind !== 'unrestricted') return { state: 'refused', value: [] };
@@ -117,7 +94,32 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
       };
     }),
   ]);
+  const replicators = describeReplicators(cluster.members.replicators.list, isRestricted, nowMs);
   return { nowMs, links, placementGroups, replicators, rebalancing };
+}
+
+function describeReplicators(
+  { state, value }: ReplicatorList,
+  isRestricted: boolean,
+  nowMs: number,
+): Part<Replicator> {
+  if (state !== 'ok') return { state: state === 'pending' ? 'failed' : state, value: [] };
+  return {
+    state: value.length === 0 && isRestricted ? 'refused' : 'ok',
+    value: value.map((each) => {
+      const { name, project, link, schedule, lastRunAtMs, lastRunStatus } = each;
+      return {
+        name,
+        project,
+        link,
+        schedule,
+        lastRunAtMs,
+        lastRunStatus,
+        overdue: isOverdue(each, nowMs),
+        ...(schedule !== '' && !hasRunTimes(schedule) && { unmonitored: true }),
+      };
+    }),
+  };
 }
 
 function stateOf({ kind }: Failure): 'refused' | 'unsupported' | 'failed' {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { createMemberDetails } from '#core/cluster/state/member-details.ts';
+import { hasMissedRuns } from '#core/domain/instances/replicator.ts';
 import { DAY, NOW_MS, instance, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { ok } from '#core/util/result.ts';
 import type { Grant } from '#core/wire/grant.ts';
 import { Services } from '#core/wire/services.ts';
 import { makeApp } from '#testing/app.ts';
 import { serverFacts } from '#testing/server-facts.ts';
-import { isOverdue } from './overdue.ts';
 import { policyViolation } from './placement.ts';
 
 /** Responses from an LXD 6.9 server with all services configured. */
@@ -23,18 +23,27 @@ const ANSWERS: Readonly<Record<string, unknown>> = {
       used_by: ['/1.0/instances/s1', '/1.0/instances/s2'],
     },
   ],
-  '/1.0/replicators?recursion=1&all-projects=true': [
-    {
-      name: 'nightly',
-      project: 'dr',
-      config: { cluster: 'site-b', schedule: '@daily' },
-      last_run_at: new Date(NOW_MS - 3 * DAY).toISOString(),
-      last_run_status: 'Completed',
-    },
-  ],
 };
 
-async function servicesOf(extensions: string[], kind: Grant['kind'], answers = ANSWERS) {
+const NIGHTLY = {
+  name: 'nightly',
+  project: 'dr',
+  link: 'site-b',
+  schedule: '@daily',
+  lastRunAtMs: NOW_MS - 3 * DAY,
+  lastRunStatus: 'Completed',
+  copyAtMs: NOW_MS - 3 * DAY,
+  succeededAtMs: null,
+  isStandby: false,
+  expectedSinceMs: 0,
+};
+
+async function servicesOf(
+  extensions: string[],
+  kind: Grant['kind'],
+  answers = ANSWERS,
+  replicators = [NIGHTLY],
+) {
   const asked: string[] = [];
   const { cluster } = snapshotOf();
   const snapshot = snapshotOf({
@@ -43,6 +52,9 @@ async function servicesOf(extensions: string[], kind: Grant['kind'], answers = A
   });
   const members = createMemberDetails();
   members.record(snapshot);
+  members.replicators.list = extensions.includes('replicators')
+    ? { state: 'ok', value: replicators }
+    : { state: 'unsupported', value: [] };
   members.instances.replace([instance('s1', 'node-1'), instance('s2', 'node-1')]);
   const [first] = snapshot.members;
   members.updateServer(first?.url ?? '', { ...serverFacts(), api_extensions: extensions }, NOW_MS);
@@ -89,15 +101,13 @@ test.each([
   ['0 0 30 2 *', { overdue: false, unmonitored: true }],
   ['often', { overdue: false, unmonitored: true }],
 ])('judges a replicator with the schedule %s only if it has run times', async (schedule, expected) => {
-  const replicator = { name: 'a', project: 'default', config: { schedule }, last_run_at: new Date(1000) };
-  const answers = { '/1.0/replicators?recursion=1&all-projects=true': [replicator] };
-  const { services } = await servicesOf(['replicators'], 'unrestricted', answers);
+  const { services } = await servicesOf(['replicators'], 'unrestricted', {}, [{ ...NIGHTLY, schedule }]);
   expect(services.replicators.value).toMatchObject([expected]);
 });
 
 test('reports empty lists as refused for a restricted certificate', async () => {
-  const none = { '/1.0/cluster/links?recursion=1': [], '/1.0/replicators?recursion=1&all-projects=true': [] };
-  const { services } = await servicesOf(['cluster_links', 'replicators'], 'restricted', none);
+  const none = { '/1.0/cluster/links?recursion=1': [] };
+  const { services } = await servicesOf(['cluster_links', 'replicators'], 'restricted', none, []);
   expect([services.links.state, services.replicators.state]).toEqual(['refused', 'refused']);
 });
 
@@ -137,5 +147,5 @@ test.each([
   ['@never', 99, false],
   ['', 99, false],
 ])('with the schedule %j a last run %d days ago is overdue: %s', (schedule, days, overdue) => {
-  expect(isOverdue(schedule, NOW_MS - days * DAY, NOW_MS)).toBe(overdue);
+  expect(hasMissedRuns(schedule, NOW_MS - days * DAY, NOW_MS)).toBe(overdue);
 });

@@ -75,8 +75,9 @@ export function unreachableInstance(
   };
 }
 
-export const backupsOf = ({ backups = [] }: Instance): { name: string }[] =>
-  backups.map((name) => ({ name }));
+/** The simulator does not keep the time of a backup, so it uses that of the instance. */
+export const backupsOf = ({ backups = [], createdAtMs }: Instance): { name: string; created_at: string }[] =>
+  backups.map((name) => ({ name, created_at: new Date(createdAtMs).toISOString() }));
 
 /** A minimal version of the fields that `recursion=2` adds. */
 export const fullParts = (instance: Instance, context: StateContext) => ({

@@ -1,7 +1,7 @@
 import { useParams } from 'react-router';
+import { splitAtNames } from '~domain/text/split-at-names.ts';
 import type { ReasonSubject } from '~wire/verdict.ts';
 import { keepUnits } from '#web/lib/text/keep-units.ts';
-import { splitAtNames } from '#web/lib/text/untrusted-text.ts';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { isolateOverrides } from '#web/ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';

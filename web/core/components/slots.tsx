@@ -43,6 +43,8 @@ export type DigestProps = {
   nameOf?: (cluster: string) => string;
   /** The cluster whose database availability is shown. */
   availabilityOf?: ClusterSnapshot;
+  /** The cluster's state. Its notices are shown at once, and also while there is no digest. */
+  board?: ClusterDashboard;
   /** While this fails, the digest can be late or missing. */
   recording?: ClusterSnapshot['recording'];
   /** The digest is loaded again when one of these opens or ends. */
@@ -56,6 +58,8 @@ export type Slots = {
   BandIncident: ComponentType<{ incident: IncidentSummary }>;
   BandOutlook: ComponentType<{ cluster: string; member: string }>;
   Digest: ComponentType<DigestProps>;
+  /** Counts what is worth a look, after `prefix`. It is empty if there is nothing. */
+  LookCount: ComponentType<Omit<DigestProps, 'nowMs'> & { prefix: string }>;
   HeaderTools: ComponentType<HeaderProps>;
   HeaderNote: ComponentType<{ cluster: string; member: string | null; instance?: InstanceRef }>;
   PoolForecast: ComponentType<{ cluster: string; member: string }>;
@@ -70,6 +74,7 @@ export const SlotsContext = createContext<Slots>({
   BandIncident: Empty,
   BandOutlook: Empty,
   Digest: Empty,
+  LookCount: Empty,
   HeaderTools: Empty,
   HeaderNote: Empty,
   PoolForecast: Empty,
@@ -88,6 +93,7 @@ export const BandStep = slot('BandStep');
 export const BandIncident = slot('BandIncident');
 export const BandOutlook = slot('BandOutlook');
 export const Digest = slot('Digest');
+export const LookCount = slot('LookCount');
 export const HeaderTools = slot('HeaderTools');
 export const HeaderNote = slot('HeaderNote');
 export const PoolForecast = slot('PoolForecast');

@@ -1,13 +1,14 @@
-import { type ReactNode, lazy, useRef } from 'react';
+import { type ComponentProps, type MouseEvent, type ReactNode, lazy, useRef } from 'react';
 import { DAY_MS } from '~domain/time.ts';
 import type { DigestEvent } from '~wire/digest.ts';
-import type { DigestProps } from '#web/core/components/slots.tsx';
+import type { DigestProps, Slots } from '#web/core/components/slots.tsx';
 import { UptimeSummary } from '#web/core/components/UptimeSummary.tsx';
 import { useAt } from '#web/core/url/at.tsx';
 import { useZone } from '#web/core/url/display.tsx';
 import { enumParam } from '#web/core/url/param.ts';
 import { usePaths } from '#web/core/url/paths.ts';
 import { useRemembered } from '#web/core/url/remembered.ts';
+import { formatCount } from '#web/lib/text/units.ts';
 import { formatFull, formatInstant } from '#web/lib/time/instant.ts';
 import { rangeParams } from '#web/lib/url.ts';
 import { Choice } from '#web/ui/Choice.tsx';
@@ -18,6 +19,7 @@ import { usePanelInUse } from '#web/ui/usePanelInUse.ts';
 import { dayLabel } from './day-label.ts';
 import { DigestLines } from './DigestLines.tsx';
 import { daysOf, useDigest } from './useDigest.ts';
+import { WorthALook, collectLooks } from './WorthALook.tsx';
 
 const RANGES = ['1', '3', '7', '30'] as const;
 const RANGE_LABELS = { 1: '24 h', 3: '3 d', 7: '7 d', 30: '30 d' };
@@ -25,7 +27,38 @@ const DAYS = enumParam('days', ['7', ...RANGES]);
 
 const LatestActivity = lazy(async () => ({ default: (await import('./LatestActivity.tsx')).LatestActivity }));
 
+const SECTION_ID = 'worth-a-look';
 const BODY = 'flex flex-1 flex-col gap-2.5 px-5 py-3 wrap-anywhere';
+
+/** Leads from the band to the list, which can be off the screen or on another tab. */
+export function LookLink({ prefix, ...props }: ComponentProps<Slots['LookCount']>): ReactNode {
+  const { cluster, board } = props;
+  const [days] = useRemembered('days', DAYS, 'digestDays');
+  const { digest, failure } = useDigest(props, days, false);
+  const { count } = collectLooks(failure === undefined ? digest : undefined, board);
+  const paths = usePaths();
+  const showList = (event: MouseEvent): void => {
+    const list = document.getElementById(SECTION_ID);
+    if (list === null) return;
+    event.preventDefault();
+    list.scrollIntoView({ block: 'nearest' });
+    list.focus({ preventScroll: true });
+  };
+  return (
+    count > 0 && (
+      <>
+        {prefix}
+        <TextLink
+          look="subtle"
+          to={cluster === undefined ? paths.home : paths.cluster(cluster)}
+          onClick={showList}
+        >
+          {count === 1 ? '1 thing needs' : `${formatCount(count)} things need`} a look.
+        </TextLink>
+      </>
+    )
+  );
+}
 
 /** What is worth a look, and what happened in the chosen range. */
 export function DigestPanels(props: DigestProps): ReactNode {
@@ -84,18 +117,15 @@ export function DigestPanels(props: DigestProps): ReactNode {
   return (
     <section
       ref={ref}
+      id={SECTION_ID}
+      tabIndex={-1}
       data-stale={failure === undefined ? undefined : ''}
-      className="grid gap-3 md:grid-cols-2"
+      className="grid scroll-mt-24 gap-3 outline-none md:grid-cols-2"
     >
       <Panel title="Worth a look">
         <div className={BODY}>
           {status}
-          {digest && (
-            <DigestLines section={digest.worthALook} labelOf={({ topic }) => topic} nameOf={nameOf} />
-          )}
-          {digest !== undefined && digest.worthALook.lines.length > 0 && (
-            <p className="mt-auto text-faint">None of these changes the status or sends an alert.</p>
-          )}
+          <WorthALook digest={digest} board={props.board} nameOf={nameOf} />
         </div>
       </Panel>
       <Panel

@@ -17,7 +17,11 @@ type DigestState = { digest: Digest | undefined; failure: string | undefined };
 export const daysOf = ({ fromMs, toMs }: Digest): number => Math.round((toMs - fromMs) / DAY_MS);
 
 /** While `isHeld`, a refresh waits, so that no link moves under the pointer. Another range applies at once. */
-export function useDigest({ cluster, incidents }: DigestProps, days: string, isHeld: boolean): DigestState {
+export function useDigest(
+  { cluster, incidents }: Pick<DigestProps, 'cluster' | 'incidents'>,
+  days: string,
+  isHeld: boolean,
+): DigestState {
   const at = useAt();
   const isProxyLost = useConnection().state === 'lost' && at === 'live';
   const url = urlOf(withBasePath('/api/digest'), { cluster, days, at: timeParam(at) });

@@ -2,8 +2,8 @@
 
 import { describeAction, partsOfAction } from '~domain/activity/action.ts';
 import { instanceLabel } from '~domain/instances/instance.ts';
+import { type SentencePart, splitAtNames } from '~domain/text/split-at-names.ts';
 import type { ActionRun } from '~wire/action.ts';
-import { type SentencePart, splitAtNames } from '../text/untrusted-text.ts';
 
 /** Splits a sentence such as `ana is evacuating node-3` into plain text and untrusted names. */
 export function runPieces(run: ActionRun): SentencePart[] {

@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { clustersSentence, describeSite } from './clusters-sentence.ts';
 
 test.each([
-  [['ok', 'ok'], false, 'Both clusters are fine.'],
-  [['ok', 'ok', 'ok'], false, 'All 3 clusters are fine.'],
+  [['ok', 'ok'], false, 'All servers are up.'],
   [['ok', 'critical'], false, '1 cluster critical.'],
   [['degraded', 'critical', 'degraded', 'ok'], false, '1 cluster critical, 2 degraded.'],
   [['unknown', 'degraded'], false, '1 cluster degraded, 1 unknown.'],
@@ -31,9 +30,12 @@ const cluster = { level: 'ok', memberCount: 1 } as const;
 const server = { ...cluster, standalone: true } as const;
 
 test.each([
-  [[server], 'The server is fine.'],
-  [[server, server], 'Both servers are fine.'],
-  [[server, cluster, server], 'The cluster and both standalone servers are fine.'],
+  [[server], 'The server is up.'],
+  [[server, server], 'All servers are up.'],
+  [
+    [server, { ...cluster, leadingReason: { code: 'down-for-maintenance', text: '' } }],
+    'Apart from planned work, all servers are up.',
+  ],
   [[cluster, { ...server, level: 'degraded' }], '1 server degraded.'],
   [
     [

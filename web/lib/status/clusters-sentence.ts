@@ -3,22 +3,18 @@ import type { ClusterSummary } from '~wire/api.ts';
 import { formatCount } from '../text/units.ts';
 import { LEVEL_STYLES } from './levels.ts';
 
-type Summarized = Pick<ClusterSummary, 'level' | 'problems' | 'standalone'>;
+type Summarized = Pick<ClusterSummary, 'level' | 'problems' | 'standalone' | 'leadingReason'>;
 
 const countOf = (count: number, noun: string): string =>
   `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
 
 const nounOf = ({ standalone }: Summarized): string => (standalone ? 'server' : 'cluster');
 
+/** It does not say "fine", because a site that is OK can have something that needs a look. */
 function healthySentence(clusters: readonly Summarized[]): string {
-  const subjects = [...Map.groupBy(clusters, nounOf)]
-    .toSorted(([a], [b]) => a.localeCompare(b))
-    .map(([noun, { length }], _index, kinds) => {
-      const name = noun === 'server' && kinds.length > 1 ? 'standalone server' : noun;
-      return length === 1 ? `the ${name}` : `${length === 2 ? 'both' : `all ${length}`} ${name}s`;
-    })
-    .join(' and ');
-  return `${subjects.charAt(0).toUpperCase()}${subjects.slice(1)} ${clusters.length === 1 ? 'is' : 'are'} fine.`;
+  if (clusters.some(({ leadingReason }) => leadingReason))
+    return 'Apart from planned work, all servers are up.';
+  return clusters.length === 1 && clusters[0]?.standalone ? 'The server is up.' : 'All servers are up.';
 }
 
 /** Summarizes several clusters and standalone servers in one sentence, worst level first. */

@@ -1,8 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { splitAtNames } from '~domain/text/split-at-names.ts';
 import { formatDay, formatInstant } from '../time/instant.ts';
 import { compareNatural } from './natural.ts';
-import { clip, splitAtNames } from './untrusted-text.ts';
+import { clip } from './untrusted-text.ts';
 
 describe('clip', () => {
   it('never exceeds the limit and never leaves half a character', async () => {

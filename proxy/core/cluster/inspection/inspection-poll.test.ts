@@ -51,7 +51,8 @@ function setUp(...list: MonitoredInstance[]) {
         // Like the server, this numbers the snapshots in order and so reuses the names of deleted ones.
         const times = server.snapshots(nowMs).toSorted((a, b) => a - b);
         let metadata: unknown = times.map((_, index) => `/1.0/instances/db/snapshots/snap${index}`);
-        if (!path.endsWith('/snapshots?project=default')) {
+        if (path.includes('/backups?')) metadata = [];
+        else if (!path.endsWith('/snapshots?project=default')) {
           server.measured.push(path);
           if (server.measuringMs > deadlineMs) return err({ kind: 'timeout', message: 'no response' });
           const atMs = times[Number(/\/snap(\d+)/.exec(path)?.[1])];

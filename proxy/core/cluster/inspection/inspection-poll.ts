@@ -1,4 +1,4 @@
-/** Reads the state and the snapshots of one instance at a time, at a rate that does not grow with their number. */
+/** Reads the state, snapshots and backups of one instance at a time, at a rate that does not grow with their number. */
 
 import type { MonitoringConfig } from '#core/config/config.ts';
 import { isFinal } from '#core/domain/activity/operation.ts';
@@ -13,6 +13,7 @@ import type { LxdClient } from '#core/lxd/client.ts';
 import type { Endpoints } from '#core/lxd/endpoints.ts';
 import {
   type StateReading,
+  fetchBackups,
   fetchInstanceState,
   fetchSnapshotNames,
   fetchSnapshotTime,
@@ -26,6 +27,7 @@ import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
 import type { PollFailures } from '../polling/poll-failures.ts';
 import { hasSizeInMetrics } from '../state/instance-sizes.ts';
 import type { MemberDetails } from '../state/member-details.ts';
+import { applyBackups, followBackups } from './backups.ts';
 import { createPoolChanges, placeKey, placeOf } from './pool-changes.ts';
 import { type SizeSource, createSizePoll } from './size-poll.ts';
 import { noteDeletion, rereadAt } from './size-state.ts';
@@ -90,7 +92,7 @@ const poolOf = ({ placement }: MonitoredInstance): string => placement?.rootPool
 
 /** No check depends on such a read, so it yields to the others, and its failure is no problem. */
 const isOptional = ({ target, part }: Read): boolean =>
-  part === 'snapshots' && target.instance.snapshotPolicy === undefined;
+  part === 'backups' || (part === 'snapshots' && target.instance.snapshotPolicy === undefined);
 
 const hasTimedOut = (result: Result<unknown, Failure>): boolean =>
   !result.ok && result.error.kind === 'timeout';
@@ -160,6 +162,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     for (const target of targets.values()) {
       consider(target, 'snapshots', target.snapshotsDueMs);
       consider(target, 'addresses', target.addressesDueMs);
+      consider(target, 'backups', target.backupsDueMs);
     }
     return next;
   };
@@ -174,7 +177,8 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     const isOptionalTurn = reads % OPTIONAL_TURNS === OPTIONAL_TURNS - 1;
     return (
       (reads % 2 === 0 ? findDue(isUrgent) : undefined) ??
-      findDue((read) => isOptional(read) === isOptionalTurn) ??
+      findDue((read) => read.part !== 'backups' && isOptional(read) === isOptionalTurn) ??
+      findDue(({ part }) => part !== 'backups') ??
       findDue(() => true)
     );
   };
@@ -256,6 +260,17 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     return result;
   };
 
+  const readBackups = async (target: Target, origin: string): Promise<Result<unknown, Failure>> => {
+    // An event during the read lowers this again.
+    target.backupsDueMs = Infinity;
+    const response = await fetchBackups(client, origin, target.instance, options);
+    const isComplete = response.ok && !response.value.leftOut;
+    applyBackups(target, isComplete ? response.value.value : null, latest, now());
+    return response;
+  };
+
+  const readers = { addresses: readAddresses, snapshots: readSnapshots, backups: readBackups };
+
   const readDue = async (): Promise<void> => {
     isRunning = true;
     const affordableMs = costMs / (COST_SHARE * Math.max(1, latest.members.length));
@@ -267,9 +282,13 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
       const origin = read && originOf(read.target.instance);
       if (!read || !origin) break;
       const startedAtMs = now();
-      const result = await (read.part === 'addresses' ? readAddresses : readSnapshots)(read.target, origin);
+      const result = await readers[read.part](read.target, origin);
+      // The server measures nothing for this, so a busy poll gives it no turn of its own.
+      if (read.part === 'snapshots' && result.ok && read.target.backupsDueMs <= now())
+        await readBackups(read.target, origin);
       if (signal.aborted) return;
-      if (!isOptional(read)) deps.failures.record(read.part, qualifiedName(read.target.instance), result);
+      if (read.part !== 'backups' && !isOptional(read))
+        deps.failures.record(read.part, qualifiedName(read.target.instance), result);
       if (hasTimedOut(result)) poolsBusyUntilMs.set(poolOf(read.target.instance), now() + RETRY_MS);
       costMs += (now() - startedAtMs - costMs) / 4;
       reads += 1;
@@ -343,6 +362,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
         if (target.newest?.name === subject) target.newest = null;
         if (target.sharing) rereadAt(target, now() + SETTLE_MS);
       }
+      followBackups(targets, details.instances, snapshot, events);
       const changed = findChangedPools(snapshot, now());
       if (changed.size > 0)
         for (const target of targets.values())

@@ -21,7 +21,7 @@ export type Inspections = {
 /** Other proxies receive the whole list, so it is sent again only after this share of it has changed. */
 const RESHARE_RATIO = 0.01;
 
-export function createInspections(): Inspections {
+export function createInspections(findReplica: (instance: Instance) => Instance['replica']): Inspections {
   let all: ReadonlyMap<string, Inspection> = new Map();
   let shared: SharedInspections['value'] = [];
   let changes = 0;
@@ -33,20 +33,26 @@ export function createInspections(): Inspections {
       changes += 1;
     },
     present(instance) {
-      const { addresses, newestSnapshot } = get(instance);
+      const { addresses, newestSnapshot, newestBackup } = get(instance);
+      const replica = findReplica(instance);
       const currentAddresses = isStarted(instance) && addresses;
       return {
         ...withoutPlacement(instance),
         ...(currentAddresses && { currentAddresses }),
         ...(newestSnapshot && { newestSnapshot }),
+        ...(newestBackup && { newestBackup }),
+        ...(replica && { replica }),
       };
     },
     share() {
       if (changes > all.size * RESHARE_RATIO) {
-        shared = Array.from(all, ([id, { addresses, snapshots, newestSnapshot, snapshotsTimedOut }]) => [
-          id,
-          { addresses, snapshots, newestSnapshot, snapshotsTimedOut },
-        ]);
+        shared = Array.from(
+          all,
+          ([id, { addresses, snapshots, newestSnapshot, newestBackup, snapshotsTimedOut }]) => [
+            id,
+            { addresses, snapshots, newestSnapshot, newestBackup, snapshotsTimedOut },
+          ],
+        );
         changes = 0;
       }
       return { kind: 'inspections', value: shared };

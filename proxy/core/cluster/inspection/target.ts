@@ -19,11 +19,11 @@ export const MAX_SNAPSHOT_MS = HOUR_MS;
 const BOOT = { lastsMs: 2 * MINUTE_MS, everyMs: 20 * SECOND_MS } as const;
 const ADDRESSES_EVERY_MS = 10 * MINUTE_MS;
 /** Without a schedule, no alert depends on the snapshots, and events announce most changes. */
-const UNSCHEDULED = { everyMs: 6 * HOUR_MS, retryMs: 15 * MINUTE_MS } as const;
+export const UNSCHEDULED = { everyMs: 6 * HOUR_MS, retryMs: 15 * MINUTE_MS } as const;
 export const RETRY_MS = MINUTE_MS;
 const MAX_BACKOFF_MS = 4 * HOUR_MS;
 
-export type Part = 'addresses' | 'snapshots';
+export type Part = 'addresses' | 'snapshots' | 'backups';
 export type NewestSnapshot = { name: string; createdAtMs: number };
 
 export type Target = Inspection &
@@ -35,6 +35,7 @@ export type Target = Inspection &
     isHostSide?: boolean;
     addressesDueMs: number;
     snapshotsDueMs: number;
+    backupsDueMs: number;
     /** Set after a read that strained the server. No event or restart brings the next read forward. */
     backoffs: Partial<Record<Part, { delayMs: number; untilMs: number }>>;
     /** The newest snapshot when it was last read. */
@@ -61,11 +62,17 @@ export const createTarget = (
   addresses: undefined,
   snapshots: undefined,
   newestSnapshot: undefined,
+  newestBackup: undefined,
   nics: undefined,
   size: undefined,
   addressesDueMs: nowMs + SETTLE_MS,
   sizeDueMs: nowMs + SETTLE_MS,
   snapshotsDueMs: nowMs + SETTLE_MS,
+  // A job is usually deleted before that, and then needs no request.
+  backupsDueMs: Math.min(
+    nowMs + RETRY_MS,
+    Math.max(nowMs + SETTLE_MS, (instance.createdAtMs ?? 0) + RETRY_MS),
+  ),
   backoffs: {},
   newest: null,
   knownSinceMs: nowMs,

@@ -16,6 +16,8 @@ export const changesClient = ({ action }: LifecycleEvent): boolean =>
 export type ClientNames = {
   /** Reads the list again. An event that was missed may have changed it. */
   reload(): void;
+  /** The clients that the server trusts now. Null if the last request has failed. */
+  listed(): readonly TrustedClient[] | null;
   onEvent(event: LifecycleEvent): void;
   withName(event: LifecycleEvent): LifecycleEvent;
   /** Returns the name of a listed client that is no member. */
@@ -24,13 +26,15 @@ export type ClientNames = {
   isPending(event: LifecycleEvent): boolean;
 };
 
-/** `fetch` returns what Rollcall may read. Without a name, lists show the fingerprint. */
-export function createClientNames(fetch: () => Promise<TrustedClient[]>): ClientNames {
+/** `fetch` returns what Rollcall may read, or null after a failure. Without a name, lists show the fingerprint. */
+export function createClientNames(fetch: () => Promise<TrustedClient[] | null>): ClientNames {
   const known = boundedMap<TrustedClient>(MAX_CLIENTS);
   let state: 'idle' | 'reading' | 'outdated' = 'idle';
+  let listed: TrustedClient[] | null = null;
   const read = async (): Promise<void> => {
     state = 'reading';
-    for (const client of await fetch()) known.set(client.id, client);
+    listed = await fetch();
+    for (const client of listed ?? []) known.set(client.id, client);
     if (state === 'reading') state = 'idle';
     else await read();
   };
@@ -46,6 +50,7 @@ export function createClientNames(fetch: () => Promise<TrustedClient[]>): Client
   };
   return {
     reload,
+    listed: () => listed,
     onEvent(event) {
       if (changesClient(event)) reload();
     },

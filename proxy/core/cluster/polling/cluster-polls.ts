@@ -330,7 +330,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     onEvent(event) {
       const { action } = event;
       if (action.startsWith('storage-pool-')) polls.pools.refreshSoon();
-      if (action.startsWith('warning-')) polls.warnings.refreshSoon();
+      if (action.startsWith('warning-') || action === 'replicator-run') polls.warnings.refreshSoon();
       if (action === 'config-updated') placementPoll.refreshNow();
       if (action === PROFILE_RENAMED) polls.instances.refreshSoon();
       // A PATCH is saved after its event, and sends none for the instances of other members.

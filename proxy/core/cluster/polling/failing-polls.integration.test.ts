@@ -12,7 +12,7 @@ const intervalMs = 10_000;
 const STATE = /\/members\/[^/]+\/state$/;
 
 /** `reported` is the code of a problem, or the name of a poll that is listed as not monitored. */
-const POLLS: readonly { path: RegExp; reported: string; version?: 'lxd-5.0' }[] = [
+const POLLS: readonly { path: RegExp; reported: string; version?: 'lxd-5.0' | 'lxd-6.10' }[] = [
   { path: /^\/1\.0$/, reported: 'unreachable' },
   { path: /^\/1\.0\/cluster$/, reported: 'cluster' },
   { path: /^\/1\.0\/cluster\/members\?/, reported: 'database-silent' },
@@ -31,13 +31,15 @@ const POLLS: readonly { path: RegExp; reported: string; version?: 'lxd-5.0' }[] 
   { path: /^\/1\.0\/storage-pools\/[^/]+\/volumes\/custom\?/, reported: 'volumes' },
   { path: /^\/1\.0\/networks\?/, reported: 'networks' },
   { path: /^\/1\.0\/networks\/[^/]+\?/, reported: 'network-status' },
+  { path: /^\/1\.0\/replicators\?/, reported: 'replicators', version: 'lxd-6.10' },
+  { path: /^\/1\.0\/(?:certificates|auth\/identities)\?/, reported: 'clients' },
   { path: /^\/1\.0\/projects$/, reported: 'projects' },
   { path: /^\/1\.0\/(?:projects|placement-groups)\?/, reported: 'placement' },
   { path: /^\/1\.0\/(?:auth\/identities\/current|certificates\/|projects\/rollcall-)/, reported: 'grant' },
 ];
 
-/** Without these, Activity shows a fingerprint instead of a name. */
-const NAME_LISTS = ['/1.0/certificates?recursion=1', '/1.0/auth/identities?recursion=1'];
+/** Without this list, an instance's newest copy is unknown. */
+const BACKUPS = /^\/1\.0\/instances\/[^/]+\/backups\?/;
 
 async function poll(options: Parameters<typeof startCluster>[0], fails?: WatchOptions['fails']) {
   const cluster = await startCluster({ instances: 0, ...options });
@@ -85,7 +87,7 @@ it.each([
   async (version, who) => {
     const { watching, pass } = await poll({ version, who });
     await pass(2.5 * MINUTE_MS);
-    const paths = [...new Set(watching.asked.map(({ path }) => path)).difference(new Set(NAME_LISTS))];
+    const paths = watching.asked.map(({ path }) => path).filter((path) => !BACKUPS.test(path));
     expect(paths.filter((asked) => !POLLS.some(({ path }) => path.test(asked)))).toEqual([]);
     expect(conclusionOf(watching).reported).toEqual([]);
   },

@@ -30,10 +30,13 @@ import { createAddressSensor } from '../sensors/address-sensor.ts';
 import { createBackupSensor } from '../sensors/backup-sensor.ts';
 import { createCephSensor } from '../sensors/ceph-sensor.ts';
 import { createCheckSensor } from '../sensors/check-sensor.ts';
+import { createClientSensor } from '../sensors/client-sensor.ts';
 import { createClockSensor } from '../sensors/clock-sensor.ts';
 import { createOperationSensor } from '../sensors/operation-sensor.ts';
+import { createPauseSensor } from '../sensors/pause-sensor.ts';
 import { createPollSensor } from '../sensors/poll-sensor.ts';
 import { createPoolSensor } from '../sensors/pool-sensor.ts';
+import { createReplicatorSensor } from '../sensors/replicator-sensor.ts';
 import { type Sensors, isTurnedOff, readSensors } from '../sensors/sensor.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
 import { createUsageSensors } from '../sensors/usage.ts';
@@ -60,6 +63,7 @@ import { createMemberMonitor } from './member-monitor.ts';
 import { createMemberPolls, withUnsupportedPolls } from './member-polls.ts';
 import { createPollFailures } from './poll-failures.ts';
 import { createPollScheduler } from './poll-scheduler.ts';
+import { startReplicatorPoll } from './replicator-poll.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher, createSnapshotPublisher } from './snapshot-publisher.ts';
 import { type Spacing, createSpacing } from './spacing.ts';
 import { watchTrust } from './trust-watch.ts';
@@ -139,7 +143,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const clientNames = createClientNames(async () => {
     const [origin] = candidates();
     const hasIdentities = extensions()?.has(IDENTITIES_EXTENSION) === true;
-    return origin ? fetchClients(client, origin, hasIdentities, { deadlineMs: LOOKUP_MS, signal }) : [];
+    if (origin === undefined) return null;
+    const request = fetchClients(client, origin, hasIdentities, { deadlineMs: LOOKUP_MS, signal });
+    const clients = await failures.watch('clients', '', request);
+    return clients.ok ? clients.value : null;
   });
   const userNames = createUserNames({
     async fetch(id) {
@@ -346,15 +353,21 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     onSuccessor: deps.onSuccessor,
   });
 
+  const replicatorPoll = startReplicatorPoll({ ...shared, candidates, extensions });
+
   const components = { ...shared, publisher, scheduler, listPoll, clusterPolls, memberPolls, trustWatch };
   const events = startEventDispatcher({
     ...components,
     operations,
     onFrame: deps.onFrame,
-    onOpen: clientNames.reload,
+    onOpen() {
+      clientNames.reload();
+      replicatorPoll.reload();
+    },
     onLifecycleEvent(event) {
       userNames.onEvent(event);
       clientNames.onEvent(event);
+      replicatorPoll.onEvent(event);
       instanceMonitor.onEvent(withUser(event));
     },
   });
@@ -377,6 +390,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       instances: details.instances,
       dismissed: () => deps.dismissed?.() ?? new Map(),
     }),
+    'instance-paused': createPauseSensor(details.instances),
+    'replicator-failing': createReplicatorSensor(details.replicators),
+    'client-expiring': createClientSensor(clientNames),
     'check-failing': createCheckSensor({
       request: (check) => requestCheck(check, signal),
       published: deps.published ?? snapshot,

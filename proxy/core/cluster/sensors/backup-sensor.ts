@@ -15,6 +15,7 @@ import type { Instance } from '#core/wire/instance.ts';
 import type { Operation } from '#core/wire/operation.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
+import { isStreamed } from '../inspection/backups.ts';
 import type { Instances } from '../state/instances.ts';
 import type { Sensor } from './sensor.ts';
 
@@ -32,13 +33,11 @@ export type BackupSensorDeps = {
 };
 
 /**
- * Incus 7 streams an export to the client without storing a backup, and fails with this error if the client hangs
- * up. A canceled export and a full disk at the client look the same. On LXD, the error means a full disk on the member.
+ * A streamed export fails with this error if the client hangs up. A canceled export and a full disk at the client look
+ * the same. On LXD, the error means a full disk on the member.
  */
-const wasAbandoned = ({ subjects, err }: Operation, { cluster }: ClusterSnapshot): boolean =>
-  cluster.product === 'incus' &&
-  !subjects.some((path) => path.includes('/backups/')) &&
-  err.endsWith('io: read/write on closed pipe');
+const wasAbandoned = (backup: Operation, snapshot: ClusterSnapshot): boolean =>
+  isStreamed(backup, snapshot) && backup.err.endsWith('io: read/write on closed pipe');
 
 const refOf = ({ subject: { name, project = 'default' } }: Pick<ProblemRecord, 'subject'>): InstanceRef => ({
   project,

@@ -1,5 +1,6 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
 
+import { boundedMap } from '#core/domain/bounded-map.ts';
 import { GRACE_MS } from '#core/domain/disruptions/grace.ts';
 import { NO_INSTANCES, UNKNOWN, compareInstances, instanceId } from '#core/domain/instances/instance.ts';
 import type { InstanceRecord } from '#core/domain/instances/interruption.ts';
@@ -15,7 +16,9 @@ import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { Member } from '#core/wire/snapshot.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
 
-type InstanceNote = Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>;
+const MAX_EXPORTS = 50_000;
+
+type InstanceNote = Pick<Instance, 'reason' | 'formerly' | 'downWithHost' | 'exportedAtMs'>;
 /** By `instanceId`. */
 export type InstanceNotes = ReadonlyMap<string, InstanceNote>;
 
@@ -55,6 +58,8 @@ export type Instances = {
   /** Like `list`, but with the notes, for the API and the history. */
   annotated(): readonly Instance[] | null;
   setNotes(notes: InstanceNotes): void;
+  /** The server keeps no record of an export, so history stores its time with the instance. */
+  noteExport(instance: MonitoredInstance, atMs: number): void;
   /** The instances from history until the list has been loaded. Never show them as current. */
   lastKnown(): readonly MonitoredInstance[];
   size(): number;
@@ -85,8 +90,13 @@ function withNote(instance: Instance, own: InstanceNote | undefined): Instance {
   const hasReason = [instance.status, instance.lastKnown?.status].some(
     (each) => each === 'Stopped' || each === 'Frozen',
   );
-  return hasReason ? { ...rest, ...own } : { ...rest, ...(own?.formerly && { formerly: own.formerly }) };
+  const { reason: _ownReason, downWithHost: _ownDownWithHost, ...lasting } = own ?? {};
+  return { ...rest, ...(hasReason ? own : lasting) };
 }
+
+/** A rename and a move keep the UUID, and a new instance of the same name has another. */
+const exportKey = (instance: MonitoredInstance): string =>
+  instance.uuid ?? `${instanceId(instance)} ${instance.createdAtMs}`;
 
 export function createInstances(): Instances {
   let readings: Map<string, Instance> | null = null;
@@ -107,6 +117,8 @@ export function createInstances(): Instances {
   let stopEvents = new Map<string, number>();
   /** When each unreachable member became unreachable. */
   let unreachable = new Map<string, number>();
+  /** The times of the last exports, by `exportKey`. */
+  const exports = boundedMap<number>(MAX_EXPORTS);
   const indexOf = createMemberIndexer();
   let listed: readonly Instance[] | null = null;
   /**
@@ -135,7 +147,8 @@ export function createInstances(): Instances {
   /** An unchanged instance keeps its object, so that the recorder need not compare it. */
   const noted = new WeakMap<Instance, { own: InstanceNote | undefined; result: Instance }>();
   const withNotes = (instance: Instance): Instance => {
-    const own = notes?.get(instanceId(instance));
+    const [note, exportedAtMs] = [notes?.get(instanceId(instance)), exports.get(exportKey(instance))];
+    const own = exportedAtMs === undefined ? note : { ...note, exportedAtMs };
     if (notes === null || (own === undefined && !('reason' in instance) && !instance.downWithHost))
       return instance;
     const known = noted.get(instance);
@@ -149,6 +162,11 @@ export function createInstances(): Instances {
     if (annotated?.from !== from || annotated.notes !== notes)
       annotated = { from, notes, list: from.map(withNotes) };
     return annotated.list;
+  };
+  const noteExport: Instances['noteExport'] = (instance, atMs) => {
+    if (atMs <= (exports.get(exportKey(instance)) ?? 0)) return;
+    exports.set(exportKey(instance), atMs);
+    annotated = null;
   };
   const byMember: Instances['byMember'] = () => indexOf(all()).instances;
   const counts = (): ReadonlyMap<string, InstanceCounts> => indexOf(all()).counts;
@@ -298,6 +316,7 @@ export function createInstances(): Instances {
       if (next.length !== addresses.length || next.some((each, index) => each !== addresses[index]))
         addresses = next;
     },
+    noteExport,
     restore(state) {
       saved = state;
       addresses = state?.addresses ?? [];
@@ -308,6 +327,7 @@ export function createInstances(): Instances {
       singleReadAtMs.clear();
       listReadAtMs = saved?.readAtMs ?? lastReadAtMs ?? 0;
       const list = lastReadAtMs === null ? null : allAnnotated();
+      for (const each of saved?.list ?? list ?? []) noteExport(each, each.exportedAtMs ?? 0);
       return saved ?? (list && { list, readAtMs: listReadAtMs, records });
     },
     setReadingListener(listener) {

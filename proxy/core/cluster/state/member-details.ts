@@ -62,6 +62,7 @@ import {
 } from './part.ts';
 import { nextReserves } from './pool-reserves.ts';
 import { type RepeatedOperations, createRepeatedOperations } from './repeated-operations.ts';
+import { type ReplicatorList, type Replicators, createReplicators, findReplica } from './replicators.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
 import { NO_UNREAD_POOLS, type UnreadPool, type UnreadPools, nextUnreadPools } from './unread-pools.ts';
 import { type Volumes, createVolumes } from './volumes.ts';
@@ -69,6 +70,7 @@ import { type Volumes, createVolumes } from './volumes.ts';
 export type SharedDetail =
   | SharedUsage
   | SharedInspections
+  | { kind: 'replicators'; value: ReplicatorList }
   | { kind: 'pools'; value: StoragePool[] | null }
   | { kind: 'placement'; value: PlacementSettings | null }
   | { kind: 'instances'; value: readonly Instance[] | null }
@@ -79,6 +81,7 @@ export type MemberDetails = {
   inspections: Inspections;
   usage: InstanceUsageState;
   volumes: Volumes;
+  replicators: Replicators;
   repeatedOperations: RepeatedOperations;
   /** Returns the same object until a setting changes. Null until the settings have been read. */
   placementSettings(): PlacementSettings | null;
@@ -133,7 +136,8 @@ export function createMemberDetails(): MemberDetails {
   const probedAtMs = new Map<string, number>();
   const clocks = new Map<string, DateHeader>();
   const instances = createInstances();
-  const inspections = createInspections();
+  const replicators = createReplicators();
+  const inspections = createInspections((instance) => findReplica(replicators.list, instance));
   const usage = createInstanceUsage(
     instances.list,
     () => pools,
@@ -267,6 +271,7 @@ export function createMemberDetails(): MemberDetails {
     inspections,
     usage,
     volumes: createVolumes(),
+    replicators,
     repeatedOperations: createRepeatedOperations(),
     placementSettings: () => placement,
     updatePlacementSettings(response, nowMs) {
@@ -356,6 +361,7 @@ export function createMemberDetails(): MemberDetails {
     *share() {
       yield* usage.share();
       yield inspections.share();
+      yield { kind: 'replicators', value: replicators.list };
       yield { kind: 'pools', value: pools };
       yield { kind: 'placement', value: placement };
       yield { kind: 'instances', value: shownInstances().value };
@@ -364,6 +370,7 @@ export function createMemberDetails(): MemberDetails {
     applyShared(detail) {
       savedList = null;
       if (detail.kind === 'pools') pools = detail.value;
+      else if (detail.kind === 'replicators') replicators.list = detail.value;
       else if (detail.kind === 'placement') placement = detail.value;
       else if (detail.kind === 'inspections') inspections.update(new Map(detail.value));
       else if (detail.kind === 'usage') usage.applyShared(detail);

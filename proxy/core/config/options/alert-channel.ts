@@ -11,6 +11,13 @@ import { readClusterIds } from './cluster.ts';
 import { TargetOptions, parseToken, readCa, readLogin } from './credentials.ts';
 import { choice, listOf, names, optionalScalar, orSingle, scalarOf } from './option.ts';
 
+const TIME_OF_DAY = /^([01]?\d|2[0-3]):[0-5]\d$/;
+
+const parseTimeOfDay = (text: string): Parsed<string> =>
+  TIME_OF_DAY.test(text)
+    ? { ok: true, value: text.padStart(5, '0') }
+    : invalid(`${quote(text)} is not a time of day`, 'use HH:MM on a 24-hour clock, such as 08:00 or 17:30');
+
 export const CHANNEL_TYPES = [
   'email',
   'slack',
@@ -50,9 +57,14 @@ export const ChannelOptions = z.strictObject({
   )
     .optional()
     .describe('Further kinds of message that a webhook receives.'),
-  digest: choice(['weekly', 'daily', 'off'], 'not a schedule')
+  digest: choice(['weekly', 'daily', 'monthly', 'off'], 'not a schedule')
     .optional()
-    .describe('Sends a digest on Monday, or every day, at 08:00 in timeZone. For chat and email channels.'),
+    .describe(
+      'Sends a digest every day, on Monday, or on the first of the month. For chat and email channels.',
+    ),
+  digestTime: scalarOf(parseTimeOfDay, TIME_OF_DAY)
+    .optional()
+    .describe('When the digest is sent, in timeZone. The default is 08:00.'),
   levels: listOf(
     oneOf(LEVELS, 'not an alert level'),
     'list degraded, critical or unknown, or remove the line',
@@ -85,7 +97,10 @@ const LIMITED_OPTIONS: readonly [options: Option[], types: readonly ChannelType[
     ['pagerduty', 'telegram', ...BEARER_TYPES],
   ],
   [['chat', 'topic'], ['telegram']],
-  [['digest'], ['email', 'slack', 'mattermost', 'discord', 'teams', 'telegram', 'ntfy']],
+  [
+    ['digest', 'digestTime'],
+    ['email', 'slack', 'mattermost', 'discord', 'teams', 'telegram', 'ntfy'],
+  ],
 ];
 
 /** Returns null if the channel is invalid, and reports why. */
@@ -105,6 +120,7 @@ export function readChannel(channel: ChannelSection, clusters: readonly string[]
     topic: type === 'telegram' ? (channel.get('topic') ?? null) : null,
     extraKinds: listOrNull(channel.get('extraKinds')) ?? [],
     digest: digest === 'off' ? null : digest,
+    digestTime: channel.get('digestTime') ?? '08:00',
     /** This filter and the next three match all alerts if they are null. */
     levels: listOrNull(channel.get('levels')),
     clusters: listOrNull(readClusterIds(channel, clusters)),

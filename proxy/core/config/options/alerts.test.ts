@@ -136,7 +136,8 @@ it.each([
   ],
   ['{ type: webhook, url: "https://x", digest: weekly }', /digest: is not supported for webhook; remove it/],
   ['{ type: pagerduty, token: k, digest: daily }', /digest: is not supported for pagerduty/],
-  ['{ type: slack, url: "https://x", digest: monthly }', /digest: "monthly" is not a schedule/],
+  ['{ type: slack, url: "https://x", digest: yearly }', /digest: "yearly" is not a schedule/],
+  ['{ type: slack, url: "https://x", digestTime: 8am }', /digestTime: "8am" is not a time of day/],
   ['{ type: slack, url: "https://x", secret: s }', /secret: is not supported for slack/],
   [
     '{ type: slack, url: "https://x" }\n    - { type: slack, url: "https://y" }',

@@ -14,6 +14,7 @@ const INSTANCE_CODES: readonly string[] = [
   'oom-kills',
   'snapshot-overdue',
   'operation-stuck',
+  'instance-paused',
   'at-limit',
 ] satisfies (QuietCode | 'at-limit')[];
 

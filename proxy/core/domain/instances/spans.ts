@@ -2,6 +2,7 @@
 
 import type { InstanceSpan, SpanCause, SpanEnding } from '#core/wire/instance-history.ts';
 import { type Length, formatBounds, lengthOf as boundsOf } from '../summary/incident-span.ts';
+import { MINUTE_MS } from '../time.ts';
 import { operationNoun } from './instance-requests.ts';
 
 /** Consecutive spans in which the instance was down, or stopped for planned work. */
@@ -67,9 +68,20 @@ export function outagesOf(spans: readonly InstanceSpan[]): InstanceOutage[] {
 export const timeIn = (spans: readonly InstanceSpan[], condition: InstanceSpan['condition']): number =>
   spans.reduce((sum, span) => sum + (span.condition === condition ? lengthOf(span) : 0), 0);
 
+/** A watched instance that is paused for this long was probably forgotten. */
+export const LONG_PAUSE_MS = 5 * MINUTE_MS;
+
+/** Returns the time in long pauses, which are no outages, because somebody requested them. */
+export const timeLeftPaused = (spans: readonly InstanceSpan[]): number =>
+  timeIn(
+    spans.filter((span) => span.status === 'Frozen' && lengthOf(span) >= LONG_PAUSE_MS),
+    'stopped',
+  );
+
 /** Only time in which the instance was expected to run counts. Returns null if there was none. */
-export function availabilityOf(spans: readonly InstanceSpan[]): number | null {
-  const [upMs, downMs] = [timeIn(spans, 'up'), timeIn(spans, 'down')];
+export function availabilityOf(spans: readonly InstanceSpan[], isWatched = false): number | null {
+  const upMs = timeIn(spans, 'up');
+  const downMs = timeIn(spans, 'down') + (isWatched ? timeLeftPaused(spans) : 0);
   return upMs + downMs === 0 ? null : upMs / (upMs + downMs);
 }
 

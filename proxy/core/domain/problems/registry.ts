@@ -16,6 +16,7 @@ import { memoryFull, poolFull } from './kinds/capacity.ts';
 import { cephHealth } from './kinds/ceph-health.ts';
 import { certificateExpiring, certificateMismatch } from './kinds/certificates.ts';
 import { checkFailing } from './kinds/check-failing.ts';
+import { clientExpiring } from './kinds/clients.ts';
 import { clockSkew } from './kinds/clock-skew.ts';
 import {
   allOffline,
@@ -44,11 +45,13 @@ import {
 } from './kinds/member-outage.ts';
 import { notMonitored } from './kinds/not-monitored.ts';
 import { operationStuck } from './kinds/operation-stuck.ts';
+import { instancePaused } from './kinds/paused.ts';
 import { downForMaintenance, evacuated, evacuating, restoring } from './kinds/planned-work.ts';
 import { poolUnreadable } from './kinds/pool-unreadable.ts';
 import { outOfReach, probeStale, slow } from './kinds/probes.ts';
 import { clusterDown, rebooted } from './kinds/reboots.ts';
 import { recording } from './kinds/recording.ts';
+import { replicatorFailing } from './kinds/replicators.ts';
 import { failureDomain, fewVoters, leaderChanged, noLeader } from './kinds/roles.ts';
 import { snapshotOverdue } from './kinds/snapshots.ts';
 import { networkUnavailable, poolUnavailable } from './kinds/unavailable.ts';
@@ -116,9 +119,12 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'instance-memory-full': instanceMemoryFull,
   'instance-disk-full': instanceDiskFull,
   'snapshot-overdue': snapshotOverdue,
+  'instance-paused': instancePaused,
   'address-lost': addressLost,
   'backup-failed': backupFailed,
+  'replicator-failing': replicatorFailing,
   'certificate-expiring': certificateExpiring,
+  'client-expiring': clientExpiring,
   'check-failing': checkFailing,
   'operation-stuck': operationStuck,
   'clock-skew': clockSkew,

@@ -15,6 +15,9 @@ export const QUIET_CODES = [
   'operation-stuck',
   'clock-skew',
   'pool-unreadable',
+  'instance-paused',
+  'replicator-failing',
+  'client-expiring',
 ] as const;
 export type QuietCode = (typeof QUIET_CODES)[number];
 

@@ -101,5 +101,13 @@ export type StoredChannelStatus = z.infer<typeof StoredChannelStatus>;
 export const DIGEST_KIND = 'digest-times';
 
 /** One row per recipient of a digest. The next one covers the time since `fromMs`, and is attempted at `dueMs`. */
-export const StoredDigestTimes = z.object({ id: text, fromMs: z.number(), dueMs: z.number() });
+export const StoredDigestTimes = z.object({
+  id: text,
+  fromMs: z.number(),
+  dueMs: z.number(),
+  /** The time of day that `dueMs` was computed for. */
+  time: z._default(text, '08:00'),
+  /** The latest time that a digest has covered. It exceeds `fromMs` only after the clock has gone back. */
+  sentUntilMs: z.exactOptional(z.number()),
+});
 export type StoredDigestTimes = z.infer<typeof StoredDigestTimes>;

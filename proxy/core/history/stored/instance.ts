@@ -7,6 +7,8 @@ import { MonitoredInstance } from '#core/wire/placement.ts';
 export const InstanceFact = z.omit(MonitoredInstance, {
   currentAddresses: true,
   newestSnapshot: true,
+  newestBackup: true,
+  replica: true,
   watched: true,
   disks: true,
   userDigests: true,

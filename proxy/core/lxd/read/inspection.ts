@@ -1,4 +1,4 @@
-/** Reads the state and the snapshots of one instance. Listing them for all instances is too expensive. */
+/** Reads the state, the snapshots and the backups of one instance. Listing them for all instances is too expensive. */
 
 import { z } from 'zod';
 import type { GuestInterface } from '#core/domain/resources/own-devices.ts';
@@ -64,6 +64,12 @@ const SnapshotNames = responseListOf(z.string()).transform((urls) => urls.map(sn
 
 const CreationTime = z.object({ created_at: instant.pipe(z.number()) }).transform((each) => each.created_at);
 
+const Backups = responseListOf(
+  z
+    .object({ name: z.string(), created_at: instant.pipe(z.number()) })
+    .transform(({ name, created_at }) => ({ name, createdAtMs: created_at })),
+);
+
 export const pathOf = ({ project, name }: InstanceRef, part: string): string =>
   `/1.0/instances/${encodeURIComponent(name)}/${part}?project=${encodeURIComponent(project)}`;
 
@@ -95,3 +101,12 @@ export const fetchSnapshotTime = (
   options: GetOptions,
 ): ReadResult<number> =>
   read(client, origin, pathOf(instance, `snapshots/${encodeURIComponent(snapshot)}`), CreationTime, options);
+
+/** Resolves to the backups that the server stores, including one that it is still writing. */
+export const fetchBackups = (
+  client: Pick<LxdClient, 'get'>,
+  origin: string,
+  instance: InstanceRef,
+  options: GetOptions,
+): ReadResult<{ name: string; createdAtMs: number }[]> =>
+  read(client, origin, `${pathOf(instance, 'backups')}&recursion=1`, Backups, options);

@@ -1,5 +1,6 @@
 /** Looks up the name of the client certificate or identity that an event gives only as a fingerprint or a UUID. */
 
+import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
 import { isBearerId } from '#core/domain/activity/operator.ts';
 import { type Result, ok } from '#core/util/result.ts';
@@ -37,12 +38,35 @@ export async function fetchUserName(
   return ok(null);
 }
 
-export type TrustedClient = { id: string; name: string; isUnrestricted: boolean; isMember: boolean };
+/** `notAfterMs` is when its certificate expires. */
+export type TrustedClient = {
+  id: string;
+  name: string;
+  isUnrestricted: boolean;
+  isMember: boolean;
+  notAfterMs?: number;
+};
+
+/** A pending identity, and one that uses OIDC or a token, has no certificate. */
+function expiryOf(pem: string): Pick<TrustedClient, 'notAfterMs'> {
+  try {
+    return { notAfterMs: new X509Certificate(pem).validToDate.getTime() };
+  } catch {
+    return {};
+  }
+}
 
 const Certificates = listOf(
   z
-    .object({ fingerprint: z.string(), name: text(), type: text(), restricted: z.boolean().catch(true) })
-    .transform(({ fingerprint: id, name, type, restricted }) => ({
+    .object({
+      fingerprint: z.string(),
+      name: text(),
+      type: text(),
+      restricted: z.boolean().catch(true),
+      certificate: text(),
+    })
+    .transform(({ fingerprint: id, name, type, restricted, certificate }) => ({
+      ...expiryOf(certificate),
       id,
       name,
       isUnrestricted: type === 'client' && !restricted,
@@ -50,26 +74,33 @@ const Certificates = listOf(
     })),
 );
 const Identities = listOf(
-  z.object({ id: z.string(), name: text(), type: text() }).transform(({ id, name, type }) => ({
-    id,
-    name,
-    isUnrestricted: false,
-    isMember: MEMBER_TYPE.test(type),
-  })),
+  z
+    .object({ id: z.string(), name: text(), type: text(), tls_certificate: text() })
+    .transform(({ id, name, type, tls_certificate }) => ({
+      ...expiryOf(tls_certificate),
+      id,
+      name,
+      isUnrestricted: false,
+      isMember: MEMBER_TYPE.test(type),
+    })),
 );
 
-/** Omits a list that cannot be read. A certificate comes after its identity, because it says more. */
+/** Omits a list that Rollcall may not read. A certificate replaces its identity, because it says more. */
 export async function fetchClients(
   client: Pick<LxdClient, 'get'>,
   origin: string,
   hasIdentities: boolean,
   options: GetOptions,
-): Promise<TrustedClient[]> {
+): Promise<Result<TrustedClient[], Failure>> {
   const lists = await Promise.all([
     ...(hasIdentities ? [read(client, origin, '/1.0/auth/identities?recursion=1', Identities, options)] : []),
     read(client, origin, '/1.0/certificates?recursion=1', Certificates, options),
   ]);
-  return lists
-    .flatMap((list) => (list.ok ? list.value.value : []))
-    .map((each) => ({ ...each, name: shorten(each.name) }));
+  const clients = new Map<string, TrustedClient>();
+  for (const list of lists) {
+    if (list.ok)
+      for (const each of list.value.value) clients.set(each.id, { ...each, name: shorten(each.name) });
+    else if (list.error.kind !== 'not-found' && list.error.kind !== 'forbidden') return list;
+  }
+  return ok([...clients.values()]);
 }

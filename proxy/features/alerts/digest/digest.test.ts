@@ -21,7 +21,12 @@ import { createDigestCheck } from './schedule.ts';
 import { sendDigestsNow } from './send-now.ts';
 import { statusLinesOf } from './status.ts';
 
-const QUIET = { lines: [], notes: [[{ text: 'Nothing.' }]] };
+const keyFigures = async () =>
+  ok([
+    { label: 'Availability', text: 'Always.' },
+    { label: 'Instances', text: '3 were down.' },
+  ]);
+const QUIET = { lines: [], more: [], count: 0, notes: [[{ text: 'Nothing.' }]] };
 const digestsOf =
   (content: Partial<Digest> = {}): Digests =>
   async () =>
@@ -45,6 +50,7 @@ describe('the schedule', () => {
         createDigestCheck({
           ...world,
           channels,
+          keyFigures,
           clusters: createTestClusters([snapshotOf()]),
           publicUrl: null,
           timeZone: 'Europe/Berlin',
@@ -114,6 +120,74 @@ describe('the schedule', () => {
     await world.runUntil('2027-03-30T00:00', world.start());
     expect(world.sent).toEqual(['2027-03-29T06:00']);
   });
+
+  it('sends the last calendar month on its first day, at the chosen time', async () => {
+    const world = createWorld();
+    await world.runUntil(
+      '2027-05-02T00:00',
+      world.start([channel('slack', { digest: 'monthly', digestTime: '17:00' })]),
+    );
+    expect(world.sent).toEqual(['2027-04-01T15:00', '2027-05-01T15:00']);
+    expect(world.lengths()).toEqual([31 * 24 - 1, 30 * 24]);
+    expect(world.digests.mock.calls.map(([{ toMs }]) => iso(toMs ?? 0))).toEqual([
+      '2027-03-31T22:00',
+      '2027-04-30T22:00',
+    ]);
+  });
+
+  it.each([
+    [{ digest: 'weekly', digestTime: '17:00' }, '2027-04-05T15:00', 177],
+    [{ digest: 'daily', digestTime: '17:00' }, '2027-03-30T15:00', 33],
+    [{ digest: 'daily' }, '2027-03-30T06:00', 24],
+  ] as const)('continues where the last digest ended after a change to %j', async (options, next, hours) => {
+    const world = createWorld();
+    await world.runUntil('2027-03-29T07:00', world.start());
+    await world.runUntil(next, world.start([channel('slack', options)]));
+    expect([world.sent, world.lengths()[1]]).toEqual([['2027-03-29T06:00', next], hours]);
+  });
+
+  it('does not send a month again after a change of the time', async () => {
+    const world = createWorld();
+    await world.runUntil('2027-04-01T07:00', world.start([channel('slack', { digest: 'monthly' })]));
+    await world.runUntil(
+      '2027-05-02T00:00',
+      world.start([channel('slack', { digest: 'monthly', digestTime: '17:00' })]),
+    );
+    expect(world.sent).toEqual(['2027-04-01T06:00', '2027-05-01T15:00']);
+  });
+
+  it('uses a new time on the same day if it has sent nothing yet', async () => {
+    const world = createWorld();
+    await world.runUntil('2027-03-24T13:00', world.start([channel('slack', { digest: 'daily' })]));
+    await world.runUntil(
+      '2027-03-24T23:00',
+      world.start([channel('slack', { digest: 'daily', digestTime: '17:00' })]),
+    );
+    expect(world.sent).toEqual(['2027-03-24T16:00']);
+  });
+
+  it.each(
+    (['daily', 'weekly', 'monthly'] as const).flatMap((digest) =>
+      [1, 3, 40, 9000].map((days) => ({ digest, days })),
+    ),
+  )(
+    'sends no $digest digest twice if the clock goes back $days days and returns',
+    async ({ digest, days }) => {
+      const [steady, jumping] = [createWorld(), createWorld()];
+      for (const world of [steady, jumping]) {
+        const check = world.start([channel('slack', { digest })]);
+        await world.runUntil('2027-04-05T09:00', check);
+        if (world === jumping) {
+          world.nowMs -= days * DAY_MS;
+          await check();
+          await check();
+          world.nowMs += days * DAY_MS;
+        }
+        await world.runUntil('2027-05-02T00:00', check);
+      }
+      expect([jumping.sent, jumping.lengths()]).toEqual([steady.sent, steady.lengths()]);
+    },
+  );
 
   it('retries a failed read and a deferred recipient, without a repeat for the others', async () => {
     const world = createWorld();
@@ -197,6 +271,7 @@ describe('the message', () => {
   const sourcesOf = (digests: Digests) => ({
     clusters: createTestClusters([named('prod'), named('lab')]),
     digests,
+    keyFigures,
     publicUrl: 'https://rollcall.example.org/base',
     timeZone: 'Asia/Tokyo',
   });
@@ -225,7 +300,7 @@ describe('the message', () => {
     });
     const email = testChannel('email', `smtp://127.0.0.1:${await listen(smtp.server)}`);
     const digests = digestsOf({
-      worthALook: { lines: [finding(HOSTILE)], notes: [] },
+      worthALook: { ...QUIET, lines: [finding(HOSTILE)] },
       happened: { lines: [event], notes: [] },
     });
     await sendDigestsNow(sourcesOf(digests), [email], NOW_MS);
@@ -248,13 +323,28 @@ describe('the message', () => {
     expect(requests[0]?.body).not.toMatch(/prod|http/);
   });
 
+  it('has the key figures of each cluster in a monthly digest, and for a team only the availability', async () => {
+    const { url, requests } = await startReceiver();
+    for (const projects of [null, ['shop']])
+      await sendDigestsNow(
+        sourcesOf(digestsOf()),
+        [testChannel('ntfy', `${url}/topic`, { digest: 'monthly', projects })],
+        NOW_MS,
+      );
+    expect(requests[0]?.body).toMatch(
+      /October 2026.*Availability \(prod\).*3 were down.*Availability \(lab\)/s,
+    );
+    expect(requests[1]?.body).toContain('Availability (lab)');
+    expect(requests[1]?.body).not.toContain('were down');
+  });
+
   it.each(['slack', 'mattermost', 'discord', 'teams', 'telegram', 'ntfy'] as const)(
     'keeps its last section in %s if an earlier one is too long',
     async (type) => {
       const { url, requests } = await startReceiver();
       const lines = Array.from({ length: 80 }, (_, index) => finding(`büro/web-${index}`.repeat(9)));
       const digests = digestsOf({
-        worthALook: { lines, notes: [] },
+        worthALook: { ...QUIET, lines: lines.slice(0, 6), more: lines.slice(6) },
         happened: { lines: [event], notes: [] },
       });
       await sendDigestsNow(sourcesOf(digests), [testChannel(type, `${url}/topic`)], NOW_MS);

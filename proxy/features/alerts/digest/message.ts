@@ -7,11 +7,14 @@ import { situationOf } from '#core/domain/problems/situation.ts';
 import { beginsWithName } from '#core/domain/text/begins-with-name.ts';
 import { capitalize } from '#core/domain/text/clause.ts';
 import { formatMessageTime, timePartsOf } from '#core/domain/text/local-time.ts';
+import { pathOf } from '#core/domain/text/parts.ts';
 import { reformatTimestamps } from '#core/domain/text/utc.ts';
 import type { StoreResult } from '#core/history/store.ts';
 import type { Digests } from '#core/http/digests.ts';
+import type { Range } from '#core/http/request/range.ts';
 import { ok } from '#core/util/result.ts';
 import type { DigestPart } from '#core/wire/digest.ts';
+import type { KeyFigure } from '#features/review/key-figures.ts';
 import type { OutgoingMessage } from '../formats/format.ts';
 import { type Line, type Section, textOf } from '../formats/sections.ts';
 import { idOf } from '../model/ids.ts';
@@ -20,6 +23,7 @@ import { type StatusLine, statusLinesOf } from './status.ts';
 export type DigestSources = {
   clusters: { all(): readonly Cluster[] };
   digests: Digests;
+  keyFigures(cluster: Cluster, range: Range): StoreResult<KeyFigure[]>;
   publicUrl: string | null;
   timeZone: string;
 };
@@ -33,21 +37,25 @@ function formatDay(atMs: number, timeZone: string): string {
   return `${weekday} ${day.replace(/ \d+$/, '')}, ${minute}`;
 }
 
-/** `toMs` is now. The ID depends only on `fromMs`, so that a retry has the same one. */
+/** Only a monthly digest ends before now. The ID depends only on `fromMs`, so that a retry has the same one. */
 export async function buildDigestMessage(
-  { clusters: all, digests, publicUrl, timeZone }: DigestSources,
+  { clusters: all, digests, keyFigures, publicUrl, timeZone }: DigestSources,
   channel: AlertChannel,
-  { fromMs, toMs }: { fromMs: number; toMs: number },
+  { fromMs, toMs }: Range,
+  nowMs: number,
 ): StoreResult<OutgoingMessage> {
   const { projects } = channel;
   const clusters = all.all().filter(({ key }) => channel.clusters?.includes(key) ?? true);
   const snapshots = clusters.map(({ view }) => view().snapshot);
-  const digest = await digests({ clusters, lengthMs: toMs - fromMs, toMs, projects });
+  const digest = await digests({ clusters, lengthMs: toMs - fromMs, toMs, projects, coversAllDays: true });
   if (!digest.ok) return digest;
   const { worthALook, happened } = digest.value;
+  const looks = [...worthALook.lines, ...worthALook.more];
+  const isMonthly = channel.digest === 'monthly';
+  const month = new Date(fromMs).toLocaleDateString('en-GB', { month: 'long', year: 'numeric', timeZone });
 
   const names = new Map(snapshots.map(({ cluster }) => [cluster.key, cluster.name]));
-  const formatTime = (atMs: number): string => formatMessageTime(atMs, timeZone, toMs);
+  const formatTime = (atMs: number): string => formatMessageTime(atMs, timeZone, nowMs);
   const linkTo = (path: string | undefined): string | null =>
     publicUrl === null || path === undefined ? null : publicUrl + path;
   const prefixOf = (cluster: string, parts: readonly DigestPart[]): string | null => {
@@ -65,27 +73,40 @@ export async function buildDigestMessage(
   });
   const status = snapshots
     .flatMap((snapshot) =>
-      statusLinesOf(situationOf(snapshot, toMs, formatTime), projects).map((line) => ({
+      statusLinesOf(
+        situationOf(snapshot, nowMs, formatTime),
+        projects,
+        looks.flatMap(({ cluster, problem }) => (cluster === snapshot.cluster.key && problem) || []),
+      ).map((line) => ({
         ...line,
         cluster: snapshot.cluster.key,
       })),
     )
     .toSorted((a, b) => WORST_FIRST.indexOf(a.level) - WORST_FIRST.indexOf(b.level));
+  const figures: Line[] = [];
+  for (const cluster of isMonthly ? clusters : []) {
+    const read = await keyFigures(cluster, { fromMs, toMs });
+    if (!read.ok) return read;
+    // The other figures count the instances of all projects.
+    const shown = read.value.filter(({ label }) => projects === null || label === 'Availability');
+    figures.push(...shown.map(({ label, text }) => lineOf(label, cluster.key, [{ text }])));
+  }
   const sections: Section[] = [
     {
-      heading: `Status on ${formatDay(toMs, timeZone)} ${timePartsOf(toMs, timeZone).zone}`,
+      heading: `Status on ${formatDay(nowMs, timeZone)} ${timePartsOf(nowMs, timeZone).zone}`,
       lines: status.map(({ level, cluster, text }) =>
         lineOf(level === 'ok' ? 'OK' : capitalize(level), cluster, [{ text }]),
       ),
       notes: [],
     },
+    ...(isMonthly ? [{ heading: month, lines: figures, notes: [] }] : []),
     {
-      heading: 'Worth a look',
-      lines: worthALook.lines.map(({ topic, cluster, parts }) => lineOf(topic, cluster, parts)),
+      heading: isMonthly ? `Worth a look on ${formatDay(toMs, timeZone)}` : 'Worth a look',
+      lines: looks.map(({ topic, cluster, parts }) => lineOf(topic, cluster, parts)),
       notes: worthALook.notes.map((parts) => lineOf(null, null, parts)),
     },
     {
-      heading: `Since ${formatDay(fromMs, timeZone)}`,
+      heading: isMonthly ? `What happened in ${month}` : `Since ${formatDay(fromMs, timeZone)}`,
       lines: happened.lines.map(({ atMs, cluster, parts }) =>
         lineOf(formatDay(atMs, timeZone), cluster, parts),
       ),
@@ -98,11 +119,15 @@ export async function buildDigestMessage(
   return ok({
     id: `${idOf(channel.name, fromMs)}-digest`,
     kind: 'digest',
-    atMs: toMs,
-    title: `${nameList([...names.values()])}: ${channel.digest ?? 'weekly'} digest${scope}, ${timePartsOf(toMs, timeZone).day}`,
+    atMs: nowMs,
+    title: `${nameList([...names.values()])}: ${channel.digest ?? 'weekly'} digest${scope}, ${isMonthly ? month : timePartsOf(toMs, timeZone).day}`,
     text: textOf(sections, channel.type === 'email' ? 'email' : 'chat'),
     sections,
-    link: linkTo(`${page}?at=${new Date(toMs).toISOString()}`),
+    link: linkTo(
+      isMonthly && first && !second
+        ? pathOf(['clusters', first.key, 'report'], { from: fromMs, to: toMs })
+        : `${page}?at=${new Date(toMs).toISOString()}`,
+    ),
     alert: null,
   });
 }

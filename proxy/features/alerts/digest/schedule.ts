@@ -3,10 +3,9 @@
  * make a channel count as failing.
  */
 
-import { Cron } from 'croner';
 import type { FastifyBaseLogger } from 'fastify';
 import type { AlertChannel } from '#core/config/config.ts';
-import { DAY_MS, MINUTE_MS } from '#core/domain/time.ts';
+import { MINUTE_MS } from '#core/domain/time.ts';
 import { createRecordParser } from '#core/history/read/record-parser.ts';
 import type { HistoryStore, StoredRecord, StoreResult } from '#core/history/store.ts';
 import { DIGEST_KIND, StoredDigestTimes } from '#core/history/stored/alert-records.ts';
@@ -17,14 +16,16 @@ import { errorFor, recipientsOf } from '../recipients.ts';
 import { deleted } from '../records.ts';
 import type { send } from '../send.ts';
 import { type DigestSources, buildDigestMessage } from './message.ts';
+import {
+  PERIOD_NAMES,
+  type Period,
+  type Timetable,
+  nextDueMs,
+  rangeOfDigest,
+  reschedule,
+} from './periods.ts';
 
-export const PERIODS = {
-  weekly: { cron: '0 8 * * mon', lengthMs: 7 * DAY_MS },
-  daily: { cron: '0 8 * * *', lengthMs: DAY_MS },
-};
 const RETRY_MS = 10 * MINUTE_MS;
-/** Limits the cost of the first digest after a long absence. */
-const MAX_LENGTH_MS = 30 * DAY_MS;
 
 type ScheduleDeps = DigestSources & {
   channels: readonly AlertChannel[];
@@ -35,7 +36,7 @@ type ScheduleDeps = DigestSources & {
   now(): number;
 };
 
-type Subscription = { id: string; channel: AlertChannel; recipient: string; period: typeof PERIODS.daily };
+type Subscription = { id: string; channel: AlertChannel; recipient: string; timetable: Timetable };
 
 /** The record's time changes with each attempt, so it shows whether another proxy was faster. */
 const recordOf = (body: StoredDigestTimes): StoredRecord => ({
@@ -51,16 +52,18 @@ export function createDigestCheck(deps: ScheduleDeps): () => Promise<void> {
   const { channels, store, timeZone, isActive, log } = deps;
   const now = (): number => Math.round(deps.now());
   const parse = createRecordParser(log);
+  const idFor = ({ name }: AlertChannel, recipient: string, period: Period): string =>
+    idOf(name, recipient, period, timeZone);
   // Each email recipient has its own times, so that a full mailbox neither delays nor repeats the digest of another.
   const subscriptions = channels.flatMap((channel) =>
     recipientsOf(channel).flatMap((recipient): Subscription[] => {
-      const { name, digest } = channel;
-      const id = idOf(name, recipient, digest, timeZone);
-      return digest === null ? [] : [{ id, channel, recipient, period: PERIODS[digest] }];
+      const { digest: period, digestTime: time } = channel;
+      if (period === null) return [];
+      return [
+        { id: idFor(channel, recipient, period), channel, recipient, timetable: { period, time, timeZone } },
+      ];
     }),
   );
-  const nextDueMs = ({ period }: Subscription, afterMs: number): number =>
-    new Cron(period.cron, { timezone: timeZone }).nextRun(new Date(afterMs))?.getTime() ?? afterMs;
   /** Writes `times`, unless another proxy has changed `expected`. Returns whether it did. */
   const replace = async (expected: StoredDigestTimes, times: StoredDigestTimes): StoreResult<boolean> => {
     const written = await store.putRecords([recordOf(times)], now(), recordOf(expected));
@@ -81,23 +84,25 @@ export function createDigestCheck(deps: ScheduleDeps): () => Promise<void> {
     times: StoredDigestTimes,
     built: Map<string, OutgoingMessage>,
   ): StoreResult<unknown> => {
-    const { id, channel, recipient } = subscription;
+    const { channel, recipient, timetable } = subscription;
     // Scheduling the retry first claims the digest, and covers a crash.
     const retry = { ...times, dueMs: now() + RETRY_MS };
     const claimed = await replace(times, retry);
     if (!claimed.ok || !claimed.value) return claimed;
     const key = idOf(channel.name, times.fromMs);
     const known = built.get(key);
-    const range = { fromMs: Math.max(times.fromMs, now() - MAX_LENGTH_MS), toMs: now() };
-    const message = known === undefined ? await buildDigestMessage(deps, channel, range) : ok(known);
+    const nowMs = known?.atMs ?? now();
+    const range = rangeOfDigest(timetable, nowMs, times.fromMs);
+    const message = known === undefined ? await buildDigestMessage(deps, channel, range, nowMs) : ok(known);
     if (!message.ok) return message;
     built.set(key, message.value);
     const sent = await deps.send(channel, message.value, new AbortController().signal, {
       recipients: [recipient],
     });
     const error = errorFor(recipient, sent.ok ? null : sent.error);
-    const dueMs = nextDueMs(subscription, range.toMs);
-    if (error === null) return save(recordOf({ id, fromMs: message.value.atMs, dueMs }));
+    const dueMs = nextDueMs(timetable, nowMs);
+    const sentUntilMs = Math.max(range.toMs, times.sentUntilMs ?? 0);
+    if (error === null) return save(recordOf({ ...times, fromMs: range.toMs, dueMs, sentUntilMs }));
     const details = { channel: channel.name, ...(recipient !== '' && { recipient }), reason: error.reason };
     if (error.permanent) log.error(details, 'a digest was rejected: the next one will cover its period');
     else log.warn(details, 'a digest was not delivered: retrying');
@@ -113,13 +118,12 @@ export function createDigestCheck(deps: ScheduleDeps): () => Promise<void> {
     const built = new Map<string, OutgoingMessage>();
     for (const subscription of subscriptions) {
       if (!isActive()) return ok(undefined);
-      const { id, period } = subscription;
-      const times = stored.find((each) => each.id === id);
-      // Only a clock that was wrong can have scheduled a digest this far ahead.
-      if (times === undefined || times.dueMs > now() + period.lengthMs + DAY_MS) {
-        const dueMs = nextDueMs(subscription, now());
-        unsaved.push(recordOf({ id, fromMs: dueMs - period.lengthMs, dueMs }));
-      } else if (times.dueMs <= now()) {
+      const { id, channel, recipient, timetable } = subscription;
+      const ids = [id, ...PERIOD_NAMES.map((period) => idFor(channel, recipient, period))];
+      const [times] = ids.flatMap((own) => stored.filter((each) => each.id === own));
+      const next = reschedule(timetable, times, times?.id !== id, now());
+      if (next !== null) unsaved.push(recordOf({ ...next, id }));
+      else if (times !== undefined && times.dueMs <= now()) {
         const attempted = await attempt(subscription, times, built);
         if (!attempted.ok) return attempted;
       }

@@ -21,11 +21,20 @@ function problemsOfProjects(situation: Situation, projects: readonly string[]): 
     .map((each) => limitProblem(each, projects));
 }
 
-/** Returns at least one line. `ok` appears only if the cluster's own verdict is OK. */
-export function statusLinesOf(situation: Situation, projects: readonly string[] | null): StatusLine[] {
+/**
+ * Returns at least one line. `ok` appears only if the cluster's own verdict is OK. `listed` has the keys of the notices
+ * that another section shows.
+ */
+export function statusLinesOf(
+  situation: Situation,
+  projects: readonly string[] | null,
+  listed: readonly string[] = [],
+): StatusLine[] {
   const problems = projects === null ? openProblems(situation) : problemsOfProjects(situation, projects);
   const groups = reasonGroups(problems, projects === null ? situation : limitSituation(situation, projects));
-  const lines = groups.map(({ reason: { level, text } }): StatusLine => ({ level, text }));
+  const lines = groups
+    .filter(({ first }) => first.level !== 'notice' || !listed.includes(first.key))
+    .map(({ reason: { level, text } }): StatusLine => ({ level, text }));
   // During a member's outage, the verdict leaves its instances to the page.
   const workloads = problems
     .filter(

@@ -89,6 +89,26 @@ function ProblemRow({ board, item, member }: ItemProps) {
   );
 }
 
+/** A notice in "Worth a look", with everything that its row in the band would have. */
+export function Notice({ board, item }: Omit<ItemProps, 'member'>) {
+  const { title, members, subjects } = item;
+  return (
+    <div className="flex min-w-0 flex-col gap-1 *:pr-0! [&_details]:mt-0 [&_summary]:ml-0 [&_summary]:text-sm">
+      <div className="flex flex-wrap items-baseline gap-x-3 gap-y-1">
+        <p className="min-w-0">
+          <Sentence text={title} members={members} subjects={subjects} />
+        </p>
+        <p className="text-sm text-faint empty:hidden">
+          <SinceWhen of={item} nowMs={board.nowMs} />
+        </p>
+        <NextStepButton board={board} item={item} look="small" />
+      </div>
+      <NamedUsers item={item} snapshot={board.view.snapshot} />
+      <Consequences board={board} item={item} member={undefined} />
+    </div>
+  );
+}
+
 export type ProblemsProps = {
   board: ClusterDashboard;
   /** The first item is the headline. */

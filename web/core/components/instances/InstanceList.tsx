@@ -1,5 +1,6 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
+import { findNewestCopy } from '~domain/instances/copies.ts';
 import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import { splitUserTerms } from '~domain/instances/user-filter.ts';
@@ -35,7 +36,7 @@ import { StatusShape } from '../StatusShape.tsx';
 import { TextFilter } from '../TextFilter.tsx';
 import { describeScope } from './affected-rows.ts';
 import { findingsOf } from './findings.ts';
-import { HAS_PROBLEM, TRAITS, filterInstances } from './instance-filter.ts';
+import { COPY_TRAITS, HAS_PROBLEM, TRAITS, filterInstances } from './instance-filter.ts';
 import {
   type InstanceRow,
   countStatuses,
@@ -192,14 +193,26 @@ export function InstanceList({
           Usage over time
         </TextLink>
       )}
-      {/* The summary and the selection share one fixed-size slot, so that selecting never moves the table. */}
+      {/* The summary keeps its space under the selection, so that selecting never moves the table. */}
       <div
-        className={`flex h-7 items-center gap-2 text-sm md:ml-auto md:justify-end ${maySelect ? 'w-88 max-w-full' : 'max-md:hidden'}`}
+        className={`grid text-sm *:col-start-1 *:row-start-1 *:flex *:min-h-7 *:min-w-0 *:items-center *:gap-2 md:ml-auto md:*:justify-end ${maySelect ? 'max-w-full min-w-[min(22rem,100%)]' : 'max-md:hidden'}`}
       >
-        {selected.length === 0 ? (
+        <div className={selected.length === 0 ? '' : 'invisible'}>
+          {COPY_TRAITS.filter((trait) => filter.statuses.includes(trait) || countOf(trait, all) > 0).map(
+            (trait) => (
+              <FilterButton
+                key={trait}
+                status={trait}
+                rows={isSettled ? rows : null}
+                filter={filter}
+                onFilter={setFilter}
+              />
+            ),
+          )}
           <UntrustedText text={describeKinds(all)} className="one-line text-faint" />
-        ) : (
-          <>
+        </div>
+        {selected.length > 0 && (
+          <div className="w-0 min-w-full!">
             <p role="status" className="font-medium whitespace-nowrap">
               {formatCount(selected.length)} selected
             </p>
@@ -213,7 +226,7 @@ export function InstanceList({
             </Button>
             <WatchMenu cluster={cluster.key} instances={selected} />
             {mayAct && <RowTools kind="instances" selected={selected} all={all} />}
-          </>
+          </div>
         )}
       </div>
       <InstanceSortMenu available={available} sort={sort} onChange={setSort} />
@@ -284,6 +297,9 @@ export function InstanceList({
           {caveat}
         </p>
       )}
+      {filter.statuses.some((each) => COPY_TRAITS.includes(each)) && all.length > 0 && (
+        <p className={NOTE}>{describeCopyFilter(inScope)}</p>
+      )}
       {hasData && !isDenied && all.length === 0 && <NoInstances title={emptyMessage} cluster={cluster} />}
       {inScope.length > 0 && shown.length === 0 && isSettled && (
         <EmptyState
@@ -325,6 +341,13 @@ export function InstanceList({
   );
 }
 
+function describeCopyFilter(rows: readonly InstanceRow[]): string {
+  const unread = rows.filter((row) => findNewestCopy(row) === undefined).length;
+  const omitted =
+    unread === 0 ? '' : ` Omitted because their copies have not been read: ${formatCount(unread)}.`;
+  return `Rollcall knows snapshots, backups, exports and replicas, but not the copies that other tools make.${omitted}`;
+}
+
 const countOf = (status: string, rows: readonly InstanceRow[]): number =>
   rows.filter((row) => TRAITS.get(status)?.applies(row) ?? shownStatus(row) === status).length;
 
@@ -341,7 +364,9 @@ function InstanceFilters({ all, counted, filter, onFilter }: InstanceFiltersProp
   const statuses = new Set([
     ...countStatuses(all).map(([status]) => status),
     ...filter.statuses.filter((status) => !TRAITS.has(status)),
-    ...[...TRAITS.keys()].filter((trait) => filter.statuses.includes(trait) || countOf(trait, all) > 0),
+    ...[...TRAITS.keys()]
+      .filter((trait) => !COPY_TRAITS.includes(trait))
+      .filter((trait) => filter.statuses.includes(trait) || countOf(trait, all) > 0),
   ]);
   // Statuses are alternatives, so only the traits narrow their counts.
   const withTraits =
@@ -359,15 +384,13 @@ function InstanceFilters({ all, counted, filter, onFilter }: InstanceFiltersProp
       />
       <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
         {[...statuses].map((status) => (
-          <Button
-            look="tool"
+          <FilterButton
             key={status}
-            aria-pressed={filter.statuses.includes(status)}
-            onClick={() => onFilter(toggleStatus(filter, status))}
-            className="max-w-56"
-          >
-            <FilterLabel status={status} rows={TRAITS.has(status) ? withAll : withTraits} />
-          </Button>
+            status={status}
+            rows={TRAITS.has(status) ? withAll : withTraits}
+            filter={filter}
+            onFilter={onFilter}
+          />
         ))}
       </div>
     </>
@@ -375,6 +398,19 @@ function InstanceFilters({ all, counted, filter, onFilter }: InstanceFiltersProp
 }
 
 type FilterLabelProps = { status: string; rows: readonly InstanceRow[] | null };
+
+type FilterButtonProps = FilterLabelProps & Pick<InstanceFiltersProps, 'filter' | 'onFilter'>;
+
+const FilterButton = ({ filter, onFilter, ...label }: FilterButtonProps) => (
+  <Button
+    look="tool"
+    aria-pressed={filter.statuses.includes(label.status)}
+    onClick={() => onFilter(toggleStatus(filter, label.status))}
+    className="max-w-56 shrink-0"
+  >
+    <FilterLabel {...label} />
+  </Button>
+);
 
 /** Rows that match only by their last known status are counted apart, so that they do not look current. */
 function FilterLabel({ status, rows }: FilterLabelProps) {

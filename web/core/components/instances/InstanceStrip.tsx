@@ -90,7 +90,7 @@ export function InstanceStrip({ instance }: { instance: Instance }) {
   if (isError) return <span className="text-faint">Failed to load</span>;
   const spans = loaded?.instances.find((each) => qualifiedName(each) === name)?.spans;
   if (loaded === undefined || spans === undefined || fromMs === null) return null;
-  const availability = availabilityOf(spans);
+  const availability = availabilityOf(spans, instance.watched);
   const bounds = { fromMs, toMs: loaded.toMs };
   return (
     <span className="grid h-5 grid-cols-[minmax(0,1fr)_3.5rem] content-center items-center gap-2">

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { findNewestCopy } from '~domain/instances/copies.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { describeReason } from '~domain/instances/instance-reason.ts';
 import { addressesOf } from '~domain/instances/instance.ts';
@@ -165,6 +166,7 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     cell: ({ newestSnapshot }, nowMs) =>
       newestSnapshot?.value === null ? 'none' : ago(newestSnapshot?.value.createdAtMs ?? null, nowMs),
   },
+  copy: { label: 'Newest copy', track: 'minmax(9rem,.7fr)', cell: copyCell },
   image: { label: 'Image', track: 'minmax(12rem,1.4fr)', cell: ({ image = '' }) => textCell(image) },
   architecture: { label: 'Architecture', track: '6rem', cell: ({ architecture }) => textCell(architecture) },
   profiles: {
@@ -273,6 +275,16 @@ const usageCell = (row: InstanceRow, metric: UsageMetric, nowMs: number): ReactN
       </LimitedValue>
     </>
   );
+
+function copyCell(row: InstanceRow, nowMs: number): ReactNode {
+  const copy = findNewestCopy(row);
+  if (!copy) return copy === null ? 'none known' : <Unknown />;
+  return (
+    <>
+      {ago(copy.atMs, nowMs)} <span className="text-soft">{copy.kind}</span>
+    </>
+  );
+}
 
 /** Addresses are normally read more often. Older ones show their age. */
 const RECENT_ADDRESSES_MS = 15 * MINUTE_MS;

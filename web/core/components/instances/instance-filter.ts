@@ -1,18 +1,30 @@
 /** Decides which rows of an instance list match its filter, and why. */
 
+import { findNewestCopy } from '~domain/instances/copies.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { addressesOf } from '~domain/instances/instance.ts';
+import { DAY_MS } from '~domain/time.ts';
 import type { InstanceColumn } from '#web/core/url/instances.ts';
 import type { Filter } from '#web/lib/rows.ts';
 import { type InstanceRow, hasProblem, kindOf, reachedLimitsOf, shownStatus } from './instance-rows.ts';
 
 export const HAS_PROBLEM = 'problem';
 
+const [NO_COPY, NO_RECENT_COPY] = ['no-copy', 'no-recent-copy'];
+export const COPY_TRAITS: readonly string[] = [NO_COPY, NO_RECENT_COPY];
+
+function lacksRecentCopy(row: InstanceRow): boolean {
+  const copy = findNewestCopy(row);
+  return copy !== undefined && Date.now() - (copy?.atMs ?? 0) > 7 * DAY_MS;
+}
+
 /** The values of `?status=` that are not statuses. A row must have all that are chosen. */
 export const TRAITS: ReadonlyMap<string, { label: string; applies(row: InstanceRow): boolean }> = new Map([
   [HAS_PROBLEM, { label: 'With a problem', applies: hasProblem }],
   ['unwatched', { label: 'Unwatched', applies: ({ watched }) => watched === false }],
   ['at-limit', { label: 'At a limit', applies: (row) => reachedLimitsOf(row).length > 0 }],
+  [NO_COPY, { label: 'No copy', applies: (row) => findNewestCopy(row) === null }],
+  [NO_RECENT_COPY, { label: 'No copy in 7 d', applies: lacksRecentCopy }],
 ]);
 
 const hasStatus = (row: InstanceRow, status: string): boolean =>

@@ -1,4 +1,5 @@
 import { isUnwantedStop } from '~domain/briefing/missing-instances.ts';
+import { findNewestCopy } from '~domain/instances/copies.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { addressesOf, instanceId, isRunningStatus } from '~domain/instances/instance.ts';
 import { asUnknown } from '~domain/instances/unknown-instances.ts';
@@ -184,6 +185,7 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
   created: ({ createdAtMs }) => createdAtMs,
   // An instance without a snapshot comes before the oldest one.
   snapshot: ({ newestSnapshot }) => (newestSnapshot ? (newestSnapshot.value?.createdAtMs ?? 0) : null),
+  copy: (row) => (findNewestCopy(row) === null ? 0 : (findNewestCopy(row)?.atMs ?? null)),
   image: ({ image }) => image ?? null,
   architecture: ({ architecture }) => architecture,
   profiles: ({ profiles }) => profiles.join(', '),

@@ -7,6 +7,7 @@ import type { ProblemSummary } from '~wire/briefing.ts';
 import { holdHeight } from '#web/core/components/band/hold-height.ts';
 import { PastIncident } from '#web/core/components/band/PastIncident.tsx';
 import { Sentence } from '#web/core/components/Sentence.tsx';
+import { LookCount } from '#web/core/components/slots.tsx';
 import { StatusShape, TONES } from '#web/core/components/StatusShape.tsx';
 import { SinceWhen } from '#web/core/components/time/Timestamp.tsx';
 import { useAt } from '#web/core/url/at.tsx';
@@ -39,6 +40,8 @@ export function SiteBand({ clusters, look: siteLook, proxyLost, nowMs }: SiteBan
   useLayoutEffect(() => (heldFor !== null && band.current ? holdHeight(band.current) : undefined), [heldFor]);
   const look = first ? lookOfProblem(first.problem) : siteLook;
   const { label, shape } = LEVEL_STYLES[look];
+  const isAllUp = siteLook === 'ok' && first === undefined;
+  const incidents = clusters.map(({ incident }) => incident);
   const advice = first?.problem.advice;
   const others = clusters.filter((each) => each !== first?.cluster && each.level !== 'ok');
   return (
@@ -61,12 +64,14 @@ export function SiteBand({ clusters, look: siteLook, proxyLost, nowMs }: SiteBan
           ) : (
             clustersSentence(clusters, proxyLost)
           )}
+          {isAllUp && <LookCount prefix=" " incidents={incidents} />}
         </h1>
         <p className="text-pretty text-soft md:text-lg">
           <StatusShape shape={shape} className="mr-1.5 inline size-3.5 align-[-0.06em]" />
           <span className="font-semibold text-tone">{label}</span>
           {first && <Details {...first} nowMs={nowMs} />}
           {first && others.length > 0 && ` · Also ${clustersSentence(others, proxyLost)}`}
+          {!isAllUp && <LookCount prefix={first && others.length > 0 ? ' ' : ' · '} incidents={incidents} />}
         </p>
         {advice !== undefined && (
           <p role="note" aria-label="Next step" className="mt-1 leading-6 font-medium">

@@ -45,22 +45,6 @@ export function AddressFact({ instance, nowMs }: { instance: Instance; nowMs: nu
   );
 }
 
-export function NewestSnapshotFact({ instance, nowMs }: { instance: Instance; nowMs: number }) {
-  const { value, observedAtMs } = instance.newestSnapshot ?? {};
-  return (
-    <Fact label="Newest snapshot">
-      {value === undefined && <Unknown />}
-      {value === null && 'none'}
-      {value && (
-        <>
-          <UntrustedText text={value.name} />, <Timestamp atMs={value.createdAtMs} nowMs={nowMs} />
-        </>
-      )}
-      {observedAtMs !== undefined && <ReadAt atMs={observedAtMs} nowMs={nowMs} />}
-    </Fact>
-  );
-}
-
 type SnapshotFactsProps = { instance: Instance; snapshots: SnapshotSummary; nowMs: number };
 
 export function SnapshotFacts({ instance, snapshots, nowMs }: SnapshotFactsProps) {

@@ -11,9 +11,10 @@ import { useTerms } from '#web/core/components/useTerms.ts';
 import { useAt } from '#web/core/url/at.tsx';
 import { Panel } from '#web/ui/Panel.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+import { CopyFacts } from './CopyFacts.tsx';
 import { describeCpuLimit } from './cpu-limit.ts';
 import { IgnoreFact } from './IgnoreFact.tsx';
-import { AddressFact, NewestSnapshotFact, SnapshotFacts } from './InspectionFacts.tsx';
+import { AddressFact, SnapshotFacts } from './InspectionFacts.tsx';
 import { UsageFacts } from './UsageFacts.tsx';
 
 type InstanceFactsProps = {
@@ -132,7 +133,7 @@ export function InstanceFacts({ instance, usage, stopped, unavailable, history, 
           </span>
         </Fact>
         <IgnoreFact instance={instance} />
-        {live && <NewestSnapshotFact instance={instance} nowMs={nowMs} />}
+        {live && <CopyFacts instance={instance} nowMs={nowMs} />}
         {snapshots !== undefined && <SnapshotFacts instance={instance} snapshots={snapshots} nowMs={nowMs} />}
         <Fact label="Last start">{lastUsedAtMs === null && hasConfig ? 'never' : time(lastUsedAtMs)}</Fact>
         <Fact label="Created">{time(createdAtMs)}</Fact>

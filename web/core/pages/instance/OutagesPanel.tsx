@@ -6,6 +6,7 @@ import {
   describeLength,
   outagesOf,
   timeIn,
+  timeLeftPaused,
 } from '~domain/instances/spans.ts';
 import { formatDowntime, instanceDowntime } from '~domain/summary/downtime.ts';
 import { formatDuration } from '~domain/text/duration.ts';
@@ -34,10 +35,11 @@ export function OutagesPanel({ cluster, instance, history, nowMs, tools }: Outag
   const bounds = { fromMs: spans[0]?.fromMs ?? history.fromMs, toMs };
   const outages = outagesOf(spans);
   const [availability, downtime, unknownMs] = [
-    availabilityOf(spans),
+    availabilityOf(spans, history.watched),
     formatDowntime(instanceDowntime(spans, history)),
     timeIn(spans, 'unknown'),
   ];
+  const pausedMs = history.watched ? timeLeftPaused(spans) : 0;
   const rows = outages.map((outage) => ({
     ...outage,
     witnessed: outage.downtime?.witnessed !== false,
@@ -49,6 +51,7 @@ export function OutagesPanel({ cluster, instance, history, nowMs, tools }: Outag
   const notes = [
     outages.length === 0 &&
       (availability === null ? 'The instance was not seen running in this time range.' : 'No outages.'),
+    pausedMs > 0 && `It was left paused for ${formatDuration(pausedMs)}, which counts as unavailable.`,
     bounds.fromMs > history.fromMs && `The history covers only ${formatDuration(toMs - bounds.fromMs)}.`,
     unknownMs >= 1000 &&
       `The state was unknown for ${formatDuration(unknownMs)}, which does not count toward availability.`,

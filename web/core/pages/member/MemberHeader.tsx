@@ -1,7 +1,7 @@
 import { isDatabaseFailing } from '~domain/database/reachability.ts';
+import { splitAtNames } from '~domain/text/split-at-names.ts';
 import { Band } from '#web/core/components/band/Band.tsx';
 import { BandOutlook, HeaderNote, HeaderTools } from '#web/core/components/slots.tsx';
-import { splitAtNames } from '#web/lib/text/untrusted-text.ts';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { memberBriefing } from './member-briefing.ts';
 import { useMember } from './member-context.tsx';

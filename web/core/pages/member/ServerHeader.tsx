@@ -1,4 +1,6 @@
+import { withoutListedNotices } from '~domain/briefing/notices.ts';
 import { Band } from '#web/core/components/band/Band.tsx';
+import { BandLookCount } from '#web/core/components/band/BandLookCount.tsx';
 import { HeaderNote, HeaderTools } from '#web/core/components/slots.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
 import { CertificateNotice } from '../overview/CertificateNotice.tsx';
@@ -6,7 +8,7 @@ import { useMember } from './member-context.tsx';
 import { describeServer, hasServerSummary } from './server-summary.ts';
 import { StatusSources } from './StatusSources.tsx';
 
-/** The band of a standalone server. Unlike a member's, it has every problem, because there is no page above it. */
+/** The band of a standalone server. Unlike a member's, it has every fault, because there is no page above it. */
 export function ServerHeader() {
   const board = useMember();
   const { cluster, member, verdict, briefing } = board;
@@ -17,10 +19,15 @@ export function ServerHeader() {
       <Band
         board={board}
         level={verdict.level}
-        items={briefing}
+        items={withoutListedNotices(briefing, board.view.snapshot)}
         unlinked={name}
         tools={<HeaderTools cluster={cluster} member={name} />}
-        outlook={hasServerSummary(board) && <UntrustedText prefix={separator} text={describeServer(board)} />}
+        outlook={
+          <>
+            {hasServerSummary(board) && <UntrustedText prefix={separator} text={describeServer(board)} />}
+            <BandLookCount board={board} followsSentence={hasServerSummary(board) || separator === ' '} />
+          </>
+        }
         evidence={<StatusSources />}
       />
       <HeaderNote cluster={cluster} member={name} />

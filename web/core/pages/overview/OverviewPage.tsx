@@ -1,7 +1,9 @@
 import { lazy } from 'react';
 import { useParams } from 'react-router';
+import { withoutListedNotices } from '~domain/briefing/notices.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { Band } from '#web/core/components/band/Band.tsx';
+import { BandLookCount } from '#web/core/components/band/BandLookCount.tsx';
 import { useLevelTitle } from '#web/core/components/frame/useLevelIcon.ts';
 import { Digest } from '#web/core/components/slots.tsx';
 import { type ClusterDashboard, useDashboard } from '#web/core/components/useDashboard.ts';
@@ -79,7 +81,8 @@ function ClusterOverview({ board }: { board: ClusterDashboard }) {
       <Band
         board={board}
         level={verdict.level}
-        items={overviewBriefing(briefing, snapshot)}
+        items={overviewBriefing(withoutListedNotices(briefing, snapshot), snapshot)}
+        outlook={<BandLookCount board={board} followsSentence={briefing[0]?.detail !== ''} />}
         tools={outlook}
       />
       <CertificateNotice board={board} />
@@ -98,6 +101,7 @@ function ClusterOverview({ board }: { board: ClusterDashboard }) {
           />
           <Digest
             cluster={snapshot.cluster.key}
+            board={board}
             availabilityOf={snapshot}
             recording={snapshot.recording}
             incidents={[snapshot.incident]}

@@ -9,11 +9,11 @@ import { type MemberReadings, readingsOf, isInstanceListCurrent } from '~domain/
 import { isStandalone } from '~domain/members/standalone.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
 import { formatDuration } from '~domain/text/duration.ts';
+import { splitAtNames } from '~domain/text/split-at-names.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
 import { compareNatural } from '#web/lib/text/natural.ts';
 import { formatCount, formatShare } from '#web/lib/text/units.ts';
-import { splitAtNames } from '#web/lib/text/untrusted-text.ts';
 import type { LoadTrend } from './useLoadTrends.ts';
 
 /** A status icon. `past` marks a last known status, which is drawn without color. */

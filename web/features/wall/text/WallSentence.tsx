@@ -1,6 +1,6 @@
+import { splitAtNames } from '~domain/text/split-at-names.ts';
 import { keepUnits } from '#web/lib/text/keep-units.ts';
 import { findRtlTokens } from '#web/lib/text/rtl-tokens.ts';
-import { splitAtNames } from '#web/lib/text/untrusted-text.ts';
 
 /** Matches a word with a hyphen, at which browsers would break it. */
 const HYPHENATED = /(?<=^| )([^\s-]+-\S+)/;

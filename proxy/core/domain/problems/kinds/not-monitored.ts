@@ -22,6 +22,8 @@ export const QUIET_POLLS = {
   volumes: { per: 'cluster', what: 'the list of custom volumes' },
   networks: { per: 'cluster', what: 'the list of networks' },
   projects: { per: 'cluster', what: 'the list of projects' },
+  replicators: { per: 'cluster', what: 'the list of replicators' },
+  clients: { per: 'cluster', what: 'the list of trusted clients' },
   placement: { per: 'cluster', what: 'the placement configuration' },
   cluster: { per: 'cluster', what: 'the clustering mode' },
   grant: { per: 'cluster', what: "the access of Rollcall's certificate" },

@@ -40,6 +40,7 @@ export function OverviewTab() {
         />
         <Digest
           cluster={board.cluster}
+          board={board}
           recording={board.view.snapshot.recording}
           incidents={[board.view.snapshot.incident]}
           nowMs={board.nowMs}

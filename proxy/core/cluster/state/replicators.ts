@@ -1,0 +1,28 @@
+/** The latest reading of a cluster's replicators. */
+
+import type { ReplicatorReading } from '#core/domain/instances/replicator.ts';
+import type { Instance } from '#core/wire/instance.ts';
+
+/** After a failure, `value` is the last list that was read. */
+export type ReplicatorList = {
+  state: 'pending' | 'ok' | 'refused' | 'unsupported' | 'failed';
+  value: readonly ReplicatorReading[];
+};
+
+export type Replicators = { list: ReplicatorList };
+
+export const createReplicators = (): Replicators => ({ list: { state: 'pending', value: [] } });
+
+/** A successful run has copied every instance that its project had then. */
+export function findReplica(
+  { value }: ReplicatorList,
+  { project, createdAtMs }: Instance,
+): Instance['replica'] {
+  return value
+    .flatMap(({ project: own, isStandby, link, copyAtMs: atMs, succeededAtMs }) =>
+      own === project && !isStandby && atMs !== null && createdAtMs !== null && createdAtMs < atMs
+        ? { link, atMs, finishedAtMs: succeededAtMs ?? atMs }
+        : [],
+    )
+    .toSorted((a, b) => b.atMs - a.atMs)[0];
+}
