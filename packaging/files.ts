@@ -21,6 +21,8 @@ export function run(cwd: string, program: string, ...args: readonly string[]): s
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const isMissing = 'code' in error && error.code === 'ENOENT';
-    throw new ReleaseError(isMissing ? `${program} is not installed; see CONTRIBUTING.md` : error.message);
+    throw new ReleaseError(
+      isMissing ? `${program} is not installed; see packaging/README.md` : error.message,
+    );
   }
 }

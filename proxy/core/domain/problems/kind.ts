@@ -1,4 +1,4 @@
-/** What every kind of problem defines. See "Add a kind of problem" in CONTRIBUTING.md. */
+/** What every kind of problem defines. See "Add a kind of problem" in proxy/README.md. */
 
 import type { ProblemSubject } from '#core/wire/incident.ts';
 import type { InstanceRef } from '#core/wire/instance-problem.ts';
