@@ -36,8 +36,22 @@ test('shows cluster links and replicators with their problems', async ({ board, 
   await expect(looks).toContainText(
     /Replicator nightly of project dr is overdue\. Its last good copy is 3\sd old\./,
   );
-  await expect(page.getByText(/^(Replicator|Overdue:) nightly/)).toHaveCount(1);
+  await expect(panel).toContainText(
+    'nightly replicates project dr to site-b, @daily; ran 3 d ago (completed).',
+  );
+  await expect(page.getByText(/^Replicator nightly/)).toHaveCount(1);
   await page.getByRole('link', { name: /things? needs? a look/ }).click();
   await expect(looks).toBeInViewport();
   await expectAccessible(page, 'links and replicators');
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('the overview still has its notices', async ({ page }) => {
+    await expect(async () => {
+      await page.goto('/clusters/prod');
+      await expect(page.getByText(/^Replicator nightly/)).toBeVisible({ timeout: 1000 });
+    }).toPass();
+  });
 });

@@ -1,6 +1,7 @@
 /** What the features add to the core's pages. The code is loaded on first use. */
 
 import { type ComponentType, type ReactNode, lazy } from 'react';
+import { listNotices } from '~domain/briefing/notices.ts';
 import type { DigestProps, Slots } from '../core/components/slots.tsx';
 import { useAt } from '../core/url/at.tsx';
 import { Suspense, useHydrating } from '../ui/Suspense.tsx';
@@ -37,19 +38,25 @@ const DigestPanels = onDemand(async () => (await digest()).DigestPanels);
 // The panels report the failure.
 const LookLink = onDemand(async () => (await digest()).LookLink, null);
 
-/** Hydration would wait for the code of server-rendered panels, so the first page only reserves their space. */
+/** Hydration would wait for the code of server-rendered panels, so the first page has them only for a notice. */
+function useIsShown({ board }: Pick<DigestProps, 'board'>): boolean {
+  return (
+    !useHydrating() || (board !== undefined && listNotices(board.briefing, board.view.snapshot).length > 0)
+  );
+}
+
 function Digest(props: DigestProps): ReactNode {
-  const [isHydrating, at] = [useHydrating(), useAt()];
+  const [isShown, at] = [useIsShown(props), useAt()];
   return (
     <div className="grid min-h-64 rounded-md empty:bg-surface md:min-h-32">
-      {!isHydrating && <DigestPanels key={`${props.cluster} ${at}`} {...props} />}
+      {isShown && <DigestPanels key={`${props.cluster} ${at}`} {...props} />}
     </div>
   );
 }
 
 const LookCount: Slots['LookCount'] = (props) => {
-  const [isHydrating, at] = [useHydrating(), useAt()];
-  return !isHydrating && <LookLink key={`${props.cluster} ${at}`} {...props} />;
+  const [isShown, at] = [useIsShown(props), useAt()];
+  return isShown && <LookLink key={`${props.cluster} ${at}`} {...props} />;
 };
 
 export const SLOTS: Slots = {

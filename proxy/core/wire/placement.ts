@@ -53,6 +53,8 @@ const SavedValues = z.record(z.string(), z.nullable(z.string()));
  * An instance as proxies store and share it. `placement` is omitted if its devices were never read or recorded.
  */
 export const MonitoredInstance = z.extend(Instance, {
+  /** When it appeared under this name, if that was well after `createdAtMs`, which an import and a rename keep. */
+  arrivedAtMs: z.exactOptional(z.number()),
   placement: z.exactOptional(InstancePlacement),
   /** The root disk is listed only if it is read-only. History omits them. */
   disks: z.exactOptional(z.array(DiskDevice)),
@@ -79,6 +81,7 @@ export const withoutPlacement = ({
   macs: _macs,
   snapshotPolicy: _snapshotPolicy,
   uuid: _uuid,
+  arrivedAtMs: _arrivedAtMs,
   settings: _settings,
   hasHiddenKeys: _hasHiddenKeys,
   userDigests: _userDigests,

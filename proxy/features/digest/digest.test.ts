@@ -315,6 +315,7 @@ describe('what is open', () => {
     problemInterval(code, subject, ago(HOUR), null, { level: 'notice', params });
   const db = { kind: 'instance' as const, name: 'db', project: 'shop', member: 'node-1' };
   const problems = [
+    notice('few-voters', CLUSTER, {}),
     notice('backup-failed', db, { error: 'disk full' }),
     notice('replicator-failing', CLUSTER, { id: 'ci/offsite', condition: 'failed' }),
     notice('client-expiring', CLUSTER, { id: 'ab12', description: 'runner', notAfterMs: NOW_MS + 5 * DAY }),

@@ -43,6 +43,8 @@ export type ClusterFacts = Range & {
   earlierDays: DayOfSaturation[];
   activity: ClusterActivity;
   watch: WatchRules | undefined;
+  /** The codes of the checks that are turned off. */
+  ignored: readonly string[];
   incidents: IncidentSummary[];
   /** The last one before the range. */
   lastIncident: IncidentSummary | undefined;
@@ -153,6 +155,7 @@ export async function readClusterFacts(
     earlierDays,
     activity: await readClusterActivity(cluster, { fromMs, toMs: toMs + 1, atMs }),
     watch: cluster.monitoring()?.watch,
+    ignored: cluster.monitoring()?.ignore ?? [],
     incidents,
     lastIncident,
   };

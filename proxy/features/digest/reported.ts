@@ -120,6 +120,10 @@ export function warningLines(facts: ClusterFacts, projects: readonly string[] | 
   const problems = snapshot.problems?.filter(isOpenProblem) ?? [];
   const unexplained = snapshot.warnings
     .filter(isSevere)
+    .filter(
+      ({ entity_url }) =>
+        !(facts.ignored.includes('replicator-failing') && entity_url.startsWith('/1.0/replicators/')),
+    )
     .filter(({ project }) => projects?.includes(project) ?? true)
     .filter((warning) => !problems.some((each) => explains(each, warning)));
   const path = overviewPath(facts);

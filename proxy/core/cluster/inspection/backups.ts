@@ -9,7 +9,7 @@ import type { ClusterSnapshot } from '#core/wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 import { type NewestSnapshot, RETRY_MS, SETTLE_MS, type Target, UNSCHEDULED } from './target.ts';
 
-const BACKUP_SOURCE = /^\/1\.0\/instances\/([^/]+)\/backups\//;
+const BACKUP_SOURCE = /^\/1\.0\/instances\/([^/]+)\/backups\/([^/?]+)/;
 
 const instanceIdOf = (backup: Operation): string =>
   instanceId({ project: backup.project ?? 'default', name: instanceNamesOf(backup)[0] ?? '' });
@@ -38,16 +38,20 @@ export function applyBackups(
 /** Records the exports, and schedules a read of the backups that an event may have changed. */
 export function followBackups(
   targets: ReadonlyMap<string, Target>,
-  instances: Pick<Instances, 'noteExport'>,
+  instances: Pick<Instances, 'noteCopies'>,
   snapshot: ClusterSnapshot,
   events: readonly LifecycleEvent[],
 ): void {
   const nowMs = snapshot.observedAtMs;
   for (const { action, source, project } of events) {
-    const name = BACKUP_SOURCE.exec(source)?.[1];
+    const [, name, backup = ''] = BACKUP_SOURCE.exec(source) ?? [];
     const target = name && targets.get(instanceId({ project: project ?? 'default', name }));
     if (!target) continue;
-    if (action === 'instance-backup-retrieved') instances.noteExport(target.instance, nowMs);
+    if (action === 'instance-backup-created') target.announcedBackup = { name: backup, createdAtMs: nowMs };
+    // A download is only as recent as its backup.
+    const known = [target.announcedBackup, target.newestBackup?.value].find((each) => each?.name === backup);
+    if (action === 'instance-backup-retrieved')
+      instances.noteCopies(target.instance, { exportedAtMs: known?.createdAtMs ?? 0 });
     // A busy poll reads the backups only together with the snapshots.
     else
       for (const due of ['backupsDueMs', 'snapshotsDueMs'] as const)
@@ -59,6 +63,6 @@ export function followBackups(
     const { createdAtMs } = operation;
     // The operation stays listed for a while, and another instance can take the name.
     if (target && createdAtMs !== null && createdAtMs > (target.instance.createdAtMs ?? 0))
-      instances.noteExport(target.instance, createdAtMs);
+      instances.noteCopies(target.instance, { exportedAtMs: createdAtMs });
   }
 }

@@ -107,6 +107,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
   let latest: ClusterSnapshot;
   /** Null while the instance list is not live. */
   let listed: readonly MonitoredInstance[] | null = null;
+  let hasList = false;
   let parser: CronParser | null = null;
   let version = 0;
   let isRunning = false;
@@ -129,10 +130,14 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     for (const instance of list) {
       const id = instanceId(instance);
       const target = targets.get(id);
+      // The creation time alone would credit it with an earlier run of its project's replicator.
+      if (hasList && target === undefined && (instance.createdAtMs ?? nowMs) < nowMs - RETRY_MS)
+        details.instances.noteCopies(instance, { arrivedAtMs: nowMs });
       if (target?.instance.createdAtMs === instance.createdAtMs)
         applyInstance(target, instance, parser, nowMs);
       else targets.set(id, createTarget(instance, parser, nowMs));
     }
+    hasList = true;
     if (targets.size === list.length) return;
     const present = new Set(list);
     const deleted = [...targets].filter(([, { instance }]) => !present.has(instance));

@@ -21,7 +21,9 @@ export type Inspections = {
 /** Other proxies receive the whole list, so it is sent again only after this share of it has changed. */
 const RESHARE_RATIO = 0.01;
 
-export function createInspections(findReplica: (instance: Instance) => Instance['replica']): Inspections {
+export function createInspections(
+  findReplica: (instance: MonitoredInstance) => Instance['replica'],
+): Inspections {
   let all: ReadonlyMap<string, Inspection> = new Map();
   let shared: SharedInspections['value'] = [];
   let changes = 0;

@@ -36,6 +36,8 @@ export type Target = Inspection &
     addressesDueMs: number;
     snapshotsDueMs: number;
     backupsDueMs: number;
+    /** The backup of the latest event. An export downloads and deletes it before it is read. */
+    announcedBackup?: NewestSnapshot;
     /** Set after a read that strained the server. No event or restart brings the next read forward. */
     backoffs: Partial<Record<Part, { delayMs: number; untilMs: number }>>;
     /** The newest snapshot when it was last read. */

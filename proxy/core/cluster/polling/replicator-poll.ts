@@ -48,25 +48,25 @@ export function startReplicatorPoll(deps: ReplicatorPollDeps): ReplicatorPoll {
   const { replicators } = details;
   const options = { deadlineMs: DEADLINE_MS, signal };
 
-  const complete = async (listed: ListedReplicator, origin: string): Promise<ReplicatorReading> => {
+  const isRunning = (): boolean =>
+    replicators.list.value.some(({ lastRunStatus }) => lastRunStatus === 'Running');
+
+  /** `modes` has whether each project that could be read is in standby mode. */
+  const complete = (listed: ListedReplicator, modes: ReadonlyMap<string, boolean>): ReplicatorReading => {
     const { name, project, schedule, lastRunAtMs } = listed;
     const before = replicators.list.value.find((each) => each.name === name && each.project === project);
-    const mode = await fetchIsStandby(client, origin, project, options);
-    const isStandby = mode.ok ? mode.value.value : (before?.isStandby ?? false);
+    const isStandby = modes.get(project) ?? before?.isStandby ?? false;
     if (before === undefined) return { ...listed, isStandby, expectedSinceMs: lastRunAtMs ?? clock.nowMs() };
     const isUnchanged = before.schedule === schedule && before.isStandby === isStandby;
     return { ...listed, isStandby, expectedSinceMs: isUnchanged ? before.expectedSinceMs : clock.nowMs() };
   };
 
   const { refreshSoon } = startSlowPoll({
-    everyMs: () =>
-      replicators.list.value.some(({ lastRunStatus }) => lastRunStatus === 'Running')
-        ? WHILE_RUNNING_MS
-        : EVERY_MS,
+    everyMs: () => (isRunning() ? WHILE_RUNNING_MS : EVERY_MS),
     maxMs: () => MAX_INTERVAL_MS,
     costShare: COST_SHARE,
     ready: () => deps.extensions() !== null && deps.snapshot().parts.members.status === 'ok',
-    async run() {
+    async run(isRoutine) {
       const [origin] = deps.candidates();
       if (deps.extensions()?.has(REPLICATORS_EXTENSION) !== true) {
         replicators.list = { state: 'unsupported', value: [] };
@@ -74,8 +74,14 @@ export function startReplicatorPoll(deps: ReplicatorPollDeps): ReplicatorPoll {
       }
       if (origin === undefined) return null;
       const response = await failures.watch('replicators', '', fetchReplicators(client, origin, options));
-      const value: ReplicatorReading[] = [];
-      if (response.ok) for (const each of response.value.value) value.push(await complete(each, origin));
+      const listed = response.ok ? response.value.value : [];
+      const modes = new Map<string, boolean>();
+      const awaitsResult = isRoutine && isRunning();
+      for (const project of new Set(awaitsResult ? [] : listed.map((each) => each.project))) {
+        const mode = await fetchIsStandby(client, origin, project, options);
+        if (mode.ok) modes.set(project, mode.value.value);
+      }
+      const value = listed.map((each) => complete(each, modes));
       if (signal.aborted) return null;
       const state = response.ok ? 'ok' : (STATES[response.error.kind] ?? 'failed');
       replicators.list = { state, value: state === 'failed' ? replicators.list.value : value };

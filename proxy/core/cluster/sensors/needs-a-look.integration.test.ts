@@ -163,9 +163,11 @@ test('finds the newest of the copies', async () => {
   await pass(30 * SECOND);
   expect([findNewestCopy(pay())?.kind, pay().newestBackup?.value?.name]).toEqual(['backup', 'b1']);
 
+  const backedUpAtMs = findNewestCopy(pay())?.atMs ?? 0;
   extra['/1.0/instances/pay/backups'] = [];
   emit('instance-backup-retrieved', '/1.0/instances/pay/backups/b1');
   emit('instance-backup-deleted', '/1.0/instances/pay/backups/b1');
   await pass(30 * SECOND);
   expect([findNewestCopy(pay())?.kind, pay().newestBackup?.value]).toEqual(['export', null]);
+  expect(pay().exportedAtMs).toBeLessThan(backedUpAtMs + 10 * SECOND);
 });

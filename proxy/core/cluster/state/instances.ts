@@ -16,9 +16,12 @@ import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { Member } from '#core/wire/snapshot.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
 
-const MAX_EXPORTS = 50_000;
+const MAX_COPY_NOTES = 50_000;
 
-type InstanceNote = Pick<Instance, 'reason' | 'formerly' | 'downWithHost' | 'exportedAtMs'>;
+/** What the server does not record about an instance's copies. */
+type CopyNote = Pick<MonitoredInstance, 'exportedAtMs' | 'arrivedAtMs'>;
+
+type InstanceNote = Pick<Instance, 'reason' | 'formerly' | 'downWithHost'> & CopyNote;
 /** By `instanceId`. */
 export type InstanceNotes = ReadonlyMap<string, InstanceNote>;
 
@@ -58,8 +61,8 @@ export type Instances = {
   /** Like `list`, but with the notes, for the API and the history. */
   annotated(): readonly Instance[] | null;
   setNotes(notes: InstanceNotes): void;
-  /** The server keeps no record of an export, so history stores its time with the instance. */
-  noteExport(instance: MonitoredInstance, atMs: number): void;
+  /** Each time only moves forward. History stores them with the instance. */
+  noteCopies(instance: MonitoredInstance, note: CopyNote): void;
   /** The instances from history until the list has been loaded. Never show them as current. */
   lastKnown(): readonly MonitoredInstance[];
   size(): number;
@@ -94,9 +97,9 @@ function withNote(instance: Instance, own: InstanceNote | undefined): Instance {
   return { ...rest, ...(hasReason ? own : lasting) };
 }
 
-/** A rename and a move keep the UUID, and a new instance of the same name has another. */
-const exportKey = (instance: MonitoredInstance): string =>
-  instance.uuid ?? `${instanceId(instance)} ${instance.createdAtMs}`;
+/** A new instance of the same name has another UUID, but an imported backup has that of its original. */
+const copyKey = (ref: InstanceRef, { uuid, createdAtMs }: MonitoredInstance): string =>
+  `${instanceId(ref)} ${uuid ?? createdAtMs}`;
 
 export function createInstances(): Instances {
   let readings: Map<string, Instance> | null = null;
@@ -117,8 +120,7 @@ export function createInstances(): Instances {
   let stopEvents = new Map<string, number>();
   /** When each unreachable member became unreachable. */
   let unreachable = new Map<string, number>();
-  /** The times of the last exports, by `exportKey`. */
-  const exports = boundedMap<number>(MAX_EXPORTS);
+  const copyNotes = boundedMap<CopyNote>(MAX_COPY_NOTES);
   const indexOf = createMemberIndexer();
   let listed: readonly Instance[] | null = null;
   /**
@@ -144,11 +146,22 @@ export function createInstances(): Instances {
   };
   const all = (): readonly Instance[] | null =>
     (listed ??= readings && Array.from(readings, ([id, instance]) => shown(id, instance)));
+  const noteCopies: Instances['noteCopies'] = (instance, note) => {
+    for (const field of ['exportedAtMs', 'arrivedAtMs'] as const) {
+      const [known, atMs = 0] = [copyNotes.get(copyKey(instance, instance)), note[field]];
+      if (atMs <= (known?.[field] ?? 0)) continue;
+      copyNotes.set(copyKey(instance, instance), { ...known, [field]: atMs });
+      annotated = null;
+    }
+  };
   /** An unchanged instance keeps its object, so that the recorder need not compare it. */
   const noted = new WeakMap<Instance, { own: InstanceNote | undefined; result: Instance }>();
   const withNotes = (instance: Instance): Instance => {
-    const [note, exportedAtMs] = [notes?.get(instanceId(instance)), exports.get(exportKey(instance))];
-    const own = exportedAtMs === undefined ? note : { ...note, exportedAtMs };
+    const note = notes?.get(instanceId(instance));
+    const former = note?.formerly && copyNotes.get(copyKey(note.formerly, instance));
+    if (former) noteCopies(instance, former);
+    const copies = copyNotes.get(copyKey(instance, instance));
+    const own = copies === undefined ? note : { ...note, ...copies };
     if (notes === null || (own === undefined && !('reason' in instance) && !instance.downWithHost))
       return instance;
     const known = noted.get(instance);
@@ -162,11 +175,6 @@ export function createInstances(): Instances {
     if (annotated?.from !== from || annotated.notes !== notes)
       annotated = { from, notes, list: from.map(withNotes) };
     return annotated.list;
-  };
-  const noteExport: Instances['noteExport'] = (instance, atMs) => {
-    if (atMs <= (exports.get(exportKey(instance)) ?? 0)) return;
-    exports.set(exportKey(instance), atMs);
-    annotated = null;
   };
   const byMember: Instances['byMember'] = () => indexOf(all()).instances;
   const counts = (): ReadonlyMap<string, InstanceCounts> => indexOf(all()).counts;
@@ -316,7 +324,7 @@ export function createInstances(): Instances {
       if (next.length !== addresses.length || next.some((each, index) => each !== addresses[index]))
         addresses = next;
     },
-    noteExport,
+    noteCopies,
     restore(state) {
       saved = state;
       addresses = state?.addresses ?? [];
@@ -327,7 +335,7 @@ export function createInstances(): Instances {
       singleReadAtMs.clear();
       listReadAtMs = saved?.readAtMs ?? lastReadAtMs ?? 0;
       const list = lastReadAtMs === null ? null : allAnnotated();
-      for (const each of saved?.list ?? list ?? []) noteExport(each, each.exportedAtMs ?? 0);
+      for (const each of saved?.list ?? list ?? []) noteCopies(each, each);
       return saved ?? (list && { list, readAtMs: listReadAtMs, records });
     },
     setReadingListener(listener) {

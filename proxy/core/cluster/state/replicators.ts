@@ -1,7 +1,7 @@
 /** The latest reading of a cluster's replicators. */
 
 import type { ReplicatorReading } from '#core/domain/instances/replicator.ts';
-import type { Instance } from '#core/wire/instance.ts';
+import type { MonitoredInstance } from '#core/wire/placement.ts';
 
 /** After a failure, `value` is the last list that was read. */
 export type ReplicatorList = {
@@ -16,11 +16,11 @@ export const createReplicators = (): Replicators => ({ list: { state: 'pending',
 /** A successful run has copied every instance that its project had then. */
 export function findReplica(
   { value }: ReplicatorList,
-  { project, createdAtMs }: Instance,
-): Instance['replica'] {
+  { project, createdAtMs, arrivedAtMs = createdAtMs ?? Infinity }: MonitoredInstance,
+): MonitoredInstance['replica'] {
   return value
     .flatMap(({ project: own, isStandby, link, copyAtMs: atMs, succeededAtMs }) =>
-      own === project && !isStandby && atMs !== null && createdAtMs !== null && createdAtMs < atMs
+      own === project && !isStandby && atMs !== null && arrivedAtMs < atMs
         ? { link, atMs, finishedAtMs: succeededAtMs ?? atMs }
         : [],
     )

@@ -26,13 +26,20 @@ export const OTHER_TOPIC = 'Notice';
 
 export const topicOfNotice = (code: ReasonCode): string => TOPICS[code] ?? OTHER_TOPIC;
 
-/** Planned work needs no look, and an evacuated member is part of the headline. */
+/** These explain the status, and can last for as long as a healthy site exists. They stay in the band. */
+const EXPLANATIONS: ReadonlySet<ReasonCode> = new Set([
+  'evacuated',
+  'few-voters',
+  'leader-changed',
+  'out-of-reach',
+]);
+
 export const needsLook = ({
   code,
   level,
   planned,
 }: Pick<ProblemRecord, 'code' | 'level' | 'planned'>): boolean =>
-  level === 'notice' && !planned && code !== 'evacuated';
+  level === 'notice' && !planned && !EXPLANATIONS.has(code);
 
 export const listNotices = (briefing: readonly BriefingItem[], snapshot: ClusterSnapshot): ListedNotice[] =>
   briefing.slice(1).flatMap((item) => {

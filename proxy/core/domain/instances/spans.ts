@@ -1,8 +1,10 @@
 /** Reads an instance's spans. Its list entry, page, lane and availability all use these functions. */
 
 import type { InstanceSpan, SpanCause, SpanEnding } from '#core/wire/instance-history.ts';
+import type { Instance } from '#core/wire/instance.ts';
 import { type Length, formatBounds, lengthOf as boundsOf } from '../summary/incident-span.ts';
 import { MINUTE_MS } from '../time.ts';
+import { ignores } from './instance-ignore.ts';
 import { operationNoun } from './instance-requests.ts';
 
 /** Consecutive spans in which the instance was down, or stopped for planned work. */
@@ -72,16 +74,26 @@ export const timeIn = (spans: readonly InstanceSpan[], condition: InstanceSpan['
 export const LONG_PAUSE_MS = 5 * MINUTE_MS;
 
 /** Returns the time in long pauses, which are no outages, because somebody requested them. */
-export const timeLeftPaused = (spans: readonly InstanceSpan[]): number =>
-  timeIn(
-    spans.filter((span) => span.status === 'Frozen' && lengthOf(span) >= LONG_PAUSE_MS),
-    'stopped',
-  );
+export function timeLeftPaused(spans: readonly InstanceSpan[]): number {
+  // A data gap does not end a pause.
+  const pauses: InstanceSpan[][] = [[]];
+  for (const span of spans) {
+    if (span.status === 'Frozen' && span.condition === 'stopped') pauses.at(-1)?.push(span);
+    else if (span.condition !== 'unknown') pauses.push([]);
+  }
+  const isLong = (pause: InstanceSpan[]): boolean =>
+    (pause.at(-1)?.toMs ?? 0) - (pause[0]?.fromMs ?? 0) >= LONG_PAUSE_MS;
+  return timeIn(pauses.filter(isLong).flat(), 'stopped');
+}
+
+/** Whether a long pause of the instance is a notice, and counts as unavailable. */
+export const countsPauses = (instance: Pick<Instance, 'watched' | 'ignore'>): boolean =>
+  instance.watched === true && !ignores(instance, 'instance-paused');
 
 /** Only time in which the instance was expected to run counts. Returns null if there was none. */
-export function availabilityOf(spans: readonly InstanceSpan[], isWatched = false): number | null {
+export function availabilityOf(spans: readonly InstanceSpan[], withPauses = false): number | null {
   const upMs = timeIn(spans, 'up');
-  const downMs = timeIn(spans, 'down') + (isWatched ? timeLeftPaused(spans) : 0);
+  const downMs = timeIn(spans, 'down') + (withPauses ? timeLeftPaused(spans) : 0);
   return upMs + downMs === 0 ? null : upMs / (upMs + downMs);
 }
 

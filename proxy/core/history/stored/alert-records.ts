@@ -107,7 +107,8 @@ export const StoredDigestTimes = z.object({
   dueMs: z.number(),
   /** The time of day that `dueMs` was computed for. */
   time: z._default(text, '08:00'),
-  /** The latest time that a digest has covered. It exceeds `fromMs` only after the clock has gone back. */
-  sentUntilMs: z.exactOptional(z.number()),
+  sentAtMs: z.exactOptional(z.number()),
+  /** The times from before the clock went back. They apply again if it returns before the next digest. */
+  suspended: z.exactOptional(z.object({ fromMs: z.number(), dueMs: z.number() })),
 });
 export type StoredDigestTimes = z.infer<typeof StoredDigestTimes>;

@@ -156,6 +156,33 @@ describe('the schedule', () => {
     expect(world.sent).toEqual(['2027-04-01T06:00', '2027-05-01T15:00']);
   });
 
+  it('does not skip a month if the new time has just passed', async () => {
+    const world = createWorld();
+    await world.runUntil('2027-05-01T05:00', world.start([channel('slack', { digest: 'monthly' })]));
+    await world.runUntil(
+      '2027-05-02T00:00',
+      world.start([channel('slack', { digest: 'monthly', digestTime: '06:00' })]),
+    );
+    expect(world.lengths()).toEqual([31 * 24 - 1, 30 * 24]);
+  });
+
+  it.each([
+    ['monthly', '2027-05-01T06:00', 720],
+    ['weekly', '2027-05-03T06:00', 168],
+  ] as const)(
+    'sends the whole %s digest after a clock that was a month ahead',
+    async (digest, time, hours) => {
+      const world = createWorld();
+      const check = world.start([channel('slack', { digest })]);
+      await world.runUntil('2027-04-10T00:00', check);
+      world.nowMs += 30 * DAY_MS;
+      await check();
+      world.nowMs -= 30 * DAY_MS;
+      await world.runUntil('2027-05-04T00:00', check);
+      expect([world.sent.at(-1), world.lengths().at(-1)]).toEqual([time, hours]);
+    },
+  );
+
   it('uses a new time on the same day if it has sent nothing yet', async () => {
     const world = createWorld();
     await world.runUntil('2027-03-24T13:00', world.start([channel('slack', { digest: 'daily' })]));
@@ -332,7 +359,7 @@ describe('the message', () => {
         NOW_MS,
       );
     expect(requests[0]?.body).toMatch(
-      /October 2026.*Availability \(prod\).*3 were down.*Availability \(lab\)/s,
+      /October 2026.*Availability \(prod\).*Availability \(lab\).*3 were down/s,
     );
     expect(requests[1]?.body).toContain('Availability (lab)');
     expect(requests[1]?.body).not.toContain('were down');

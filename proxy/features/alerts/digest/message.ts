@@ -30,6 +30,8 @@ export type DigestSources = {
 
 const WORST_FIRST: readonly StatusLine['level'][] = ['critical', 'unknown', 'degraded', 'notice', 'ok'];
 
+const FIGURE_ORDER: readonly (string | null)[] = ['Availability', 'Incidents', 'Instances', 'Capacity'];
+
 /** For example `Sat 2 Jan, 14:03`. */
 function formatDay(atMs: number, timeZone: string): string {
   const { day, minute } = timePartsOf(atMs, timeZone);
@@ -91,12 +93,27 @@ export async function buildDigestMessage(
     const shown = read.value.filter(({ label }) => projects === null || label === 'Availability');
     figures.push(...shown.map(({ label, text }) => lineOf(label, cluster.key, [{ text }])));
   }
+  // A chat cuts the end of a long list, which must not be the last clusters.
+  figures.sort((a, b) => FIGURE_ORDER.indexOf(a.label) - FIGURE_ORDER.indexOf(b.label));
+  const healthy = isMonthly ? status.filter(({ level }) => level === 'ok') : [];
+  const folded = healthy.length > 1 ? healthy : [];
   const sections: Section[] = [
     {
       heading: `Status on ${formatDay(nowMs, timeZone)} ${timePartsOf(nowMs, timeZone).zone}`,
-      lines: status.map(({ level, cluster, text }) =>
-        lineOf(level === 'ok' ? 'OK' : capitalize(level), cluster, [{ text }]),
-      ),
+      lines: [
+        ...status
+          .filter((each) => !folded.includes(each))
+          .map(({ level, cluster, text }) =>
+            lineOf(level === 'ok' ? 'OK' : capitalize(level), cluster, [{ text }]),
+          ),
+        ...(folded.length === 0
+          ? []
+          : [
+              lineOf('OK', null, [
+                { text: nameList(folded.map(({ cluster }) => names.get(cluster) ?? cluster)) },
+              ]),
+            ]),
+      ],
       notes: [],
     },
     ...(isMonthly ? [{ heading: month, lines: figures, notes: [] }] : []),
@@ -124,8 +141,11 @@ export async function buildDigestMessage(
     text: textOf(sections, channel.type === 'email' ? 'email' : 'chat'),
     sections,
     link: linkTo(
-      isMonthly && first && !second
-        ? pathOf(['clusters', first.key, 'report'], { from: fromMs, to: toMs })
+      isMonthly
+        ? pathOf(first && !second ? ['clusters', first.key, 'report'] : ['timeline'], {
+            from: fromMs,
+            to: toMs,
+          })
         : `${page}?at=${new Date(toMs).toISOString()}`,
     ),
     alert: null,

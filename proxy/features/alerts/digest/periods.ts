@@ -61,25 +61,18 @@ export function reschedule(
     return { fromMs: dueMs - PERIODS[period].lengthMs, dueMs, time };
   };
   if (stored === undefined) return fresh();
-  const { fromMs, dueMs, sentUntilMs } = stored;
-  /** The day of the last digest gets no second one. */
-  const following = (sentMs: number, notBeforeMs: number): Times => {
-    const endOfDayMs = startOf(localDay(sentMs, timeZone).add({ days: 1 }), timeZone) - 1;
-    return {
-      fromMs: sentMs,
-      dueMs: nextDueMs(timetable, Math.max(endOfDayMs, notBeforeMs)),
-      time,
-      sentUntilMs: sentMs,
-    };
-  };
-  const isSentInPast = sentUntilMs !== undefined && sentUntilMs <= nowMs;
-  if (hasNewPeriod || stored.time !== time)
-    return isSentInPast
-      ? following(sentUntilMs, nowMs)
-      : { ...fresh(), ...(sentUntilMs !== undefined && { sentUntilMs }) };
+  const { suspended, ...current } = stored;
+  const { fromMs, dueMs, sentAtMs } = current;
+  if (suspended !== undefined && nowMs >= (sentAtMs ?? suspended.fromMs)) return { ...current, ...suspended };
+  if (hasNewPeriod || stored.time !== time) {
+    const endOfDay = (atMs: number, days = 0): number =>
+      startOf(localDay(atMs, timeZone).add({ days: days + 1 }), timeZone) - 1;
+    // An earlier time of day must not skip the digest that is due today, and a later one must not repeat today's.
+    const pendingAfterMs = hasNewPeriod ? nowMs : endOfDay(Math.min(dueMs, nowMs), -1);
+    const isSent = sentAtMs !== undefined && sentAtMs <= nowMs;
+    const nextMs = nextDueMs(timetable, Math.max(pendingAfterMs, isSent ? endOfDay(sentAtMs) : 0));
+    return { ...current, fromMs: isSent ? fromMs : nextMs - PERIODS[period].lengthMs, dueMs: nextMs, time };
+  }
   const hasClockGoneBack = dueMs > nextDueMs(timetable, nowMs + 2 * DAY_MS);
-  // The clock may have been wrong before, or may be wrong now and return.
-  if (hasClockGoneBack) return { ...fresh(), sentUntilMs: sentUntilMs ?? fromMs };
-  const hasClockReturned = isSentInPast && fromMs < sentUntilMs;
-  return hasClockReturned ? following(sentUntilMs, sentUntilMs) : null;
+  return hasClockGoneBack ? { ...current, ...fresh(), suspended: suspended ?? { fromMs, dueMs } } : null;
 }

@@ -101,10 +101,14 @@ export function createDigestCheck(deps: ScheduleDeps): () => Promise<void> {
     });
     const error = errorFor(recipient, sent.ok ? null : sent.error);
     const dueMs = nextDueMs(timetable, nowMs);
-    const sentUntilMs = Math.max(range.toMs, times.sentUntilMs ?? 0);
-    if (error === null) return save(recordOf({ ...times, fromMs: range.toMs, dueMs, sentUntilMs }));
+    if (error === null)
+      return save(recordOf({ id: times.id, time: times.time, fromMs: range.toMs, dueMs, sentAtMs: nowMs }));
     const details = { channel: channel.name, ...(recipient !== '' && { recipient }), reason: error.reason };
-    if (error.permanent) log.error(details, 'a digest was rejected: the next one will cover its period');
+    const sequel =
+      timetable.period === 'monthly'
+        ? 'send it with "rollcall alerts test --digest"'
+        : 'the next one will cover its period';
+    if (error.permanent) log.error(details, `a digest was rejected: ${sequel}`);
     else log.warn(details, 'a digest was not delivered: retrying');
     const retryAtMs = Math.max(retry.dueMs, now() + (error.waitMs ?? 0));
     return replace(retry, { ...times, dueMs: error.permanent ? dueMs : retryAtMs });

@@ -4,7 +4,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { createContext, use, useEffect, useMemo, useState } from 'react';
 import { useParams } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { MAX_SPAN_INSTANCES, availabilityOf } from '~domain/instances/spans.ts';
+import { MAX_SPAN_INSTANCES, availabilityOf, countsPauses } from '~domain/instances/spans.ts';
 import { formatShare } from '~domain/text/share.ts';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
@@ -90,7 +90,7 @@ export function InstanceStrip({ instance }: { instance: Instance }) {
   if (isError) return <span className="text-faint">Failed to load</span>;
   const spans = loaded?.instances.find((each) => qualifiedName(each) === name)?.spans;
   if (loaded === undefined || spans === undefined || fromMs === null) return null;
-  const availability = availabilityOf(spans, instance.watched);
+  const availability = availabilityOf(spans, countsPauses(instance));
   const bounds = { fromMs, toMs: loaded.toMs };
   return (
     <span className="grid h-5 grid-cols-[minmax(0,1fr)_3.5rem] content-center items-center gap-2">

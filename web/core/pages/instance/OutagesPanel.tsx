@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import {
   availabilityOf,
+  countsPauses,
   describeCause,
   describeEnding,
   describeLength,
@@ -34,12 +35,13 @@ export function OutagesPanel({ cluster, instance, history, nowMs, tools }: Outag
   // A history that is shorter than the range fills the strip.
   const bounds = { fromMs: spans[0]?.fromMs ?? history.fromMs, toMs };
   const outages = outagesOf(spans);
+  const withPauses = countsPauses({ ...history.value, watched: history.watched === true });
   const [availability, downtime, unknownMs] = [
-    availabilityOf(spans, history.watched),
+    availabilityOf(spans, withPauses),
     formatDowntime(instanceDowntime(spans, history)),
     timeIn(spans, 'unknown'),
   ];
-  const pausedMs = history.watched ? timeLeftPaused(spans) : 0;
+  const pausedMs = withPauses ? timeLeftPaused(spans) : 0;
   const rows = outages.map((outage) => ({
     ...outage,
     witnessed: outage.downtime?.witnessed !== false,

@@ -1,8 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { openWithCode } from '~domain/problems/record.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterLink, Services } from '~wire/services.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
@@ -20,10 +18,7 @@ const MIN_CONTROL_PLANE_MEMBERS = 3;
 /** Shows cluster links, placement and replication on newer servers. Hidden if none are in use. */
 export function ServicesPanel({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const { data } = useQuery(servicesQuery(snapshot.cluster.key));
-  const lines = [
-    ...controlPlane(snapshot.members),
-    ...(data === undefined ? [] : linesOf(data, snapshot, nowMs)),
-  ];
+  const lines = [...controlPlane(snapshot.members), ...(data === undefined ? [] : linesOf(data, nowMs))];
   if (lines.length === 0) return null;
   if (data !== undefined && isAnyDenied(data))
     lines.push({
@@ -77,44 +72,37 @@ function controlPlane(members: readonly Member[]): Line[] {
   ];
 }
 
-function linesOf(services: Services, snapshot: ClusterSnapshot, nowMs: number): Line[] {
+function linesOf(services: Services, nowMs: number): Line[] {
   const { links, placementGroups, replicators, rebalancing } = services;
   const hasFailed = [links, placementGroups, replicators, rebalancing].some(
     ({ state }) => state === 'failed',
   );
-  // "Worth a look" has these.
-  const failing = new Set(openWithCode('replicator-failing', snapshot).map(({ params }) => params.id));
   const satisfied = placementGroups.value.filter(({ broken }) => broken === null).length;
   return [
     ...(hasFailed
       ? [{ key: 'unread', shape: 'unknown' as const, words: 'Some of this data could not be loaded.' }]
       : []),
     ...links.value.map(linkLine),
-    ...replicators.value
-      .filter((each) => !failing.has(qualifiedName(each)))
-      .map((each): Line => {
-        const { name, project, link, schedule, lastRunAtMs, lastRunStatus, overdue, unmonitored } = each;
-        const ran =
-          lastRunAtMs === null
-            ? 'never ran'
-            : `ran ${keepUnits(formatDuration(nowMs - lastRunAtMs))} ago (${lastRunStatus.toLowerCase()})`;
-        const when = schedule === '' ? 'manually' : schedule;
-        return {
-          key: `replicator ${project} ${name}`,
-          shape:
-            overdue || /fail|error/i.test(lastRunStatus) ? 'attention' : unmonitored ? 'unknown' : 'online',
-          words: (
-            <>
-              <strong className="font-semibold">{overdue && 'Overdue: '}</strong>
-              <UntrustedText
-                text={`${name} replicates project ${project} to ${link}, ${when}; ${ran}.`}
-                full
-              />
-              {unmonitored && ' Not monitored: Rollcall finds no run times in the schedule.'}
-            </>
-          ),
-        };
-      }),
+    ...replicators.value.map((each): Line => {
+      const { name, project, link, schedule, lastRunAtMs, lastRunStatus, overdue, unmonitored } = each;
+      const ran =
+        lastRunAtMs === null
+          ? 'never ran'
+          : `ran ${keepUnits(formatDuration(nowMs - lastRunAtMs))} ago (${lastRunStatus.toLowerCase()})`;
+      const when = schedule === '' ? 'manually' : schedule;
+      return {
+        key: `replicator ${project} ${name}`,
+        shape:
+          overdue || /fail|error/i.test(lastRunStatus) ? 'attention' : unmonitored ? 'unknown' : 'online',
+        words: (
+          <>
+            <strong className="font-semibold">{overdue && 'Overdue: '}</strong>
+            <UntrustedText text={`${name} replicates project ${project} to ${link}, ${when}; ${ran}.`} full />
+            {unmonitored && ' Not monitored: Rollcall finds no run times in the schedule.'}
+          </>
+        ),
+      };
+    }),
     ...placementGroups.value.flatMap(({ name, project, policy, broken }): Line[] =>
       broken === null
         ? []
