@@ -2,11 +2,13 @@
 
 import { describeAction } from '#core/domain/activity/action.ts';
 import { type ChronicleEntry, chronicle } from '#core/domain/activity/chronicle.ts';
+import { problemOfChange } from '#core/domain/activity/problem-changes.ts';
 import { foldMoveOccurrences } from '#core/domain/instances/instance-events.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
-import { problemsWithin } from '#core/domain/problems/interval.ts';
+import { pastClause, problemsWithin } from '#core/domain/problems/interval.ts';
 import { impactLabel } from '#core/domain/summary/incident-impact.ts';
 import { formatBounds } from '#core/domain/summary/incident-span.ts';
+import { periodsOf } from '#core/domain/summary/problem-lines.ts';
 import { problemsIn, summarizeAll } from '#core/domain/summary/summary.ts';
 import { type Csv, csvOf, timeCell } from '#core/domain/text/csv.ts';
 import { inTurn } from '#core/util/take-turns.ts';
@@ -58,9 +60,32 @@ function toExportResponse(report: Report): ExportResponse {
   };
 }
 
+/** Returns a row for each problem, unless a change in the range marks its start and so has its end too. */
+function problemRows({ rangeHistory: { statusHistory, changes }, fromMs, toMs }: Report) {
+  const problems = problemsWithin(statusHistory, fromMs, toMs);
+  const periods = periodsOf(problems, changes, toMs);
+  const logged = new Set(changes.map(problemOfChange(problems)));
+  return problems
+    .filter((problem) => problem.since.atMs < fromMs || !logged.has(problem))
+    .map((problem) => {
+      const period = periods.get(problem);
+      return [
+        timeCell(problem.since.atMs),
+        timeCell(problem.end?.atMs ?? null),
+        'problem',
+        period?.kind ?? problem.code,
+        problem.subject.member,
+        pastClause(problem),
+        period?.detail ?? null,
+        JSON.stringify(period ?? problem),
+      ];
+    });
+}
+
 /** Returns one CSV row per entry. The `data` column contains the full record as JSON. */
-function csvOfEntries({ rangeHistory, fromMs, toMs, cut, findings }: Report): Csv {
-  const rows = chronicle(rangeHistory, fromMs, toMs).map((entry) => [
+function csvOfEntries(report: Report): Csv {
+  const { rangeHistory, fromMs, toMs, cut, findings } = report;
+  const entryRows = chronicle(rangeHistory, fromMs, toMs).map((entry) => [
     timeCell(entry.atMs),
     timeCell(entry.untilMs),
     entry.source,
@@ -70,19 +95,9 @@ function csvOfEntries({ rangeHistory, fromMs, toMs, cut, findings }: Report): Cs
     entry.evidence,
     dataOf(entry),
   ]);
-  // No change in the range records the start of these problems.
-  const earlierRows = problemsIn(rangeHistory, fromMs, toMs)
-    .filter((period) => period.fromMs !== null && period.fromMs < fromMs)
-    .map((period) => [
-      timeCell(period.fromMs),
-      timeCell(period.toMs),
-      'problem',
-      period.kind,
-      period.member,
-      period.text,
-      period.detail,
-      JSON.stringify(period),
-    ]);
+  const rows = [...problemRows(report), ...entryRows].toSorted(
+    ([a], [b]) => Date.parse(String(a)) - Date.parse(String(b)),
+  );
   const instanceRows = findings.instances.flatMap((instance) => {
     const outages = findings.outages.get(qualifiedName(instance)) ?? [];
     return outages.map(({ fromMs: atMs, toMs: untilMs, length }) => [
@@ -108,7 +123,7 @@ function csvOfEntries({ rangeHistory, fromMs, toMs, cut, findings }: Report): Cs
   ];
   return {
     header: ['at', 'until', 'source', 'kind', 'member', 'what', 'evidence', 'data'],
-    rows: [...(cut ? [truncationRow] : []), ...earlierRows, ...rows, ...instanceRows],
+    rows: [...(cut ? [truncationRow] : []), ...rows, ...instanceRows],
   };
 }
 

@@ -1,11 +1,13 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { change, happened, warned } from '#core/domain/testing/history.ts';
+import { problemInterval } from '#core/domain/testing/problem-intervals.ts';
 import { MINUTE, NOW_MS, snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { span, statusHistoryOf } from '#core/domain/testing/status-history.ts';
 import { formatRfc3339 } from '#core/domain/text/rfc3339.ts';
 import { ok } from '#core/util/result.ts';
 import { ApiError } from '#core/wire/api.ts';
+import type { ProblemRecord } from '#core/wire/problem.ts';
 import { makeApp } from '#testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '#testing/history.ts';
 import { ExportResponse } from './wire/export.ts';
@@ -17,9 +19,11 @@ const CHANGES = [
 ];
 const GAP = { fromMs: START_MS + 2 * MINUTE, toMs: START_MS + 3 * MINUTE, cause: 'asleep' } as const;
 
+let problems: ProblemRecord[];
 let history: TestHistory;
 let app: FastifyInstance;
 beforeEach(async () => {
+  problems = [];
   history = await makeHistory({
     statusHistory: async (fromMs, toMs, nowMs) =>
       ok(
@@ -31,6 +35,7 @@ beforeEach(async () => {
           members: { 'node-1': [span(FIRST_MS)] },
           levels: [{ fromMs: FIRST_MS, level: 'ok' }],
           blind: [GAP],
+          problems,
         }),
       ),
   });
@@ -117,6 +122,28 @@ describe('an export', () => {
     const times = rows.map((row) => row[0] ?? '');
     expect(times).toEqual(times.toSorted());
     for (const cell of rows.flat()) expect(cell).not.toMatch(/^[=+\-@\t\r]/);
+  });
+
+  it('as CSV has one row with the start and the end of each problem', async () => {
+    const at = (minutes: number): number => START_MS + minutes * MINUTE;
+    problems = [
+      problemInterval('offline', 'node-3', at(-5), at(15)),
+      problemInterval('offline', 'node-1', at(0), at(1)),
+      problemInterval('quorum-lost', { kind: 'cluster', name: null, member: null }, at(4), at(5)),
+      problemInterval('pool-full', { kind: 'pool', name: 'local', member: 'node-2' }, at(6), at(8)),
+      problemInterval('pool-unavailable', { kind: 'pool', name: 'data', member: 'node-2' }, at(-1), at(12)),
+    ];
+    const [, ...rows] = parseCsv((await get('&format=csv')).body);
+    const periods = rows
+      .filter(([, until, source]) => until !== '' && source !== 'blind')
+      .map(([from = '', until = '', ...rest]) => [Date.parse(from), Date.parse(until), ...rest.slice(0, 3)]);
+    expect(periods).toEqual([
+      [at(-5), at(15), 'problem', 'offline', 'node-3'],
+      [at(-1), at(12), 'problem', 'pool', 'node-2'],
+      [at(0), at(1), 'change', 'status', 'node-1'],
+      [at(4), at(5), 'problem', 'quorum-lost', ''],
+      [at(6), at(8), 'problem', 'pool-full', 'node-2'],
+    ]);
   });
 
   it('as Markdown is an incident report in the requested time zone', async () => {
