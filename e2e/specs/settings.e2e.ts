@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import {
   accessSettings,
@@ -55,6 +56,27 @@ test(
     await expect(concerns).toContainText('No problems found in Rollcall’s configuration.');
   },
 );
+
+test.describe('the audit log of a cluster whose name is not its ID', () => {
+  test.use({ plans: { 'The lab': { members: 1, speed: 10 } } });
+
+  test('exports the name, and states no login for the command line', async ({ page }) => {
+    const common = { atMs: Date.now(), name: null, by: 'open' };
+    const entries = [
+      { ...common, id: 2, kind: 'token-made', address: 'command line', detail: 'ci, viewer, for the-lab' },
+      { ...common, id: 1, kind: 'action-begun', address: '127.0.0.1', detail: '885fa870 the-lab: stop db' },
+    ];
+    await page.route('**/api/audit?*', (route) => route.fulfill({ json: { entries, next: null } }));
+    await page.goto('/settings/audit');
+    await expect(page.getByRole('cell', { name: 'command line' })).toHaveText('command line');
+    await expect(page.getByRole('cell', { name: '127.0.0.1' })).toHaveText('127.0.0.1 without login');
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Export as CSV' }).click();
+    const csv = await readFile(await (await download).path(), 'utf8');
+    expect(csv).toContain('ci, viewer, for The lab');
+    expect(csv).toContain('885fa870 The lab: stop db');
+  });
+});
 
 test.describe('with an actions certificate', () => {
   test.use({ acting: true });

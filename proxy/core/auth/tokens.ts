@@ -261,6 +261,10 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
 const PARENT_SEPARATOR = '_';
 export const parentIdOf = (id: string): string | null => id.split(PARENT_SEPARATOR)[1] ?? null;
 
+/** Returns the valid display links that end with an API token. Call it before revoking the token. */
+export const dependentLinks = (tokens: Tokens, parent: IssuedToken): IssuedToken[] =>
+  (tokens.list() ?? []).filter(({ id, revokedAtMs }) => revokedAtMs === null && parentIdOf(id) === parent.id);
+
 /** The ID of an API token starts with its creator's login method, because users of two methods can have one name. */
 const loginPrefix = (by: Viewer['by']): string => `${by}-`;
 

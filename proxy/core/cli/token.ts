@@ -5,7 +5,14 @@
 
 import { existsSync } from 'node:fs';
 import { readCreatorRights } from '../auth/token-rights.ts';
-import { type IssuedToken, type Tokens, creatorOf, openTokens, parentIdOf } from '../auth/tokens.ts';
+import {
+  type IssuedToken,
+  type Tokens,
+  creatorOf,
+  dependentLinks,
+  openTokens,
+  parentIdOf,
+} from '../auth/tokens.ts';
 import type { Config } from '../config/config.ts';
 import { parseDuration } from '../config/values.ts';
 import { formatUtcTimestamp } from '../domain/text/utc.ts';
@@ -15,7 +22,8 @@ import type { HistoryStore } from '../history/store.ts';
 import { TOKEN_LIFETIME, tokenAuditDetail, validateTokenDraft } from '../routes/auth/token-draft.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 import { INVOCATION } from '../util/invocation.ts';
-import type { AuditKind } from '../wire/audit.ts';
+import { type Result, ok } from '../util/result.ts';
+import { type AuditKind, COMMAND_LINE } from '../wire/audit.ts';
 import { Role } from '../wire/session.ts';
 import type { CommandArgs } from './command-line.ts';
 import type { CommandName } from './commands.ts';
@@ -117,32 +125,43 @@ async function list({ tokens, now }: TokenCommandContext): Promise<Output> {
   );
 }
 
-async function revoke({ given: commandArgs, tokens, store, now }: TokenCommandContext): Promise<Output> {
+/** Returns the token and the display links that ended with it. */
+async function revokeAndAudit(
+  issued: IssuedToken,
+  { tokens, store, now }: TokenCommandContext,
+): Promise<Result<IssuedToken[], { message: string }>> {
+  const links = dependentLinks(tokens, issued);
+  const revoked = await tokens.revoke(issued);
+  if (!revoked.ok) return revoked;
+  await writeAudit(store, 'token-revoked', issued, now());
+  for (const link of links) await writeAudit(store, 'display-link-revoked', link, now());
+  return ok([issued, ...links]);
+}
+
+async function revoke(context: TokenCommandContext): Promise<Output> {
+  const { given: commandArgs, tokens } = context;
   const found = activeTokens(tokens).find(({ name }) => name === commandArgs.operand);
   if (found === undefined)
     return errorOutput(`there is no token with this name; see ${INVOCATION.command} token list`);
-  const revoked = await tokens.revoke(found);
+  const revoked = await revokeAndAudit(found, context);
   if (!revoked.ok) return failureOutput('the token could not be revoked', revoked.error);
-  await writeAudit(store, 'token-revoked', found, now());
   return successOutput(`${found.name} was revoked\n`);
 }
 
-async function revokeAll(
-  account: RemovedAccount,
-  { tokens, store, now }: TokenCommandContext,
-): Promise<Output> {
+async function revokeAll(account: RemovedAccount, context: TokenCommandContext): Promise<Output> {
+  const { tokens, now } = context;
   const all = (tokens.list() ?? []).filter(({ revokedAtMs }) => revokedAtMs === null);
   const created = all.filter(({ id, madeBy }) => madeBy === account.name && parentIdOf(id) === null);
   // The name alone identifies the account only if there is no other way to log in.
   const owned = created.filter(
     (each) => each.role !== null && (creatorOf(each)?.by === 'account' || !account.hasOtherLogin),
   );
+  const ended: IssuedToken[] = [];
   for (const each of owned) {
-    const revoked = await tokens.revoke(each);
+    const revoked = await revokeAndAudit(each, context);
     if (!revoked.ok) return failureOutput(`the token ${each.name} could not be revoked`, revoked.error);
-    await writeAudit(store, 'token-revoked', each, now());
+    ended.push(...revoked.value);
   }
-  const ended = [...owned, ...all.filter(({ id }) => owned.some((parent) => parent.id === parentIdOf(id)))];
   const kept = created.filter(
     (each) =>
       !owned.includes(each) && !each.isSuspended && (each.expiresAtMs === null || each.expiresAtMs > now()),
@@ -169,6 +188,6 @@ const writeAudit = (store: HistoryStore, kind: AuditKind, issued: IssuedToken, a
     kind,
     name: null,
     by: 'open',
-    address: 'command line',
+    address: COMMAND_LINE,
     detail: tokenAuditDetail(issued),
   });

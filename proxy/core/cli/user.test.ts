@@ -157,8 +157,9 @@ describe('removing an account with tokens', () => {
     await tokens.create({ ...TOKEN, name: 'of-cli' }, null);
     const { stdout } = await user('remove ben');
     const valid = (await load()).list()?.filter(({ revokedAtMs }) => revokedAtMs === null);
+    const log = await opened.value.audit({ fromMs: 0, toMs: Date.now() + 1, limit: 10 });
     await opened.value.close();
-    return { stdout, valid: valid?.map(({ name }) => name).toSorted() };
+    return { stdout, audit: log.ok ? log.value.items : [], valid: valid?.map(({ name }) => name).toSorted() };
   }
 
   it('revokes and names its API tokens, and names the display links that stay', async () => {
@@ -166,6 +167,15 @@ describe('removing an account with tokens', () => {
     expect(valid).toEqual(['lobby', 'of-ana', 'of-cli']);
     expect(stdout.match(/(?<=^Revoked .*")\w+/gm)?.toSorted()).toEqual(['deploy', 'derived', 'unmarked']);
     expect(stdout).toMatch(/"lobby".* stays valid/);
+  });
+
+  it('writes each token and display link that ended to the audit log', async () => {
+    const { audit } = await removeBen();
+    expect(audit.map(({ kind, detail }) => `${kind} ${detail}`).toSorted()).toEqual([
+      'display-link-revoked derived, for all clusters',
+      'token-revoked deploy, operator, for all clusters',
+      'token-revoked unmarked, operator, for all clusters',
+    ]);
   });
 
   it('keeps and names a token that may belong to another user with the same name', async () => {

@@ -29,6 +29,9 @@ export const AuditKind = z.enum([
 ]);
 export type AuditKind = z.infer<typeof AuditKind>;
 
+/** The `address` of an entry that a CLI command wrote. Its `by` is `open`, because a command has no login. */
+export const COMMAND_LINE = 'command line';
+
 /** An audit log entry. Its text fields contain untrusted input and may be truncated. */
 export const AuditEntry = z.object({
   id: z.number(),

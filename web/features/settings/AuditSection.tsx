@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { csvOf, timeCell } from '~domain/text/csv.ts';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
-import { type AuditEntry, AuditKind } from '~wire/audit.ts';
+import { type AuditEntry, AuditKind, COMMAND_LINE } from '~wire/audit.ts';
 import { useNow } from '#web/core/api/live-context.tsx';
 import { isOperatorOnlyError } from '#web/core/api/settings.ts';
 import { TextFilter } from '#web/core/components/TextFilter.tsx';
@@ -113,7 +113,7 @@ export function AuditSection({ settings: { clusters } }: SectionProps) {
       <Button
         look="tool"
         disabled={filtered.length === 0}
-        onClick={() => saveAsCsv(filtered)}
+        onClick={() => saveAsCsv(filtered, nameOf)}
         className="ml-auto"
       >
         Export as CSV
@@ -187,7 +187,7 @@ export function AuditSection({ settings: { clusters } }: SectionProps) {
               cell: ({ address, by }) => (
                 <>
                   <UntrustedText text={address} />{' '}
-                  <span className="text-faint">{AUTH_METHOD_LABELS[by]}</span>
+                  {address !== COMMAND_LINE && <span className="text-faint">{AUTH_METHOD_LABELS[by]}</span>}
                 </>
               ),
             },
@@ -255,14 +255,14 @@ function ActionFilterBar({ entries, nameOf, nowMs, onClear }: ActionFilterBarPro
   );
 }
 
-function saveAsCsv(entries: readonly AuditEntry[]): void {
+function saveAsCsv(entries: readonly AuditEntry[], nameOf: (id: string) => string): void {
   const rows = entries.map(({ atMs, kind, name, by, address, detail }) => [
     timeCell(atMs),
     kind,
     name,
     by,
     address,
-    detail,
+    withClusterNames({ kind, detail }, nameOf),
   ]);
   const text = csvOf({ header: ['time', 'kind', 'name', 'by', 'address', 'detail'], rows });
   const url = URL.createObjectURL(new Blob([text], { type: 'text/csv' }));

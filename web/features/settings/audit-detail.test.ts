@@ -17,6 +17,8 @@ it.each([
   ['silence-created', 'prod of lab, every Sun at 03:00', 'prod of The lab, every Sun at 03:00'],
   ['silence-ended', 'all clusters: move of prod', 'all clusters: move of prod'],
   ['maintenance-started', '885fa870 lab: prod, lab', '885fa870 The lab: prod, lab'],
+  ['action-begun', '885fa870 lab: stop prod', '885fa870 The lab: stop prod'],
+  ['action-ended', '885fa870 lab: stop prod: done', '885fa870 The lab: stop prod: done'],
   ['log-in-refused', 'lab', 'lab'],
 ] as const)('names only the clusters in %s: %s', (kind, detail, shown) => {
   expect(withClusterNames({ kind, detail }, (id) => NAMES.get(id) ?? id)).toBe(shown);

@@ -27,6 +27,8 @@ const CLUSTER_IDS: Readonly<Partial<Record<AuditKind, RegExp>>> = {
   'display-link-revoked': TOKEN,
   'token-made': TOKEN,
   'token-revoked': TOKEN,
+  'action-begun': RUN,
+  'action-ended': RUN,
   'problem-dismissed': SUBJECT,
   'instance-watch-changed': SUBJECT,
   'incident-acknowledged': SUBJECT,

@@ -3,7 +3,13 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import { type Authenticator, readApiToken } from '#core/auth/authenticator.ts';
-import { type IssuedToken, type CreateTokenError, MAX_TOKENS, type Tokens } from '#core/auth/tokens.ts';
+import {
+  type IssuedToken,
+  type CreateTokenError,
+  MAX_TOKENS,
+  type Tokens,
+  dependentLinks,
+} from '#core/auth/tokens.ts';
 import { type VisibleClusters, canSeeCluster } from '#core/auth/viewer.ts';
 import { remedyFor } from '#core/history/remedy.ts';
 import type { Audit } from '#core/http/audit.ts';
@@ -129,11 +135,13 @@ export const revokeToken =
     const found = list.find((each) => each.id === id);
     if (found === undefined)
       return reply.code(404).send(apiError(`unknown-${kind.name}`, `There is no such ${kind.name}.`));
+    const links = dependentLinks(tokens, found);
     const revoked = await tokens.revoke(found);
     // The revocation takes effect even if it could not be saved.
     access.checkSessions();
     if (found.revokedAtMs === null)
       audit.add(`${kind.auditPrefix}-revoked`, viewer, request.raw, tokenAuditDetail(found));
+    for (const link of links) audit.add('display-link-revoked', viewer, request.raw, tokenAuditDetail(link));
     if (revoked.ok)
       return reply.header('cache-control', 'no-store').send(kind.responses.revoked(revoked.value));
     const message = `The token was revoked, but the change could not be saved: ${revoked.error.message}`;

@@ -8,6 +8,7 @@ import { cheapHash } from '#core/auth/testing/cheap-hash.ts';
 import { type TokensDeps, openTokens } from '#core/auth/tokens.ts';
 import { snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { err, ok } from '#core/util/result.ts';
+import { AuditResponse } from '#core/wire/audit.ts';
 import { CreateDisplayResponse } from '#core/wire/display.ts';
 import { SessionResponse } from '#core/wire/login.ts';
 import { type TokenDraft, CreateTokenResponse, TokensResponse } from '#core/wire/token.ts';
@@ -250,6 +251,20 @@ it.each(['is revoked', 'expires'])(
     expect(afterRestart.list()?.find(({ id }) => id === byToken.display.id)?.revokedAtMs).toBe(nowMs);
   },
 );
+
+it('writes the display links that end with an API token to the audit log, once', async () => {
+  const { secret, token } = await make({ role: 'operator' });
+  await send('POST', '/api/displays', { name: 'Hall', clusters: ['lab'] }, bearer(secret));
+  await send('POST', '/api/displays', { name: 'Lobby', clusters: ['lab'] }, { cookie: ana });
+  for (let time = 0; time < 2; time += 1)
+    await send('DELETE', `/api/tokens/${token.id}`, undefined, { cookie: ana });
+  const { entries } = AuditResponse.parse(
+    (await send('GET', '/api/audit', undefined, { cookie: ana })).json(),
+  );
+  expect(entries.filter(({ kind }) => kind === 'display-link-revoked')).toMatchObject([
+    { name: 'ana', detail: 'Hall, for lab' },
+  ]);
+});
 
 async function tokensKept() {
   const found = await history.store.tokens();
