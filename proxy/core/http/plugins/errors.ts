@@ -94,17 +94,19 @@ export function respondOnSocket(
   );
 }
 
-const LongList = z.object({ origin: z.literal('array'), maximum: z.number() });
+const TooLong = z.object({ origin: z.enum(['array', 'string']), maximum: z.number() });
 /** A parameter that can be repeated is a union of a string and a list, with the issues of each option. */
 const UnionIssue = z.object({ errors: z.array(z.array(z.unknown())) });
 
-/** Zod's own message for a list that is too long is "Invalid input". */
-function describeLongList({ validation = [], validationContext }: Partial<FastifyError>): string | undefined {
+/** Zod's own message for a list or a text that is too long is "Invalid input". */
+function describeTooLong({ validation = [], validationContext }: Partial<FastifyError>): string | undefined {
   for (const { instancePath, params } of validation) {
     const issues = UnionIssue.safeParse(params).data?.errors.flat() ?? [params];
-    const [limit] = issues.flatMap((issue) => LongList.safeParse(issue).data?.maximum ?? []);
-    if (limit === undefined) continue;
+    const [tooLong] = issues.flatMap((issue) => TooLong.safeParse(issue).data ?? []);
+    if (tooLong === undefined) continue;
+    const { origin, maximum: limit } = tooLong;
     const name = `"${instancePath.slice(1)}"`;
+    if (origin === 'string') return `${name} is too long. The limit is ${limit} characters.`;
     return validationContext === 'querystring'
       ? `There are too many ${name} parameters. The limit is ${limit}.`
       : `${name} has too many entries. The limit is ${limit}.`;
@@ -123,7 +125,7 @@ export function registerErrors(app: FastifyInstance): void {
         request,
         reply,
         status,
-        apiError('bad-request', describeLongList(error) ?? error.message),
+        apiError('bad-request', describeTooLong(error) ?? error.message),
       );
     }
     request.log.error({ err: error }, 'a request failed');

@@ -56,6 +56,16 @@ async function begin(enroll: Enroller['enroll'] | null, endsDemo = true) {
 const DRAFT = { token: TOKEN, name: null };
 
 describe('browser enrollment', () => {
+  it('states the limit for a name that is too long', async () => {
+    const { post } = await begin(async () => ok(DONE));
+    const answer = await post({ ...DRAFT, name: 'a'.repeat(64) });
+    expect([answer.statusCode, answer.json().message]).toEqual([
+      400,
+      '"name" is too long. The limit is 63 characters.',
+    ]);
+    expect((await post({ ...DRAFT, name: 'a'.repeat(63) })).statusCode).toBe(201);
+  });
+
   it('returns the result without exposing the token', async () => {
     const { post, offer, drafts, lines } = await begin(async () => ok(DONE));
     expect((await offer()).json()).toEqual({
