@@ -1,5 +1,6 @@
 /** Reads and edits the clusters in a configuration file. */
 
+import { dirname, resolve } from 'node:path';
 import { type Document, visit } from 'yaml';
 import { parseYaml } from '#core/config/config-file.ts';
 import { contentOf, valueAt } from '#core/config/edit-file.ts';
@@ -27,6 +28,13 @@ export function clustersIn(text: string | null): Result<Names[], string> {
     }),
   );
 }
+
+const stringsIn = (data: unknown): string[] =>
+  typeof data === 'string' ? [data] : Object.values(data ?? {}).flatMap(stringsIn);
+
+/** Reads every string in the file as a path, so that no option that names a file is missed. */
+export const pathsIn = (text: string, configPath: string): Set<string> =>
+  new Set(stringsIn(contentOf(text)).map((each) => resolve(dirname(configPath), each)));
 
 function textAt(data: unknown, key: string): string | null {
   const value = valueAt(data, [key]);

@@ -82,7 +82,7 @@ export async function enrollActionsInProgress(
     );
   const filesFor = () => ({ name, clientCert: `${path}.crt`, clientKey: `${path}.key` });
   return becomeTrusted(
-    { token: token.value, nowMs, place, progress, isConfigured, filesFor },
+    { token: token.value, nowMs, place, configPath, progress, isConfigured, filesFor },
     async ({ client, identity, origin, files: { clientCert, clientKey } }) => {
       const pair = { clientCert: basename(clientCert), clientKey: basename(clientKey) };
       const added = setInCluster(request, 'actions', pair);

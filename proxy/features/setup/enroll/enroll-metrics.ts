@@ -95,7 +95,7 @@ async function createPair(
     [clientKey, keyPem],
     [clientCert, certPem],
   ]);
-  const created = writeKeyFiles(place, progress, texts, { pair: { certPem, keyPem } });
+  const created = writeKeyFiles({ place, configPath }, progress, texts, { pair: { certPem, keyPem } });
   if (!created.ok) return created;
   const trusted = await trust?.(certPem);
   if (trusted?.ok === false) {

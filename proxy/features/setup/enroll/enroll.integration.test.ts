@@ -133,6 +133,23 @@ it('does not redeem the token unless the files are writable', async () => {
   await enrolled(token);
 });
 
+it('advises removing files that are in the way only if no cluster uses them', async () => {
+  here = await scene('lxd-5.0');
+  const token = await here.token([]);
+  for (const file of ['prod.key', 'prod.crt']) here.place.files.set(at(file), 'earlier');
+  expect(await here.enroll(token)).toMatchObject({
+    error: { inBrowser: { remedy: expect.stringContaining('remove them') } },
+  });
+  here.place.files.set(CONFIG, 'clusters:\n  - { name: renamed, clientCert: ./prod.crt }\n');
+  expect(await here.enroll(token)).toMatchObject({
+    error: {
+      what: `${at('prod.crt')} already exists, and ${CONFIG} uses it`,
+      remedy: expect.not.stringContaining('remove'),
+      inBrowser: { remedy: 'enter another name' },
+    },
+  });
+});
+
 it('advises another name if the cluster already trusts a certificate with the name of the token', async () => {
   here = await scene('lxd-6');
   await enrolled(await here.token([], 'same'));

@@ -71,6 +71,7 @@ export async function enrollInProgress(
       token: token.value,
       nowMs,
       place,
+      configPath,
       progress,
       isConfigured,
       filesFor: ({ extensions }) =>

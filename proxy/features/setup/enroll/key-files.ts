@@ -1,6 +1,7 @@
 /** Writes the files of a new key, and takes over those that an interrupted run left. */
 
 import { type Result, err, ok } from '#core/util/result.ts';
+import { pathsIn } from './edit-config.ts';
 import { type EnrollFailure, configFailure, reasonOf } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 import type { Progress } from './progress.ts';
@@ -11,6 +12,15 @@ const unwritable = (path: string, reason: string): Result<never, EnrollFailure> 
       `${path} cannot be written: ${reason}`,
       'remove or move it, or use another --name or --config',
       { remedy: 'remove or move it, or enter another name' },
+    ),
+  );
+
+const inUse = (path: string, configPath: string): Result<never, EnrollFailure> =>
+  err(
+    configFailure(
+      `${path} already exists, and ${configPath} uses it`,
+      'use another --name, or rename the file and update the configuration',
+      { remedy: 'enter another name' },
     ),
   );
 
@@ -30,7 +40,7 @@ const inTheWay = (path: string, others: readonly string[]): Result<never, Enroll
  * `later` are the files that further steps would write, so that one error names all that are in the way.
  */
 export function writeKeyFiles(
-  place: EnrollFileSystem,
+  { place, configPath }: { place: EnrollFileSystem; configPath: string },
   progress: Progress,
   texts: ReadonlyMap<string, string>,
   steps: Parameters<Progress['record']>[0],
@@ -52,7 +62,12 @@ export function writeKeyFiles(
         return !leftovers.includes(each) && place.read(each) !== null;
       });
     const [taken, ...alsoTaken] = existing([...texts.keys()]);
-    if (taken !== undefined) return inTheWay(taken, [...alsoTaken, ...existing(later)]);
+    if (taken !== undefined) {
+      const others = [...alsoTaken, ...existing(later)];
+      const configured = pathsIn(place.read(configPath) ?? '', configPath);
+      const used = [taken, ...others].find((each) => configured.has(each));
+      return used === undefined ? inTheWay(taken, others) : inUse(used, configPath);
+    }
     for (path of leftovers) if (place.read(path) !== texts.get(path)) place.remove(path);
     const recorded = progress.record({ ...steps, files: [...texts.keys()] });
     if (!recorded.ok) return recorded;

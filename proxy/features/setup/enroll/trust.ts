@@ -32,6 +32,7 @@ export type TrustRequest<Files> = {
   token: EnrollToken;
   nowMs: number;
   place: EnrollFileSystem;
+  configPath: string;
   progress: Progress;
   /** Whether the interrupted run has already added the files to the configuration. */
   isConfigured: boolean;
@@ -52,7 +53,7 @@ const RESUME_HINT = 'try again to finish';
 const RETRY_HINT = 'create a new token (this one may be used up) and try again';
 
 export async function becomeTrusted<Files extends PairFiles, T>(
-  { token, nowMs, place, progress, isConfigured, filesFor }: TrustRequest<Files>,
+  { token, nowMs, place, configPath, progress, isConfigured, filesFor }: TrustRequest<Files>,
   finish: (trusted: TrustedClient<Files>) => Promise<Result<T, EnrollFailure>>,
 ): Promise<Result<T, EnrollFailure>> {
   const earlier = progress.read().pair;
@@ -75,7 +76,7 @@ export async function becomeTrusted<Files extends PairFiles, T>(
   // The files come first, so that a full disk does not waste the single-use token.
   const { certPem, keyPem } = pair;
   const written = writeKeyFiles(
-    place,
+    { place, configPath },
     progress,
     texts,
     { name: files.name, pair: { certPem, keyPem } },

@@ -7,7 +7,7 @@ import { storedPinFile } from '#core/config/stored-pin.ts';
 import { type Result, err, ok } from '#core/util/result.ts';
 import { fingerprintOf, isCreatedByRollcall } from '../client-pair.ts';
 import { type ConfiguredCluster, readRequired } from '../configured-cluster.ts';
-import { clusterIn } from '../edit-config.ts';
+import { clusterIn, pathsIn } from '../edit-config.ts';
 import type { ClusterChoice } from '../enroll-with-client.ts';
 import { type EnrollFailure, configFailure, reasonOf } from '../failure.ts';
 import { ENROLLMENT_TASKS, progressOf } from '../progress.ts';
@@ -49,12 +49,6 @@ export function planLocal(
 }
 
 type OwnFiles = { fingerprints: Set<string>; files: string[]; kept: string[] };
-
-const stringsIn = (data: unknown): string[] =>
-  typeof data === 'string' ? [data] : Object.values(data ?? {}).flatMap(stringsIn);
-
-export const pathsIn = (text: string, configPath: string): Set<string> =>
-  new Set(stringsIn(contentOf(text)).map((each) => resolve(dirname(configPath), each)));
 
 /** `before` and `after` are the configuration with and without the cluster. */
 function findOwnFiles(

@@ -6,12 +6,13 @@ import type { AdminClient } from '../admin/client.ts';
 import { inspectServer } from '../admin/server.ts';
 import { findCluster, readRequired } from '../configured-cluster.ts';
 import { clusterIn, clustersIn } from '../edit-config.ts';
+import { pathsIn } from '../edit-config.ts';
 import { type ClusterChoice, reachCluster } from '../enroll-with-client.ts';
 import { readConfig } from '../enroll.ts';
 import { type EnrollFailure, configFailure, reasonOf, serverFailure } from '../failure.ts';
 import { clustersInProgress, progressOf } from '../progress.ts';
 import { readInventory } from './inventory.ts';
-import { type LocalPlan, pathsIn, planLocal } from './local-plan.ts';
+import { type LocalPlan, planLocal } from './local-plan.ts';
 import { type ServerPlan, planServer } from './server-plan.ts';
 
 export type UnenrollPlan = ServerPlan & LocalPlan;
