@@ -235,6 +235,8 @@ test.describe('choosing a time', () => {
       await page.goto('/clusters/prod?at=2199-01-01T00:00:00Z');
       await expect(timeBanner(board)).toContainText('This time is in the future.');
       await expect(board.title).toHaveText('This page could not be loaded');
+      await expect(page.getByRole('main')).toContainText('no data for a time in the future');
+      await expect(page.getByRole('main')).not.toContainText('Omit');
       await timeBanner(board).getByRole('link', { name: 'Return to live' }).click();
       await expect(board.title).toHaveText(HEALTHY);
     });

@@ -231,3 +231,17 @@ test.describe('a data gap', () => {
     }).toPass();
   });
 });
+
+test('a range in the future says so, and leads to the last day', async ({ page }) => {
+  for (const path of [
+    '/activity',
+    '/timeline',
+    ...['activity', 'report', 'timeline'].map((each) => `/clusters/prod/${each}`),
+  ]) {
+    await page.goto(`${path}?from=2199-01-01T00:00:00Z&to=2199-01-02T00:00:00Z`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('This range is in the future');
+  }
+  await page.getByRole('button', { name: 'Show the last 24 hours' }).click();
+  await expect(page).toHaveURL('/clusters/prod/timeline?range=24h');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Timeline');
+});

@@ -86,6 +86,11 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
     },
   });
 
+  const withRange = (children: RouteObject[]): RouteObject => ({
+    lazy: async () => ({ Component: (await import('../features/review/RangeFrame.tsx')).RangeFrame }),
+    children,
+  });
+
   const notFound = page('*', async () => [(await import('../core/pages/NotFoundPage.tsx')).NotFoundPage]);
 
   const memberTabs = [
@@ -147,13 +152,18 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                       },
                       children: memberTabs,
                     },
-                    page('timeline', async () => {
-                      const { TimelinePage, loadTimeline } =
-                        await import('../features/review/timeline/TimelinePage.tsx');
-                      return [TimelinePage, loadTimeline];
-                    }),
-                    page('report', async () => [
-                      (await import('../features/review/report/ReportPage.tsx')).ReportPage,
+                    withRange([
+                      page('timeline', async () => {
+                        const { TimelinePage, loadTimeline } =
+                          await import('../features/review/timeline/TimelinePage.tsx');
+                        return [TimelinePage, loadTimeline];
+                      }),
+                      page('report', async () => [
+                        (await import('../features/review/report/ReportPage.tsx')).ReportPage,
+                      ]),
+                      page('activity', async () => [
+                        (await import('../features/activity/ActivityPage.tsx')).ClusterActivityPage,
+                      ]),
                     ]),
                     page('instances', async () => {
                       const { InstancesPage, loadClusterInstances } =
@@ -162,9 +172,6 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                     }),
                     page('usage', async () => [
                       (await import('../core/pages/usage/UsagePage.tsx')).UsagePage,
-                    ]),
-                    page('activity', async () => [
-                      (await import('../features/activity/ActivityPage.tsx')).ClusterActivityPage,
                     ]),
                     page('instances/:project/:instance', async () => {
                       const { InstancePage, loadInstance } =
@@ -200,11 +207,13 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
               loader: loadClusters,
               shouldRevalidate: () => false,
               children: [
-                page('timeline', async () => [
-                  (await import('../features/review/fleet/FleetTimelinePage.tsx')).FleetTimelinePage,
-                ]),
-                page('activity', async () => [
-                  (await import('../features/activity/ActivityPage.tsx')).FleetActivityPage,
+                withRange([
+                  page('timeline', async () => [
+                    (await import('../features/review/fleet/FleetTimelinePage.tsx')).FleetTimelinePage,
+                  ]),
+                  page('activity', async () => [
+                    (await import('../features/activity/ActivityPage.tsx')).FleetActivityPage,
+                  ]),
                 ]),
                 page('incidents', async () => [
                   (await import('../features/alerts/incidents/IncidentsPage.tsx')).IncidentsPage,

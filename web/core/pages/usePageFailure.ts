@@ -33,6 +33,8 @@ export function usePageFailure(): PageFailure {
   const failure = error instanceof ProxyFailure ? error : null;
   const unknownCluster = failure?.code === 'unknown-cluster';
   const unreachable = failure?.kind === 'unreachable';
+  // Pages send only valid times, so this one is in the future. The API's advice is about its own parameter.
+  const isFuture = failure?.code === 'bad-moment';
   const title = unknownCluster ? 'Cluster not found' : 'This page could not be loaded';
   usePageTitle(title);
 
@@ -54,6 +56,7 @@ export function usePageFailure(): PageFailure {
   }, [state, unreachable]);
 
   const lost = state === 'lost';
+  const message = isFuture ? 'There is no data for a time in the future.' : failure?.message;
   return {
     error,
     title,
@@ -61,8 +64,8 @@ export function usePageFailure(): PageFailure {
     message:
       lost && (failure === null || (unreachable && ownHost))
         ? `${cannotReach(ownHost)} It will reconnect automatically.`
-        : (failure?.message ?? 'An unexpected error occurred.'),
-    remedy: unknownCluster ? null : (failure?.remedy ?? null),
+        : (message ?? 'An unexpected error occurred.'),
+    remedy: unknownCluster || isFuture ? null : (failure?.remedy ?? null),
     thrown: failure === null && !lost ? String(error) : null,
     retry,
   };

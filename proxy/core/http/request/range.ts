@@ -26,6 +26,9 @@ export function parseRangeParams(
   }
   const toMs = bounds.to ?? nowMs;
   const fromMs = bounds.from ?? toMs - DAY_MS;
+  if (fromMs >= toMs && to === undefined) {
+    return err(apiError('bad-range', 'The range begins in the future.', 'Use an earlier "from".'));
+  }
   if (fromMs >= toMs) {
     return err(apiError('bad-range', 'The range ends before it begins.', '"from" must be before "to".'));
   }
