@@ -77,6 +77,7 @@ describe('time formatting', () => {
     expect(formatBetween(at - 6 * 3_600_000, at, 'utc')).toBe(
       'between 19 Nov 2026, 21:12:01 and 20 Nov 2026, 03:12:01 UTC',
     );
+    expect(formatBetween(at, at + 900, 'utc')).toBe('at 03:12:01 UTC');
     expect(formatBetween(summer, winter, 'Europe/Berlin')).toBe('between 02:30:00 CEST and 02:30:00 CET');
   });
 

@@ -98,11 +98,12 @@ export const formatEnd = (fromMs: number, toMs: number, zone: Zone, nowMs: numbe
 
 /**
  * Formats a range as `between 03:10:04 and 03:12:01 UTC`. The dates and the first zone appear only if they
- * differ between the two times.
+ * differ between the two times. Two times in one second read `at 03:12:01 UTC`.
  */
 export function formatBetween(sinceMs: number, atMs: number, zone: Zone): string {
   const { day, time, zone: name } = partsOf(sinceMs, zone);
   const until = partsOf(atMs, zone);
+  if (day === until.day && time === until.time && name === until.zone) return `at ${time} ${name}`;
   const [first, last] = day === until.day ? ['', ''] : [`${day}, `, `${until.day}, `];
   return `between ${first}${time}${name === until.zone ? '' : ` ${name}`} and ${last}${until.time} ${until.zone}`;
 }

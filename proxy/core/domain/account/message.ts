@@ -131,7 +131,7 @@ function describeHosts(problems: Alike, affected: readonly InstanceGroup[], cont
   const contact =
     startedAfterMs === undefined
       ? `No response from ${names.text} since ${start}.`
-      : `${leading(names)} stopped responding ${timeRange(context.time(startedAfterMs), context.time(startedAtMs))}, while Rollcall was not monitoring.`;
+      : `${leading(names)} stopped responding ${timeRange(startedAfterMs, startedAtMs, context.time)}, while Rollcall was not monitoring.`;
   if (host === 'no-response' || host === 'undetermined') return contact;
   const hosts = isOne ? 'The host is' : 'The hosts are';
   if (host === 'booting') return `${contact} ${hosts} probably booting.`;

@@ -141,7 +141,7 @@ function describeEnd(
   if (causes.length === 0 && isEachStated) return '';
   const endedAtMs = lastEndOf(spans);
   const afterMs = Math.max(...spans.map((each) => each.endedAfterMs ?? each.endedAtMs ?? 0));
-  const when = afterMs < endedAtMs ? timeRange(time(afterMs), time(endedAtMs)) : `at ${time(endedAtMs)}`;
+  const when = timeRange(Math.min(afterMs, endedAtMs), endedAtMs, time);
   return sentenceOf([...causes.slice(0, MAX_PARTS - 1), words(`the incident ended ${when}`)], ', and ');
 }
 

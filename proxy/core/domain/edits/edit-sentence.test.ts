@@ -3,6 +3,7 @@ import { NOW_MS, lifecycle } from '#core/domain/testing/snapshots.ts';
 import { HOUR_MS } from '#core/domain/time.ts';
 import type { AccountProblem } from '#core/wire/account.ts';
 import type { Difference, LifecycleEvent } from '#core/wire/event.ts';
+import { createParagraphClock } from '../text/local-time.ts';
 import { describeRecentEdit } from './edit-sentence.ts';
 import type { EditEvidence } from './latest-edit.ts';
 
@@ -61,6 +62,18 @@ it.each<[string, LifecycleEvent]>([
 ])('skips an edit that %s', (_title, other) => {
   expect(sentence([other])).toBe('');
   expect(sentence([other, edit(-60, 'ana')])).toMatch(/^ana /);
+});
+
+it.each([
+  [undefined, 'at 03:11:07 UTC on 23 Nov 2026,'],
+  [at(-60), 'at 03:11:07 UTC on 23 Nov 2026,'],
+  [at(-61), 'between 03:11:06 UTC on 23 Nov 2026 and 03:11:07,'],
+])('gives a range in a paragraph only for two different seconds (%#)', (sinceMs, when) => {
+  const events = [edit(-59.9, 'ana', sinceMs === undefined ? {} : { sinceMs })];
+  const text = describeRecentEdit([failure({ witnessed: false })], () => ({ events, instances: [DB] }), {
+    time: createParagraphClock('UTC'),
+  });
+  expect(text).toContain(`ana changed db ${when}`);
 });
 
 it('looks back one hour', () => {

@@ -44,7 +44,7 @@ function describeTime({ failure, event: { atMs, sinceMs } }: LatestEdit, time: F
   const isEarlier = healthyAtMs !== undefined && atMs < healthyAtMs;
   if (isEarlier && failure.witnessed && sinceMs === undefined)
     return `${formatPreciseDuration(healthyAtMs - atMs)} before the problem began`;
-  const when = timeRange(time(sinceMs ?? atMs), time(atMs));
+  const when = timeRange(sinceMs ?? atMs, atMs, time);
   return `${when}, ${isEarlier ? 'before' : 'before or after'} the problem began`;
 }
 
@@ -63,7 +63,7 @@ function describeProfileEdits({ event, profiles }: LatestEdit, time: FormatTime)
   // The instance's project can have profiles of the same names.
   const isForeign = (first.project ?? 'default') !== (event.project ?? 'default');
   const what = `${names.length === 1 ? 'profile' : 'profiles'} ${nameList(names)}${isForeign ? ' of project default' : ''}`;
-  const when = timeRange(time(first.atMs), time(last.atMs));
+  const when = timeRange(first.atMs, last.atMs, time);
   return ` ${capitalize(what)} ${names.length === 1 ? 'was' : 'were'} edited by ${nameList(users)} ${when}.`;
 }
 

@@ -3,6 +3,7 @@ import { explainProblem } from '~domain/instances/why-stopped.ts';
 import { textParam } from '~domain/problems/kind.ts';
 import { instanceError, openRecordOf } from '~domain/problems/kinds/instances.ts';
 import { formatDuration } from '~domain/text/duration.ts';
+import { SECOND_MS } from '~domain/time.ts';
 import type { InstanceProblem, InstanceRef } from '~wire/instance-problem.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { dismissProblem } from '#web/core/api/instance-queries.ts';
@@ -29,7 +30,7 @@ export function OpenProblem({ problem, records, nowMs }: OpenProblemProps) {
   const { since, lastRunningAtMs, member, watched } = problem;
   const error = problem.kind === 'error' ? openRecordOf(problem, records) : undefined;
   const start =
-    lastRunningAtMs === undefined
+    lastRunningAtMs === undefined || since.atMs - lastRunningAtMs < SECOND_MS
       ? `${since.witnessed ? '' : 'before '}${formatInstant(since.atMs, zone, nowMs)}`
       : `a time ${formatBetween(lastRunningAtMs, since.atMs, zone)}`;
   return (

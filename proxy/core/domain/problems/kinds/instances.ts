@@ -31,7 +31,7 @@ const namesOf = (problems: readonly InstanceProblem[]): string =>
 
 function timeSpan(times: readonly number[], formatTime: FormatTime): string {
   const sorted = times.toSorted((a, b) => a - b);
-  return timeRange(formatTime(sorted[0] ?? 0), formatTime(sorted.at(-1) ?? 0));
+  return timeRange(sorted[0] ?? 0, sorted.at(-1) ?? 0, formatTime);
 }
 
 function stoppedText(problems: Group, formatTime: FormatTime): string {

@@ -138,7 +138,7 @@ function formatEntryTime(
 ): string {
   const from = shortTime(atMs, zone, nowMs);
   // A second time has a date if its day differs from that of the first.
-  if (sinceMs !== null)
+  if (sinceMs !== null && shortTime(sinceMs, zone, nowMs) !== from)
     return `between ${shortTime(sinceMs, zone, nowMs)} and ${shortTime(atMs, zone, sinceMs)}`;
   if (endMs === atMs) return from;
   const duration = `${atLeast ? 'at least ' : ''}${formatDuration((endMs ?? nowMs) - atMs)}`;
