@@ -129,7 +129,7 @@ it('begins with the key figures, the capacity and the digest', async () => {
 | Capacity at 2026-11-23 03:12 | Used | Total | Change since 2026-10-24 03:12 |
 | --- | --- | --- | --- |
 | Memory | 52.0 GiB (27%) | 192 GiB | +4.00 GiB used |
-| Pool ceph | 600 GiB (60%) | 0.977 TiB | −50.0 GiB used, +200 GiB total |
+| Pool ceph | 600 GiB (60%) | 1000 GiB | −50.0 GiB used, +200 GiB total |
 
 ## Worth a look at 2026-11-23 03:12
 

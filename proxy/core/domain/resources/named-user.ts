@@ -64,8 +64,11 @@ export function describeNamedUsers(problems: readonly Pick<ProblemRecord, 'subje
     .map(({ subject, params: { topInstance, topVolume, topBytes, topGrowthBytes, topGrowthMs } }) => {
       const place = problems.length > 1 && subject.member !== null ? ` on ${subject.member}` : '';
       const amount = formatBytes(topBytes ?? 0);
-      if (topGrowthBytes)
-        return `${topInstance ?? `Volume ${topVolume}`} grew most${place}, from ${formatBytes((topBytes ?? 0) - topGrowthBytes)} to ${amount} within ${formatDuration(topGrowthMs ?? 0)}.`;
+      if (topGrowthBytes) {
+        const earlierBytes = (topBytes ?? 0) - topGrowthBytes;
+        const growth = earlierBytes > 0 ? `from ${formatBytes(earlierBytes)} to ${amount}` : `by ${amount}`;
+        return `${topInstance ?? `Volume ${topVolume}`} grew most${place}, ${growth} within ${formatDuration(topGrowthMs ?? 0)}.`;
+      }
       return `The largest ${topInstance ? 'instance' : 'volume'}${place} is ${topInstance ?? topVolume}, with ${amount}.`;
     });
 }

@@ -14,19 +14,20 @@ export const THREE_DIGITS = 999.5;
 const threeDigits = (value: number): string => value.toPrecision(3);
 
 /**
- * Uses binary units and three significant digits: `12.4 GiB`, and `0.977 GiB` rather than `1000 MiB`. Small
+ * Uses binary units and three significant digits: `12.4 GiB`, but `1022 MiB` rather than `0.998 GiB`. Small
  * values are exact: `512 B`. Negative values are shown as zero.
  */
 export function formatBytes(bytes: number): string {
   const clamped = Math.max(0, bytes);
-  if (Math.round(clamped) < 1000) return `${Math.round(clamped)}${SPACE}B`;
+  if (Math.round(clamped) < 1024) return `${Math.round(clamped)}${SPACE}B`;
   let value = clamped;
   let unit = 0;
-  while (value >= THREE_DIGITS && unit < BYTE_UNITS.length - 1) {
+  while (Math.round(value) >= 1024 && unit < BYTE_UNITS.length - 1) {
     value /= 1024;
     unit += 1;
   }
-  const digits = value < THREE_DIGITS ? threeDigits(value) : COUNTS.format(Math.round(value));
+  const whole = value < 1024 ? String(Math.round(value)) : COUNTS.format(Math.round(value));
+  const digits = value < THREE_DIGITS ? threeDigits(value) : whole;
   return `${digits}${SPACE}${BYTE_UNITS[unit]}`;
 }
 

@@ -51,7 +51,7 @@ const EMPTY = (
   </span>
 );
 
-/** The width of a usual value. A rare longer one, such as `0.977 MiB/s`, reaches into the gap after its column. */
+/** The width of a usual value. A rare longer one, such as `1022 KiB/s`, reaches into the gap after its column. */
 const VALUE_REM: Readonly<Record<UsageUnit, number>> = {
   cores: 3.25,
   bytes: 3.75,
