@@ -53,7 +53,7 @@ export function distinctMember(n: number, silentMs = 0): Member {
   });
 }
 
-const serverOf = ({ server_name, probe, architecture, url }: Member): ServerFacts => ({
+export const serverOf = ({ server_name, probe, architecture, url }: Member): ServerFacts => ({
   server: 'lxd',
   server_name,
   server_version: probe.version ?? '',

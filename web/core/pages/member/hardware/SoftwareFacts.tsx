@@ -44,7 +44,7 @@ function StaleNotice({ hasData, readAtMs }: { hasData: boolean; readAtMs: number
         Read through another member: <Timestamp atMs={readAtMs} nowMs={nowMs} />
       </p>
     );
-  const reason = state === 'pending' ? 'Not reported yet.' : `No current data: ${word}.`;
+  const reason = state === 'pending' && !hasData ? 'Not reported yet.' : `No current data: ${word}.`;
   return (
     <p className={NOTICE}>
       {reason}
