@@ -292,7 +292,8 @@ export function registerFieldDescriptions(): void {
       'The running instances that have a recent reading. Null if no member has one: `part.status` is then ' +
       '`refused` (no permission) or `pending` (nothing read or recorded). A series other than CPU and memory is omitted if it is unknown.',
     stopped: 'The stopped instances whose size is known.',
-    unsizedPools: 'The pools that report no sizes. Set only on live responses.',
+    unsizedPools:
+      'The pools that report no sizes, with `members` if that holds for only some members. Set only on live responses.',
   });
   describeFields(InstanceSeries, {
     stepMs: '1 min for `hour`, 5 min for `day`, otherwise 1 h. It can be longer for older usage.',

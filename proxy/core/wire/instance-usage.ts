@@ -35,7 +35,11 @@ export const InstanceUsage = z.extend(InstanceRef, {
 export type InstanceUsage = z.infer<typeof InstanceUsage>;
 
 /** A pool that does not measure its instances. */
-export const UnsizedPool = z.object({ name: z.string(), driver: z.string() });
+export const UnsizedPool = z.object({
+  name: z.string(),
+  driver: z.string(),
+  members: z.exactOptional(z.array(z.string())),
+});
 export type UnsizedPool = z.infer<typeof UnsizedPool>;
 
 const SIZES = {

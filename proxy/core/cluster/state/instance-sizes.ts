@@ -5,7 +5,7 @@ import { MEASURES } from '#core/domain/resources/sizes.ts';
 import type { InstanceCounters } from '#core/lxd/read/metrics.ts';
 import type { StoragePool } from '#core/wire/detail.ts';
 import type { Inspection } from '#core/wire/inspection.ts';
-import type { InstanceUsage, UnsizedPool } from '#core/wire/instance-usage.ts';
+import type { InstanceUsage, MemberUsage, UnsizedPool } from '#core/wire/instance-usage.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 
 export type Pools = readonly StoragePool[] | null;
@@ -71,5 +71,20 @@ export function unsizedPoolsOf(
       sharesFileSystem(driver) &&
       (containers.length > 0 ? containers : own).every((each) => inspectionOf(each).size?.bytes === null);
     return name !== undefined && driver !== undefined && isUnsized ? { name, driver } : [];
+  });
+}
+
+/** Lists each pool once. Quotas are set per member, so a pool names its members unless all lack them. */
+export function mergeUnsizedPools(
+  members: readonly (readonly [name: string, usage: Pick<MemberUsage, 'unsizedPools'>])[],
+): UnsizedPool[] {
+  const pools = new Map(
+    members.flatMap(([, usage]) => usage.unsizedPools ?? []).map((pool) => [pool.name, pool]),
+  );
+  return [...pools.values()].map(({ name, driver }) => {
+    const unsized = members.filter(([, usage]) => usage.unsizedPools?.some((pool) => pool.name === name));
+    return unsized.length === members.length
+      ? { name, driver }
+      : { name, driver, members: unsized.map(([member]) => member).toSorted() };
   });
 }

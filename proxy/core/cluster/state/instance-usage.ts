@@ -13,7 +13,7 @@ import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '#core/wi
 import type { MonitoredInstance } from '#core/wire/placement.ts';
 import type { Failure, PartState } from '#core/wire/snapshot.ts';
 import { disksOf, withWritableDisks } from './instance-disks.ts';
-import { driverOf, fileBytesOf, sizeOf, unsizedPoolsOf } from './instance-sizes.ts';
+import { driverOf, fileBytesOf, mergeUnsizedPools, sizeOf, unsizedPoolsOf } from './instance-sizes.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';
 import { figuresOf, hasIoHiddenByZfs } from './usage-figures.ts';
@@ -283,15 +283,13 @@ export function createInstanceUsage(
       const names = fresh.map(([name]) => name);
       const value = readings(names, nowMs).toSorted(compareInstances);
       const sizes = stopped(names, nowMs).toSorted(compareInstances);
-      const unsized = new Map(
-        fresh.flatMap(([, usage]) => usage.unsizedPools ?? []).map((each) => [each.name, each]),
-      );
+      const unsizedPools = mergeUnsizedPools(fresh);
       return {
         part: succeededAt(observedAtMs, others[0]?.failure),
         // The list of a whole cluster can be long, and no page shows its disks.
         value: member === undefined ? value.map(({ disks: _disks, ...each }) => each) : value,
         ...(sizes.length > 0 && { stopped: sizes }),
-        ...(unsized.size > 0 && { unsizedPools: [...unsized.values()] }),
+        ...(unsizedPools.length > 0 && { unsizedPools }),
       };
     },
     freshMembers: (nowMs) => [...byMember].flatMap(([name, usage]) => (isFresh(usage, nowMs) ? [name] : [])),

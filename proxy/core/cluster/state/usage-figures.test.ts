@@ -3,6 +3,7 @@ import { MINUTE, NOW_MS, instance } from '#core/domain/testing/snapshots.ts';
 import { ok } from '#core/util/result.ts';
 import type { Inspection } from '#core/wire/inspection.ts';
 import type { MonitoredInstance } from '#core/wire/placement.ts';
+import { mergeUnsizedPools } from './instance-sizes.ts';
 import { createInstanceUsage } from './instance-usage.ts';
 
 const GIB = 2 ** 30;
@@ -108,6 +109,18 @@ test.each([
   const { read, list } = setUp('dir', inspection);
   read(0, 0);
   expect(list(0).unsizedPools).toEqual(unsizedPools);
+});
+
+test('names the members of a pool without sizes, unless it has none on any member', () => {
+  const [local, spare] = [
+    { name: 'local', driver: 'dir' },
+    { name: 'spare', driver: 'btrfs' },
+  ];
+  const merged = mergeUnsizedPools([
+    ['node-1', { unsizedPools: [spare] }],
+    ['node-2', { unsizedPools: [local, spare] }],
+  ]);
+  expect(merged).toEqual([spare, { ...local, members: ['node-2'] }]);
 });
 
 test('names a pool without sizes that has only VMs', () => {

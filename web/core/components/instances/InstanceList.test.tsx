@@ -178,6 +178,15 @@ it('shows only the size of a stopped instance, unless it has moved', () => {
   expect(rows.map((row) => /[\d.]+(?=\sGiB)/.exec(row)?.[0])).toEqual(['610', undefined, '2.00']);
 });
 
+it('names the members on which a pool has no sizes', () => {
+  const unsizedPools = [
+    { name: 'local', driver: 'dir', members: ['node-2'] },
+    { name: 'spare', driver: 'dir' },
+  ];
+  const { html } = render({ instances: three, usage, sizes: { unsizedPools } });
+  expect(html.match(/Pool .*?(?= reports)/g)).toEqual(['Pool local on node-2', 'Pool spare']);
+});
+
 it('names each pool without sizes once, with what would enable them', () => {
   const unsizedPools = ['local', 'spare'].map((name) => ({ name, driver: 'dir' }));
   const { html } = render({ instances: three, usage, sizes: { unsizedPools } });

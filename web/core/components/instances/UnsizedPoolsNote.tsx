@@ -1,3 +1,4 @@
+import { nameList } from '~domain/problems/phrases.ts';
 import type { UnsizedPool } from '~wire/instance-usage.ts';
 
 const REMEDIES = new Map([
@@ -11,9 +12,13 @@ type UnsizedPoolsNoteProps = { pools: readonly UnsizedPool[] | undefined; classN
 
 /** Lists the pools that report no sizes, and how to enable sizes. */
 export function UnsizedPoolsNote({ pools = [], className }: UnsizedPoolsNoteProps) {
-  const names = [...new Set(pools.map(({ name }) => name))];
-  if (names.length === 0) return null;
-  const subject = names.length === 1 ? `Pool ${names[0]} reports` : `Pools ${NAMES.format(names)} report`;
+  if (pools.length === 0) return null;
+  const byPlace = Map.groupBy(pools, ({ members }) => (members ? ` on ${nameList(members)}` : ''));
+  const sentences = [...byPlace].map(([place, group]) => {
+    const names = NAMES.format(group.map(({ name }) => name));
+    const subject = group.length === 1 ? `Pool ${names}${place} reports` : `Pools ${names}${place} report`;
+    return `${subject} no sizes of containers.`;
+  });
   const remedies = new Set(pools.flatMap(({ driver }) => REMEDIES.get(driver) ?? []));
-  return <p className={className}>{[`${subject} no sizes of containers.`, ...remedies].join(' ')}</p>;
+  return <p className={className}>{[...sentences, ...remedies].join(' ')}</p>;
 }
