@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { UNREACHABLE_KEY } from '~domain/problems/record.ts';
 import { responseOf } from '~domain/testing/assessed.ts';
 import {
   type SnapshotOverrides,
@@ -117,6 +118,36 @@ describe('stale data', () => {
       wallMembers({ view, briefing: [], look: 'unknown', stale: true, nowMs })[0]?.status.at(-1);
     expect(statusAt(NOW_MS)).toBe('Unreachable');
     expect(statusAt(NOW_MS + 10 * MINUTE)).toBe('was Unreachable');
+  });
+
+  describe('before the first poll after a restart', () => {
+    const probe = { ...silent({ forMs: 10 * MINUTE }), observedAtMs: NOW_MS - MINUTE };
+    const pending = { ...failed('timeout', 10 * MINUTE), status: 'pending', failure: null } as const;
+    const incident = {
+      id: 'a1',
+      cluster: 'prod',
+      title: 'The cluster is unreachable',
+      severity: 'unknown',
+      currentSeverity: 'unknown',
+      startedAtMs: NOW_MS - 10 * MINUTE,
+      endedAtMs: null,
+      acknowledgment: null,
+    } as const;
+    const statusesOf = (scene: SnapshotOverrides) =>
+      tilesOf({ ...scene, parts: { members: pending, server: pending } }).map(({ status }) => status);
+
+    it('keeps the last status of a dead standalone server', () => {
+      const members = [online('nas', [], { probe })];
+      expect(statusesOf({ ...DEAD_STANDALONE, members })).toEqual([['was Unreachable']]);
+    });
+
+    it.each([
+      [[UNREACHABLE_KEY], 'was Unreachable'],
+      [[], 'was Online'],
+    ])('blames the members of a silent cluster only if its incident does: %j', (openProblems, status) => {
+      const members = memberRow(2, (name) => online(name, [], { probe }));
+      expect(statusesOf({ members, incident: { ...incident, openProblems } })).toEqual([[status], [status]]);
+    });
   });
 
   it('does not blame the members if none of them responds', () => {

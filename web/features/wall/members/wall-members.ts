@@ -7,6 +7,7 @@ import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.
 import { type StatusShapeKind, productName, shapeOf } from '~domain/members/member-status.ts';
 import { type MemberReadings, readingsOf, isInstanceListCurrent } from '~domain/members/readings.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
+import { UNREACHABLE_KEY } from '~domain/problems/record.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { splitAtNames } from '~domain/text/split-at-names.ts';
@@ -113,8 +114,11 @@ function statusLabels(
 }
 
 function lastKnownStatus(member: Member, snapshot: ClusterSnapshot): TileStatus {
-  const last = conclusionOf(member, snapshot, snapshot.observedAtMs);
-  // If the whole cluster stopped responding, only its last member list says anything about a member.
+  // After a restart, a failed probe comes from history, and is older than the snapshot.
+  const failedAtMs = member.probe.state === 'silent' ? member.probe.observedAtMs : null;
+  const wasUnreachable = snapshot.incident?.openProblems?.includes(UNREACHABLE_KEY);
+  const last = conclusionOf(member, snapshot, failedAtMs ?? snapshot.observedAtMs, wasUnreachable);
+  // Until an incident confirms that the whole cluster stopped responding, only its last member list counts.
   const { word, shape } =
     last.shape === 'unknown' ? { word: member.status, shape: shapeOf(member.status) } : last;
   return { icon: toMemberShape(shape, true), status: [`was ${word}`], isCalm: false };
