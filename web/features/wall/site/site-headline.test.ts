@@ -18,6 +18,11 @@ const cluster = (
 });
 const noUsage = { running: null, loadPercent: null, memoryPercent: null, poolPercent: null };
 const dead = problemOf('unreachable', 'unknown', { outage: 'unreachable', handling: 'acknowledged' });
+const untrusted = problemOf('untrusted', 'unknown', {
+  instances: null,
+  members: 0,
+  handling: 'acknowledged',
+});
 
 it.each([
   [cluster('b', ['online']), 'online', 'All 3 servers are online', '20 instances are running.'],
@@ -46,6 +51,18 @@ it.each([
     '10 instances are running.',
   ],
   [
+    cluster('b', ['unknown', 'unknown'], { level: 'unknown', usage: noUsage, problems: [untrusted] }),
+    'unknown',
+    '2 of 4 servers are online',
+    'No current data from b. 10 instances are running.',
+  ],
+  [
+    cluster('b', [], { level: 'unknown', usage: noUsage, problems: [dead] }),
+    'offline',
+    '1 instance is affected',
+    'No current data from b. 10 instances are running.',
+  ],
+  [
     cluster('b', ['online', 'offline'], { level: 'degraded', problems: [problemOf('n1', 'degraded')] }),
     'attention',
     '1 of 4 servers is down',
@@ -53,4 +70,15 @@ it.each([
   ],
 ])('claims only what was observed: %#', (other, shape, title, detail) => {
   expect(siteHeadline([cluster('a', ['online', 'online']), other])).toEqual({ shape, title, detail });
+});
+
+it('names an acknowledged cluster that cannot be read beside the servers that are down', () => {
+  const site = [
+    cluster('a', ['online', 'offline'], { level: 'degraded', problems: [problemOf('n1', 'degraded')] }),
+    cluster('b', ['unknown', 'unknown'], { level: 'unknown', usage: noUsage, problems: [untrusted] }),
+  ];
+  expect(siteHeadline(site)).toMatchObject({
+    title: '1 of 4 servers is down',
+    detail: 'No current data from b. 10 instances are running.',
+  });
 });

@@ -49,8 +49,13 @@ export function siteHeadline(clusters: readonly ClusterSummary[]): SiteHeadline 
   const down = countMembers(reached, 'offline') + sumOf(cutOff.map(({ memberCount }) => memberCount));
   const evacuated = countMembers(reached, 'evacuated');
   const online = countMembers(clusters, 'online') + countMembers(clusters, 'attention');
-  const problems = inOrderOfAttention(clusters).map(({ problem }) => problem);
-  const unknown = clusters.filter((each) => each.level !== 'ok' && each.problems === undefined);
+  const unknown = [
+    ...reached.filter(({ level, problems }) => level === 'unknown' || (level !== 'ok' && !problems)),
+    // A cluster that was never read adds no servers to the count.
+    ...cutOff.filter(({ memberCount }) => memberCount === 0),
+  ];
+  const faulty = [...cutOff, ...reached.filter((each) => !unknown.includes(each))];
+  const problems = inOrderOfAttention(faulty).map(({ problem }) => problem);
   const detail = [
     ...(unknown.length > 0 ? [`No current data from ${namesOf(unknown)}.`] : []),
     ...(evacuated > 0 ? [`${are(evacuated, 'server')} in maintenance.`] : []),
