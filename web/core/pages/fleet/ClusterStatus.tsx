@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { NO_SPARE_VOTER } from '~domain/account/spare-voters.ts';
 import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSummary } from '~wire/api.ts';
@@ -94,10 +95,16 @@ function Duration({ problem: { sinceMs, witnessed } }: { problem: ProblemSummary
 export const countProblems = ({ problems = [], omittedProblems = 0 }: ClusterSummary): number =>
   problems.length + omittedProblems;
 
-/** The state of the quorum, if a member is down. The title of a whole cluster's outage already covers it. */
-function quorumNoteOf({ problems = [], quorumSentence, standalone }: ClusterSummary): string | null {
+/** The state of the quorum, if a member is missing. The title of a whole cluster's outage already covers it. */
+function quorumNoteOf({
+  problems = [],
+  quorumSentence,
+  spareVoters,
+  standalone,
+}: ClusterSummary): string | null {
   const isMemberDown =
     problems.some(({ standing }) => standing.members > 0) &&
     problems.every(({ standing }) => standing.outage === undefined);
-  return isMemberDown && !standalone ? quorumSentence : null;
+  if (isMemberDown && !standalone) return quorumSentence;
+  return spareVoters === 0 ? NO_SPARE_VOTER : null;
 }
