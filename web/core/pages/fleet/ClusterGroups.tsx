@@ -1,4 +1,5 @@
 import { type ReactNode, useId, useRef } from 'react';
+import { inOrderOfAttention } from '~domain/verdict/attention.ts';
 import { hasServerRows } from '~domain/verdict/server-rows.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { useAt } from '#web/core/url/at.tsx';
@@ -26,11 +27,18 @@ export function ClusterGroups({ clusters, label, proxyLost }: ClusterGroupsProps
     clusters.map(({ key }) => key),
     isHeld,
   ).flatMap((key) => clusters.find((each) => each.key === key) ?? []);
+  const headlineKey = inOrderOfAttention(clusters)[0]?.cluster.key;
   const tableOf = (title: string | null, listed: readonly ClusterSummary[]): ReactNode =>
     hasServerRows(clusters) ? (
-      <ServerTable label={title ?? 'Servers'} clusters={listed} site={clusters} isHeld={isHeld} />
+      <ServerTable
+        label={title ?? 'Servers'}
+        clusters={listed}
+        site={clusters}
+        headlineKey={headlineKey}
+        isHeld={isHeld}
+      />
     ) : (
-      <ClusterTable label={title ?? 'Clusters'} clusters={listed} />
+      <ClusterTable label={title ?? 'Clusters'} clusters={listed} headlineKey={headlineKey} />
     );
   return (
     <section ref={area} className="flex flex-col gap-5">

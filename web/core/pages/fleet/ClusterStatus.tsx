@@ -11,23 +11,30 @@ import { styleOfCluster } from '#web/lib/status/cluster-style.ts';
 import { describeHandling } from '#web/lib/status/handling.ts';
 import { keepUnits } from '#web/lib/text/keep-units.ts';
 import { formatCount } from '#web/lib/text/units.ts';
+import { Message } from '#web/ui/Message.tsx';
 import { TextLink } from '#web/ui/TextLink.tsx';
 import { UntrustedText } from '#web/ui/UntrustedText.tsx';
+
+/** The row counts the other problems, and the cluster's page has their steps. */
+const MAX_STEPS = 3;
 
 type ClusterStatusProps = {
   cluster: ClusterSummary;
   /** Omits the first problem, because the page's headline states it. */
   isInHeadline?: boolean;
+  /** Omits only the next step of the first problem. Defaults to `isInHeadline`. */
+  isStepInHeadline?: boolean;
   /** Lets the notes continue the line, for a row of a steady height. */
   isCompact?: boolean;
   /** False if the row already shows the status and its duration. */
   showsLevel?: boolean;
 };
 
-/** A cluster's level and first problem, with who handles it and any maintenance. */
+/** A cluster's level and first problem, with the next steps, who handles it and any maintenance. */
 export function ClusterStatus({
   cluster,
   isInHeadline = false,
+  isStepInHeadline = isInHeadline,
   isCompact = false,
   showsLevel = true,
 }: ClusterStatusProps): ReactNode {
@@ -54,6 +61,11 @@ export function ClusterStatus({
             <span className="text-soft">{` · ${formatCount(more)} more ${more === 1 ? 'problem' : 'problems'}`}</span>
           )}
         </p>
+        {nextSteps(cluster, isStepInHeadline).map((step) => (
+          <p key={step} className="text-sm font-medium">
+            <Message text={step} />
+          </p>
+        ))}
         {notes.map((note) => (
           <p key={note} className="text-sm text-soft">
             <UntrustedText text={note} />
@@ -94,6 +106,13 @@ function Duration({ problem: { sinceMs, witnessed } }: { problem: ProblemSummary
 
 export const countProblems = ({ problems = [], omittedProblems = 0 }: ClusterSummary): number =>
   problems.length + omittedProblems;
+
+/** Returns the next steps for servers that are out of service, except for the step that the headline gives. */
+function nextSteps({ problems = [] }: ClusterSummary, isFirstInHeadline: boolean): string[] {
+  const stated = isFirstInHeadline ? problems[0]?.advice : undefined;
+  const steps = problems.flatMap(({ standing, advice }) => (standing.members > 0 && advice) || []);
+  return [...new Set(steps)].filter((step) => step !== stated).slice(0, MAX_STEPS);
+}
 
 /** The state of the quorum, if a member is missing. The title of a whole cluster's outage already covers it. */
 function quorumNoteOf({

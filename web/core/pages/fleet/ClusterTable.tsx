@@ -24,10 +24,15 @@ const COLUMNS = [
 const CELL = 'md:px-3 md:py-2 md:first:pl-5 md:last:pr-5';
 const MISSING = <span className="text-faint max-md:hidden">–</span>;
 
-type ClusterTableProps = { label: string; clusters: readonly ClusterSummary[] };
+type ClusterTableProps = {
+  label: string;
+  clusters: readonly ClusterSummary[];
+  /** The key of the cluster whose problem is the page's headline. */
+  headlineKey: string | undefined;
+};
 
 /** On a phone, each row is stacked. */
-export function ClusterTable({ label, clusters }: ClusterTableProps) {
+export function ClusterTable({ label, clusters, headlineKey }: ClusterTableProps) {
   return (
     <div className="panel overflow-hidden rounded-md border border-line bg-surface">
       <table aria-label={label} className="w-full table-fixed text-left max-md:block">
@@ -42,7 +47,7 @@ export function ClusterTable({ label, clusters }: ClusterTableProps) {
         </thead>
         <tbody className="max-md:block">
           {clusters.map((cluster) => (
-            <Row key={cluster.key} cluster={cluster} />
+            <Row key={cluster.key} cluster={cluster} isInHeadline={cluster.key === headlineKey} />
           ))}
         </tbody>
       </table>
@@ -50,7 +55,7 @@ export function ClusterTable({ label, clusters }: ClusterTableProps) {
   );
 }
 
-function Row({ cluster }: { cluster: ClusterSummary }) {
+function Row({ cluster, isInHeadline }: { cluster: ClusterSummary; isInHeadline: boolean }) {
   const { key, name, level, usage } = cluster;
   const { shape } = styleOfCluster(cluster);
   return (
@@ -63,7 +68,7 @@ function Row({ cluster }: { cluster: ClusterSummary }) {
         </TextLink>
       </th>
       <td className={`${CELL} max-md:w-full`}>
-        <ClusterStatus cluster={cluster} />
+        <ClusterStatus cluster={cluster} isStepInHeadline={isInHeadline} />
       </td>
       <td className={`${CELL} max-md:w-full`}>
         <MemberCells cluster={cluster} />

@@ -1,6 +1,5 @@
 import { useQueries } from '@tanstack/react-query';
 import { type CSSProperties, type ReactNode, useRef } from 'react';
-import { inOrderOfAttention } from '~domain/verdict/attention.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { clusterQuery } from '#web/core/api/queries.ts';
@@ -15,12 +14,14 @@ type ServerTableProps = {
   clusters: readonly ClusterSummary[];
   /** All clusters of the page. They decide the columns, so that the tables of several groups line up. */
   site: readonly ClusterSummary[];
+  /** The key of the cluster whose problem is the page's headline. */
+  headlineKey: string | undefined;
   /** Whether the rows must keep their order. */
   isHeld: boolean;
 };
 
 /** The table of a small site: a row for each server, below a row for its cluster. */
-export function ServerTable({ label, clusters, site, isHeld }: ServerTableProps): ReactNode {
+export function ServerTable({ label, clusters, site, headlineKey, isHeld }: ServerTableProps): ReactNode {
   const at = useAt();
   const panel = useRef<HTMLDivElement>(null);
   const snapshots: ClusterSnapshot[] = useQueries({
@@ -30,7 +31,6 @@ export function ServerTable({ label, clusters, site, isHeld }: ServerTableProps)
   const style: CSSProperties & { '--tracks': string } = {
     '--tracks': columns.map(({ track }) => track).join(' '),
   };
-  const [headline] = inOrderOfAttention(site);
   return (
     <div ref={panel} className="panel overflow-x-auto rounded-md border border-line bg-surface">
       <table role="table" aria-label={label} style={style} className="server-table block w-full md:min-w-min">
@@ -54,7 +54,7 @@ export function ServerTable({ label, clusters, site, isHeld }: ServerTableProps)
             cluster={cluster}
             snapshot={snapshots.find((each) => each.cluster.key === cluster.key)}
             columns={columns}
-            isInHeadline={cluster.key === headline?.cluster.key}
+            isInHeadline={cluster.key === headlineKey}
             isHeld={isHeld}
           />
         ))}
