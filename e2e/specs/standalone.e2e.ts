@@ -19,7 +19,7 @@ test.use({ certificate: 'admin', plans: { prod: { members: 1, standalone: true }
 test('the overview is the page of the server', async ({ board, page }) => {
   await page.goto(HOME);
   await board.started();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('node-1 is online');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('prod is online');
   for (const name of [
     'Trends',
     'Worth a look',

@@ -160,3 +160,23 @@ it.each<[string, SnapshotOverrides, RegExp]>([
   expect(item).toMatchObject({ sinceMs: expect.any(Number), detail: expect.stringMatching(cause) });
   expect(item?.detail).not.toMatch(/\d (s|min)\b/);
 });
+
+it.each<[string, SnapshotOverrides, RegExp]>([
+  ['online', { ...deadServer('timeout'), members: [online('nas', [])], parts: {} }, /^prod is online/],
+  ['silent', deadServer('timeout'), /^prod is unreachable/],
+  ['without its daemon', deadServer('refused'), /\bprod\b/],
+])('calls a standalone server that is %s by its configured name', (_case, scene, title) => {
+  const [item] = briefingOf(scene);
+  expect(item?.title).toMatch(title);
+  expect(item?.title).not.toContain('nas');
+});
+
+it('keeps the name of a pool that is named after its standalone server', () => {
+  const pool = {
+    ...fullPool,
+    key: 'pool/nas',
+    subject: { kind: 'pool', name: 'nas', member: 'nas' },
+  } as const;
+  const scene = { ...deadServer('timeout'), members: [online('nas', [])], parts: {}, problems: [pool] };
+  expect(briefingOf(scene)[0]?.title).toMatch(/pool nas\b/i);
+});

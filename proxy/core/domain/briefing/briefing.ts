@@ -11,6 +11,7 @@ import { titleOf } from '../account/title.ts';
 import { clauseOfAlike, inState } from '../account/topics.ts';
 import { describeErrors } from '../account/why-down.ts';
 import { evacuationBehind } from '../maintenance/maintenance.ts';
+import { isStandalone } from '../members/standalone.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import type { Detected } from '../problems/finding.ts';
 import { resourceOn } from '../problems/kinds/unavailable.ts';
@@ -20,6 +21,7 @@ import { UPGRADE_KEY, isMemberOutage, isOpenProblem } from '../problems/record.t
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { leading, paragraph } from '../text/clause.ts';
+import { splitAtNames } from '../text/split-at-names.ts';
 import { leadingReason } from '../verdict/assess.ts';
 import { MAX_PROBLEMS, adviceByMember, maintenanceStep } from './advice.ts';
 import { causesOf, splitByPhase } from './causes.ts';
@@ -185,6 +187,15 @@ function withOpenIncident(
     : { ...item, detail: paragraph(item.detail, `The incident stays open until ${awaited.clause}.`) };
 }
 
+/** Problems are recorded under a standalone server's host name, which their next steps and evidence keep. */
+function withDisplayName(item: BriefingItem, { snapshot }: Situation): BriefingItem {
+  if (!isStandalone(snapshot) || !isFaultItem(item)) return item;
+  // An instance or a pool can have the name of its host.
+  const hosts = item.members.filter((member) => !item.subjects?.some(({ name }) => name === member));
+  const parts = splitAtNames(item.title, hosts);
+  return { ...item, title: parts.map(({ text, name }) => (name ? snapshot.cluster.name : text)).join('') };
+}
+
 export function briefingOf(situation: Situation): BriefingItem[] {
   const records = currentRecords(situation);
   const byKey = new Map(records.map((each) => [each.key, each]));
@@ -226,7 +237,9 @@ export function briefingOf(situation: Situation): BriefingItem[] {
     .flatMap(({ problems }) => problems.map(({ key }) => key));
   const rankOf = ({ problems: [key = ''] }: BriefingItem): number => order.indexOf(key);
   const explained = [...byCause].flatMap(([cause, problems]) => itemsOf(cause, problems));
-  const items = withStandings(explained, byKey, situation).toSorted((a, b) => rankOf(a) - rankOf(b));
+  const items = withStandings(explained, byKey, situation)
+    .map((item) => withDisplayName(item, situation))
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
   const all = headline === undefined ? [healthyItem(situation), ...items] : items;
   return all.map((item, index) => (index === 0 ? withOpenIncident(item, situation) : item));
 }

@@ -53,7 +53,7 @@ export function leftStoppedSuffix(
 
 function titleOf(situation: Situation): string {
   const { length } = situation.snapshot.members;
-  if (isStandalone(situation.snapshot)) return `${namesWithBe(situation.snapshot.members)} online`;
+  if (isStandalone(situation.snapshot)) return `${situation.snapshot.cluster.name} is online`;
   const evacuated = membersWhere(situation, ({ shape }) => shape === 'evacuated');
   if (evacuated.length === 0) return onlineClause(length, length);
   const areBack = evacuated.every((each) => each.disruption?.outage?.planned === true && hasRestarted(each));

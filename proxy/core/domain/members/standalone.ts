@@ -10,6 +10,10 @@ type Membership = Pick<ClusterSnapshot, 'cluster' | 'members'>;
 export const isStandalone = ({ cluster, members }: Membership): boolean =>
   cluster.clustered === false && members.length > 0;
 
+/** Headlines call a standalone server by its configured name, as the navigation and the home page do. */
+export const displayName = (memberName: string, snapshot: Membership): string =>
+  isStandalone(snapshot) ? snapshot.cluster.name : memberName;
+
 /**
  * Replaces the placeholder location of an instance, event, operation or warning with the name of the only
  * member. After clustering is enabled, a daemon can continue to report `none` until it restarts.

@@ -65,3 +65,7 @@ it('does not say that no other voter may fail once too few are left', () => {
   expect(renderAtNight(withSilent('node-3'))).toContain('2 of 3 voters: no other may fail');
   expect(renderAtNight(withSilent('node-1', 'node-2', 'node-3'))).toContain('0 of 3 voters known to be up');
 });
+
+it('calls a standalone server by its configured name', () => {
+  expect(renderAtNight(STANDALONE)).not.toMatch(/\bnas\b/);
+});

@@ -1,6 +1,6 @@
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
 import { productName } from '~domain/members/member-status.ts';
-import { isStandalone } from '~domain/members/standalone.ts';
+import { displayName, isStandalone } from '~domain/members/standalone.ts';
 import type { ClusterDashboard } from '#web/core/components/useDashboard.ts';
 import { useWallDisplay } from '../wall-display.ts';
 import { MemberTiles } from './MemberTiles.tsx';
@@ -24,8 +24,8 @@ export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   const widthShare = isBesideProblems ? ESTIMATE.widthBesideProblems : ESTIMATE.width;
   return (
     <MemberTiles
-      members={members}
-      names={snapshot.members.map(({ server_name }) => server_name)}
+      members={members.map((each) => ({ ...each, name: displayName(each.name, snapshot) }))}
+      names={snapshot.members.map(({ server_name }) => displayName(server_name, snapshot))}
       noun={isStandalone(snapshot) ? 'server' : 'member'}
       unitPx={unitPx}
       estimate={{ widthPx: area.widthPx * widthShare, heightPx: area.heightPx * ESTIMATE.height }}

@@ -88,6 +88,10 @@ describe('a dead member', () => {
     );
   });
 
+  it('has no tile if the headline has its configured name', () => {
+    expect(tilesOf(DEAD_STANDALONE)).toEqual([]);
+  });
+
   it('never reads Online or shows numbers if the headline only counts it', () => {
     const dead = memberRow(4, (name) => online(`dead-${name}`, [], { probe: silent(), vitals: vitals() }));
     const tiles = membersWithProblems(tilesOf({ members: [...threeHealthy(), ...dead] }));

@@ -6,7 +6,7 @@ import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { type StatusShapeKind, productName, shapeOf } from '~domain/members/member-status.ts';
 import { type MemberReadings, readingsOf, isInstanceListCurrent } from '~domain/members/readings.ts';
-import { isStandalone } from '~domain/members/standalone.ts';
+import { displayName, isStandalone } from '~domain/members/standalone.ts';
 import { UNREACHABLE_KEY } from '~domain/problems/record.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
 import { formatDuration } from '~domain/text/duration.ts';
@@ -58,7 +58,8 @@ export function wallMembers(board: Board): WallMember[] {
   const { snapshot } = view;
   const isUnreachable = board.look === 'unreachable';
   const { title = '', members = [] } = briefing[0] ?? {};
-  const stated = new Set(splitAtNames(title, members).flatMap(({ name, text }) => (name ? text : [])));
+  const names = members.map((name) => displayName(name, snapshot));
+  const stated = new Set(splitAtNames(title, names).flatMap(({ name, text }) => (name ? text : [])));
   return snapshot.members
     .toSorted((a, b) => compareNatural(a.server_name, b.server_name))
     .flatMap((member) => {
@@ -70,7 +71,7 @@ export function wallMembers(board: Board): WallMember[] {
         isProbeFresh(member.probe, snapshot, nowMs);
       const status = stale && !isProbed ? lastKnownStatus(member, snapshot) : currentStatus(member, board);
       const { shape, past } = status.icon;
-      if (shape === 'offline' && !past && stated.has(name)) return [];
+      if (shape === 'offline' && !past && stated.has(displayName(name, snapshot))) return [];
       const isLive = !past && shape !== 'unknown' && unreachableSinceMs(member) === null;
       const readings = readingsOf(member, snapshot, nowMs);
       const load = isLive && readings.load?.isCurrent ? loadPerThread(member.vitals) : null;
