@@ -20,8 +20,8 @@ import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
 import type { BenchmarkResults } from './harness/report.ts';
 
-/** Measured: 1.05 times the space of the previous release, which kept no peaks of CPU or processes. */
-const MAX_RATIO = 1.2;
+/** Measured: the same space as the previous release. */
+const MAX_RATIO = 1.15;
 /** Measured: 74 kB. */
 const MAX_SUMMARY_KB = 85;
 

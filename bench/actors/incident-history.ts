@@ -14,6 +14,7 @@ import type { Fact, Sample, UsageSample } from '#core/history/store.ts';
 import { INCIDENT_KIND, PastIncident } from '#core/history/stored/incident-records.ts';
 import { batch } from '#core/history/testing/batches.ts';
 import { readReleased } from '#testing/released.ts';
+import { BASELINE_STORE_FORMAT } from '../harness/baseline.ts';
 
 export const INCIDENTS = 2000;
 /** A search without a match reads every incident. */
@@ -22,13 +23,13 @@ export const SEARCH = '/api/incidents?q=no-such-name';
 const MEMBERS = ['node-1', 'node-2', 'node-3', 'node-4', 'node-5'];
 
 /** Version 1.1.0, whose history every later release can open. */
-const RECORDED = { commit: '311a6a95', format: 6 } as const;
+const RECORDED_RELEASE = '311a6a95';
 
 type Recording = { facts: Fact[]; incidents: PastIncident[]; firstMs: number; lastMs: number };
 
 async function readRecording(directory: string): Promise<Recording> {
   const path = join(directory, 'recording.db');
-  await writeFile(path, readReleased('rollcall.db', RECORDED.commit));
+  await writeFile(path, readReleased('rollcall.db', RECORDED_RELEASE));
   const store = await unwrap(openSqlite(path));
   const { firstMs = 0, atMs: lastMs = 0 } = (await unwrap(store.last('lxd'))) ?? {};
   const kinds = [...VIEW_KINDS, 'lane', 'instance-state', ...MEMBERS.map(instanceKind)];
@@ -112,9 +113,9 @@ export async function writeIncidents(directory: string, cluster: string, count: 
     await unwrap(store.putRecords(records, nowMs));
   }
   await store.close();
-  // These formats have the same tables, so the baseline can open the file too.
+  // The baseline rejects a later format, although it can read these rows.
   const database = new DatabaseSync(historyFile(directory));
-  database.exec(`PRAGMA user_version = ${RECORDED.format}`);
+  database.exec(`PRAGMA user_version = ${BASELINE_STORE_FORMAT}`);
   database.close();
   return `${recording.incidents.at(-1)?.id}-${copies}`;
 }

@@ -15,11 +15,11 @@ export type RollcallActor = Actor & {
 
 type RollcallOptions = { checkout: string; dataDir?: string };
 
-/** Each version runs with the settings that its own packages use. Earlier ones have only `FLAGS`. */
+/** Each version runs with the settings that its own packages use. */
 const MemorySettings = z.object({
   FLAGS: z.array(z.string()),
-  OWN_NODE_FLAGS: z.optional(z.array(z.string())),
-  ALLOCATOR: z.optional(z.record(z.string(), z.string())),
+  OWN_NODE_FLAGS: z.array(z.string()),
+  ALLOCATOR: z.record(z.string(), z.string()),
 });
 export const CLUSTER_KEY = 'bench';
 const SETTLED_DEADLINE_MS = 90_000;
@@ -48,11 +48,9 @@ export async function startConfigured(
   env: Readonly<Record<string, string>> = {},
 ): Promise<RollcallActor> {
   const dir = dataDir ?? (await scope.directory());
-  const {
-    FLAGS,
-    OWN_NODE_FLAGS = [],
-    ALLOCATOR,
-  } = MemorySettings.parse(await import(join(checkout, 'bin/memory.mjs')));
+  const { FLAGS, OWN_NODE_FLAGS, ALLOCATOR } = MemorySettings.parse(
+    await import(join(checkout, 'bin/memory.mjs')),
+  );
   const actor = scope.own(
     await startActor({
       command: process.execPath,

@@ -4,8 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
-/** The commit of the previous release, 1.8.0. */
-const PREVIOUS_RELEASE = '8cd2c220';
+/** The commit of the previous release, 2.0.0. */
+const PREVIOUS_RELEASE = '1f0b1b14';
+export const BASELINE_STORE_FORMAT = 11;
 const ROOT = join(import.meta.dirname, '../..');
 
 export const VERSIONS = ['baseline', 'current'] as const;
