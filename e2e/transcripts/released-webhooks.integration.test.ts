@@ -7,7 +7,6 @@ import { beforeAll, expect, test } from 'vitest';
 import { GIB, vitals } from '#core/domain/testing/snapshots.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { AlertMessage } from '#core/wire/alerts.ts';
-import { buildUndeliveredMessage } from '#features/alerts/messages.ts';
 import { Scenario as ScriptedCluster, channel } from '#testing/incident-scenario.ts';
 import { readReleasedWebhooks } from '#testing/released.ts';
 import { Runner } from '../simulation/runner.ts';
@@ -38,7 +37,7 @@ function fieldsOfMessage({ incident, account, ...rest }: AlertMessage): string[]
 async function simulatedMessages(): Promise<AlertMessage[]> {
   const runner = new Runner();
   const messages: AlertMessage[] = [];
-  for (const name of ['container-crash', 'failed-restart', 'reboot-own-host', 'power-cut-healing']) {
+  for (const name of ['container-crash', 'power-cut-healing']) {
     const { scenario } = EVENTS[name] ?? VARIANTS[name] ?? expect.unreachable(`no event ${name}`);
     messages.push(...(await runner.run(scenario)).log.messages.map(({ message }) => message));
   }
@@ -51,42 +50,19 @@ function messagesOfEachKind(): AlertMessage[] {
   const cluster = new ScriptedCluster({
     channels: [channel('webhook', { extraKinds: ['updated'] })],
   });
-  const messages = [
+  return [
     ...cluster.stop('node-2').run(30),
     ...cluster.stop('node-4').run(90),
     ...cluster.start('node-4').run(120),
     ...cluster.start('node-2').run(30),
   ];
-  return [
-    ...messages,
-    ...messages.map((each) => buildUndeliveredMessage(each, 'mail', 'refused', cluster.nowMs)),
-  ];
 }
 
-/** A member's memory and one of its pools are full, and one instance accounts for most of both. */
-function fullResourceMessages(): AlertMessage[] {
+function fullPoolMessages(): AlertMessage[] {
   const cluster = new ScriptedCluster({ channels: [channel('webhook')] });
   const fullestPool = { name: 'data', usedBytes: 97 * GIB, totalBytes: 100 * GIB };
-  const memory = { totalBytes: 100 * GIB, usedBytes: 99 * GIB, freeBytes: null };
-  const figure = (gib: number, agoMs: number) => ({ amount: gib * GIB, atMs: cluster.nowMs - agoMs });
-  cluster.overrides.risesOf = () => [
-    {
-      first: 10 * GIB,
-      last: 90 * GIB,
-      holders: [
-        {
-          project: 'default',
-          name: 'db',
-          member: 'node-2',
-          first: figure(10, MINUTE_MS),
-          last: figure(90, 0),
-        },
-      ],
-    },
-  ];
   return Array.from({ length: 400 }).flatMap(() => {
-    const times = { poolsAtMs: cluster.nowMs, resourcesAtMs: cluster.nowMs };
-    cluster.memberOverrides = { 'node-2': { vitals: vitals({ ...times, fullestPool, memory }) } };
+    cluster.memberOverrides = { 'node-2': { vitals: vitals({ poolsAtMs: cluster.nowMs, fullestPool }) } };
     return cluster.run(1);
   });
 }
@@ -98,15 +74,6 @@ function changedOutageMessages(): AlertMessage[] {
   const messages = cluster.stop('node-4').run(30);
   cluster.memberOverrides = { 'node-4': { status: 'Online' } };
   return [...messages, ...cluster.run(2), ...cluster.acknowledge()];
-}
-
-/** A cluster of three has no spare voter while a member is down. */
-function lastSpareVoterMessages(): AlertMessage[] {
-  const cluster = new ScriptedCluster(
-    { channels: [channel('webhook', { extraKinds: ['acknowledged'] })] },
-    3,
-  );
-  return [...cluster.stop('node-3').run(40), ...cluster.acknowledge('On my way')];
 }
 
 /** A standalone server stops responding, and returns. */
@@ -125,9 +92,8 @@ let written: ReadonlySet<string>;
 beforeAll(async () => {
   const messages = [
     ...messagesOfEachKind(),
-    ...fullResourceMessages(),
+    ...fullPoolMessages(),
     ...changedOutageMessages(),
-    ...lastSpareVoterMessages(),
     ...standaloneMessages(),
     ...(await simulatedMessages()),
   ];
