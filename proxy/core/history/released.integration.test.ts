@@ -19,6 +19,7 @@ import { headerLine } from './sql/exported.ts';
 import { SCHEMA_VERSION } from './sql/migrations.ts';
 import { openSqlite } from './sqlite.ts';
 import type { UnreadableRow } from './stored/read.ts';
+import { StoredWatchChoice, WATCH_CHOICE_KIND } from './stored/watch-choice.ts';
 import { withoutAddedFacts } from './testing/added-facts.ts';
 import { inLayoutsOf } from './testing/released-layouts.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
@@ -890,6 +891,7 @@ describe('1f0b1b14', () => {
     silences: rows,
     tokens: rows,
     displays: rows,
+    watchChoices: z.record(text, z.object({ watched: z.boolean(), choice: row })),
   }).parse(readReleasedJson('expected.json', '1f0b1b14'));
 
   const refOf = (id: string) => ({ project: id.split('/')[0], name: id.split('/')[1] });
@@ -1002,6 +1004,20 @@ describe('1f0b1b14', () => {
       '/api/tokens': { tokens },
       '/api/displays': { displays },
     });
+  });
+
+  it.each(SOURCES)('reads the watch choices from the %s', async (_source, open) => {
+    const store = valueOf(await openSqlite(await open('1f0b1b14')));
+    const { items } = valueOf(await store.records({ kinds: [WATCH_CHOICE_KIND] }));
+    await store.close();
+    expect(items.map(({ body }) => StoredWatchChoice.parse(body))).toMatchObject(
+      Object.entries(expected.watchChoices).map(([id, { watched, choice }]) => ({
+        cluster: CLUSTER.key,
+        target: refOf(id),
+        watched,
+        ...choice,
+      })),
+    );
   });
 });
 

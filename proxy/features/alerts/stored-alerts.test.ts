@@ -1,8 +1,9 @@
 /** Alerting on real SQLite files: data of a released version, damaged rows and retention. */
 
 import { writeFile } from 'node:fs/promises';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import * as z from 'zod/mini';
+import { snapshotOf } from '#core/domain/testing/snapshots.ts';
 import { DAY_MS } from '#core/domain/time.ts';
 import { openSqlite } from '#core/history/sqlite.ts';
 import type { HistoryStore } from '#core/history/store.ts';
@@ -10,12 +11,15 @@ import { execute } from '#core/history/testing/damage.ts';
 import { makeScratch } from '#core/history/testing/scratch.ts';
 import { valueOf } from '#core/history/testing/store-suite.ts';
 import { DEFAULT_RETENTION } from '#core/history/upkeep/retention.ts';
+import type { Digests } from '#core/http/digests.ts';
 import { ok } from '#core/util/result.ts';
 import { Alert, AlertMessage, Silence } from '#core/wire/alerts.ts';
 import { Incident } from '#core/wire/incident.ts';
 import { AlertingHarness, listIncidents } from '#testing/alerting-harness.ts';
+import { createTestClusters } from '#testing/clusters.ts';
 import { channel } from '#testing/incident-scenario.ts';
 import { type Release, readReleased, readReleasedJson } from '#testing/released.ts';
+import { createDigestCheck } from './digest/schedule.ts';
 
 const EXPECTED = z
   .object({ alerts: z.array(Alert), silences: z.array(Silence) })
@@ -211,6 +215,75 @@ it.each([
     expect(test.logged).toEqual([]);
   },
 );
+
+it('delivers the queued acknowledgment of 1f0b1b14, and resolves its incident', async () => {
+  const { range, incidents, alerts, queued } = z
+    .object({
+      range: z.object({ to: z.string() }),
+      incidents: z.tuple(
+        [z.pick(Incident, { id: true, startedAtMs: true, acknowledgment: true })],
+        z.unknown(),
+      ),
+      alerts: z.tuple([z.pick(Alert, { id: true })], z.unknown()),
+      queued: z.object({ hook: z.tuple([z.string()]) }),
+    })
+    .parse(readReleasedJson('expected.json', '1f0b1b14'));
+  const [open] = incidents;
+  const test = new AlertingHarness();
+  test.cluster.nowMs = open.startedAtMs;
+  test.cluster.stop('node-3').nowMs = Date.parse(range.to);
+  const cluster = {
+    key: 'lxd',
+    view: () => ({ snapshot: test.cluster.snapshot() }),
+    members: { instances: { annotated: () => null } },
+    showIncident: () => {},
+  };
+  const hook = channel('webhook', { name: 'hook', extraKinds: ['acknowledged'] });
+  const store = await openReleased('1f0b1b14');
+  const alerting = await test.start([hook], { store, clusters: { all: () => [cluster] } });
+  const receivedIds = () => test.received.map(({ id }) => id);
+  await test.pass(60);
+  await expect.poll(receivedIds).toEqual(queued.hook);
+
+  test.cluster.start('node-3');
+  await test.pass(30);
+  await expect.poll(receivedIds).toEqual([...queued.hook, `${alerts[0].id}-ended`]);
+  expect(valueOf(await alerting.incidents.get(open.id))).toMatchObject({
+    ...open,
+    endedAtMs: expect.any(Number),
+  });
+  expect(test.logged).toEqual([]);
+});
+
+it('continues the daily digest of 1f0b1b14 where the last one ended', async () => {
+  const { digestTimes } = z
+    .object({ digestTimes: z.tuple([z.object({ fromMs: z.number(), dueMs: z.number() })]) })
+    .parse(readReleasedJson('expected.json', '1f0b1b14'));
+  const [{ fromMs, dueMs }] = digestTimes;
+  const empty = { lines: [], more: [], count: 0, notes: [] };
+  const digests = vi.fn<Digests>(async () => ok({ fromMs, toMs: dueMs, worthALook: empty, happened: empty }));
+  const send = vi.fn(async () => ok(undefined));
+  let nowMs = dueMs - 1;
+  const check = createDigestCheck({
+    channels: [channel('slack', { name: 'chat', digest: 'daily' })],
+    store: await openReleased('1f0b1b14'),
+    clusters: createTestClusters([snapshotOf()]),
+    digests,
+    keyFigures: async () => ok([]),
+    send,
+    publicUrl: null,
+    timeZone: 'Europe/Berlin',
+    isActive: () => true,
+    log: { error: vi.fn(), warn: vi.fn() },
+    now: () => nowMs,
+  });
+  await check();
+  expect(send).not.toHaveBeenCalled();
+  nowMs = dueMs;
+  await check();
+  expect(send).toHaveBeenCalledOnce();
+  expect(digests.mock.calls.map(([{ lengthMs }]) => lengthMs)).toEqual([dueMs - fromMs]);
+});
 
 it('logs and counts each unreadable row once, and reads the others', async () => {
   const { test, alerting } = await startOnReleased(`
