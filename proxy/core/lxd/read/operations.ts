@@ -22,11 +22,13 @@ const MAX_CHARS = 500;
 const Requestor = z.object({ username: text(), protocol: text() });
 
 /** The entity that an LXD 6 operation acts on. For an evacuation, it is the instance being moved. */
-const ActsOn = z.object({ entity_url: z.string() });
-const actsOn = (metadata: unknown): string[] => {
-  const named = ActsOn.safeParse(metadata);
-  return named.success && named.data.entity_url.startsWith('/1.0/') ? [named.data.entity_url] : [];
-};
+const ActsOn = z.object({ entity_url: z.string(), original_entity_url: z.string().optional() });
+function actsOn(metadata: unknown, { description, err }: Pick<Operation, 'description' | 'err'>): string[] {
+  const { entity_url: url = '', original_entity_url: original = url } = ActsOn.safeParse(metadata).data ?? {};
+  // The URL of a rename has the new name, which nothing has if that fails.
+  const subject = description.startsWith('Renaming ') && err !== '' ? original : url;
+  return subject.startsWith('/1.0/') ? [subject] : [];
+}
 
 function instanceProject(urls: readonly string[]): Pick<Operation, 'project'> {
   const [, query] = urls.find((url) => url.startsWith('/1.0/instances/'))?.split('?') ?? [];
@@ -68,14 +70,14 @@ export const OperationSchema = z
     updatedAtMs: updated_at,
     progress: progressOf(metadata),
     subjects: [
-      ...new Set([...resources, ...actsOn(metadata)].map((url) => url.split('?', 1)[0] ?? '')),
+      ...new Set([...resources, ...actsOn(metadata, operation)].map((url) => url.split('?', 1)[0] ?? '')),
     ].slice(
       0,
       /^(?:Starting|Stopping|Restarting|Freezing) /.test(operation.description)
         ? MAX_BULK_SUBJECTS
         : MAX_SUBJECTS,
     ),
-    ...instanceProject([...actsOn(metadata), ...resources]),
+    ...instanceProject([...actsOn(metadata, operation), ...resources]),
     requestor:
       requestor === null || requestor === undefined || requestor.username === '' ? null : requestor.username,
   }));
