@@ -97,8 +97,8 @@ test('the band gives back the space of closed evidence and of a narrower window'
   await sim.control.kill(FAILED);
   await expect(board.statusCell(FAILED)).toContainText('Offline');
   await expect(board.verdict.getByRole('button', { name: 'Acknowledge' })).toBeVisible();
-  // This notice comes late, and adds a row.
-  await expect(board.verdict).toContainText('is in Error');
+  // This notice comes late, and the band counts it.
+  await expect(page.getByRole('region', { name: 'Worth a look' })).toContainText('is in Error');
   const height = () => heightOf(board.verdict);
   const held = await height();
   await board.showEvidence();

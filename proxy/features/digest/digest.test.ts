@@ -225,6 +225,24 @@ it('stays quiet for a week with nightly peaks, backups and a short restart', asy
   ]);
 });
 
+it(
+  'stays quiet for a month of nightly peaks in a digest that covers all days',
+  { tags: 'slow' },
+  async () => {
+    const isNight = (atMs: number) => atMs % DAY < 30 * MINUTE;
+    const firstMs = ago(32 * DAY);
+    const { read } = await site({
+      firstMs,
+      facts: [placed('db', {}, firstMs)],
+      usage: times(firstMs, NOW_MS, MINUTE).map((atMs) =>
+        usageSample(atMs, { name: 'db', cpuCores: isNight(atMs) ? 2 : 0.3 }),
+      ),
+      samples: measured('load1', firstMs, NOW_MS, (atMs) => (isNight(atMs) ? 12 : 1)),
+    });
+    expect(textsOf((await read({ lengthMs: 31 * DAY, coversAllDays: true })).worthALook)).toEqual([QUIET]);
+  },
+);
+
 describe('an instance at a limit', () => {
   const withUsage = (usage: ReturnType<typeof used>, more = {}) => ({
     facts: [placed('db', more), placed('idle')],
