@@ -108,6 +108,10 @@ function describeDetails({ records }: JoinedAction, event: LifecycleEvent, pool:
     .join(' ');
 }
 
+/** The operation on a snapshot or backup can name only the instance, which must not read as created or deleted itself. */
+const findUnnamedCopy = (action: string, subject: Wording['subject']): string | undefined =>
+  subject?.noun === 'instance' ? /^instance-(snapshot|backup)-/.exec(action)?.[1] : undefined;
+
 function describeSuccess(joined: JoinedAction): Wording {
   const { main, records } = joined;
   const event = asEvent(main);
@@ -124,8 +128,10 @@ function describeSuccess(joined: JoinedAction): Wording {
     !eventIn(main) &&
     records.some((each) => each.action === 'instance-updated');
   const isRegular = name !== '' && parsed !== null && before === parsed.noun;
+  const copy = findUnnamedCopy(action, subject);
   const verb =
     IN_INSTANCE.get(action) ??
+    (copy && parsed ? `${parsed.verb} a ${copy} of` : undefined) ??
     CLIENT_VERBS.get(action) ??
     (main.formerly && `renamed ${main.formerly} to`) ??
     (isRefresh ? 'refreshed' : undefined) ??
@@ -153,7 +159,8 @@ function describeAttempt({ main }: JoinedAction, error: string | null | undefine
   const attempt = ATTEMPTS.get(action.slice(action.lastIndexOf('-') + 1));
   const [found] = parseSubject(main, parseAction(asEvent(main))?.noun);
   const special = SPECIAL_ATTEMPTS.get(action);
-  const lead = special ?? (attempt && `the ${attempt} of`);
+  const copy = findUnnamedCopy(action, found);
+  const lead = special ?? (attempt && `the ${attempt} of${copy ? ` a ${copy} of` : ''}`);
   if (lead === undefined || found === null) return null;
   const subject = special ? { noun: 'instance', name: main.instances.join(', ') } : found;
   return { subject, phrase: { lead, ...state(ENDINGS[result]) }, ...(error && { quote: error }) };

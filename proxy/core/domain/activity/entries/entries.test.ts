@@ -77,6 +77,16 @@ describe('one request is one entry', () => {
       'failed | ana | “Creating instance” failed: “no space”',
     ],
     [
+      'a snapshot without an event',
+      [ran([0, 1], 'Snapshotting instance', 'db', 'ana')],
+      'other | ana | Created a snapshot of db',
+    ],
+    [
+      'the deletion of a snapshot without an event',
+      [ran([0, 1], 'Deleting snapshot', 'db', 'ana')],
+      'data-removed | ana | Deleted a snapshot of db',
+    ],
+    [
       'a forced stop',
       [
         sent(0.1, 'instance-paused', 'db', 'ana'),

@@ -59,7 +59,9 @@ const END_OF_MAINTENANCE: Rule = {
   isPart: isMaintenance,
   belongsTo: (part, whole) =>
     weightOf(part) < weightOf(whole) &&
-    part.toMs >= whole.fromMs - EVENT_LAG_MS &&
+    // A failed attempt can be repeated at once, but a success cannot, so its records may come from clocks that differ.
+    (part.toMs >= whole.fromMs - EVENT_LAG_MS ||
+      (part.main.result === 'done' && whole.main.result === 'done')) &&
     Math.abs(part.toMs - whole.main.atMs) <= CONFIRMATION_MS &&
     whole.records.every(({ source }) => source.kind !== part.main.source.kind),
   extends: true,
