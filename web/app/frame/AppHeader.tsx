@@ -97,7 +97,7 @@ export function AppHeader() {
           <strong className="rounded-sm border border-accent px-1.5 text-xs leading-5 font-semibold tracking-wide text-accent">
             DEMO
           </strong>
-          <span className="max-xl:sr-only min-[88rem]:max-[110rem]:sr-only">
+          <span className="max-xl:sr-only min-[96rem]:max-[110rem]:sr-only">
             simulated cluster with sample data
           </span>
           <TextLink to={paths.enroll} className="max-md:hidden">

@@ -19,7 +19,7 @@ export function HeaderMenu() {
   return (
     <nav
       aria-label="Menu"
-      className="flex shrink-0 grow self-stretch text-sm max-[88rem]:hidden print:hidden"
+      className="flex shrink-0 grow self-stretch text-sm max-[96rem]:hidden print:hidden"
     >
       {clusterItems.map(({ name, label, to }) => (
         <Link
@@ -74,7 +74,7 @@ export function Menu() {
   return (
     <nav
       aria-label="Menu"
-      className="flex shrink-0 border-line bg-surface px-2 text-sm max-md:sticky max-md:bottom-0 max-md:z-20 max-md:order-last max-md:mt-auto max-md:h-(--bottom-bar) max-md:border-t md:h-9 md:border-b md:px-4 lg:gap-x-1 min-[88rem]:hidden print:hidden"
+      className="flex shrink-0 border-line bg-surface px-2 text-sm max-md:sticky max-md:bottom-0 max-md:z-20 max-md:order-last max-md:mt-auto max-md:h-(--bottom-bar) max-md:border-t md:h-9 md:border-b md:px-4 lg:gap-x-1 min-[96rem]:hidden print:hidden"
     >
       {items.map(({ name, label, icon, to }) => (
         <Link
