@@ -61,6 +61,8 @@ export const captureDemo = (): Promise<void> =>
     await page.getByRole('main').getByRole('link', { name: 'Usage', exact: true }).click();
     await page.locator('canvas').nth(3).waitFor();
     await capture(page, 'member-usage.png', false);
+    await visit(page, `${proxy.url}/clusters/demo/activity?range=30d`);
+    await capture(page, 'activity.png', false);
     await captureReview(page, proxy.url);
 
     const withoutQuorumMs = startedAtMs - NO_QUORUM.daysAgo * DAY_MS + (NO_QUORUM.minutes * MINUTE_MS) / 2;
