@@ -27,7 +27,8 @@ export function AccessNotice({ snapshot }: { snapshot: ClusterSnapshot }) {
               id={POPOVER_ID}
               label="Get read access"
               align="end"
-              className="w-xl [position-try-fallbacks:flip-block]!"
+              // On a phone, its button ends the page and has no room beside it, so it opens above the bottom bar.
+              className="w-xl [position-try-fallbacks:flip-block]! max-md:inset-[auto_1rem_var(--bottom-bar)_auto]! max-md:[position-area:none]!"
             >
               <div className="flex flex-col gap-3 p-2.5">
                 {advice.steps.map((step) => (
