@@ -54,7 +54,7 @@ test(
       await expect(page.getByRole('main')).toBeFocused();
     });
 
-    for (const size of [{ width: 1440, height: 900 }, PHONE]) {
+    for (const size of [{ width: 1536, height: 900 }, PHONE]) {
       await page.setViewportSize(size);
       await expect(menu.getByRole('link').or(menu.getByRole('button'))).toHaveCount(size === PHONE ? 5 : 9);
       const reveal = async (label: string): Promise<Locator> => {

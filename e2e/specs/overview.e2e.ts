@@ -116,7 +116,7 @@ test.describe('metrics', () => {
         'raise a notice for high memory use and degrade the cluster for a full pool',
         async () => {
           await board.open();
-          await expect(board.problems).toContainText(/Memory .*94% used/);
+          await expect(page.getByRole('region', { name: 'Worth a look' })).toContainText(/Memory .*94% used/);
           await expect(board.page).toHaveTitle(/OK/);
           await expect(board.cell('node-3', 'Memory')).toContainText('nearly full');
           await sim.control.fillPool('node-3', 'local', 0.96);

@@ -23,7 +23,9 @@ test(
       .toBe(false);
     await sim.control.slow('node-3', SLOW_MS);
     await expect(board.cell('node-3', 'Reachable')).toHaveText(/^\d\.\d susually [\d.]+ ms$/);
-    await expect(board.verdict).toContainText(/node-3 is slow to respond: .* usually [\d.]+ m?s\./);
+    await expect(page.getByRole('region', { name: 'Worth a look' })).toContainText(
+      /node-3 is slow to respond: .* usually [\d.]+ m?s\./,
+    );
     await expect(board.names.first()).toHaveText('node-3');
 
     await page.goto('/clusters/prod/timeline?range=15m&as=table');
