@@ -3,7 +3,6 @@
 import { isFinal, maintenanceOf } from '#core/domain/activity/operation.ts';
 import { shapeOf } from '#core/domain/members/member-status.ts';
 import { withLocation } from '#core/domain/members/standalone.ts';
-import { waitsUnprobed } from '#core/domain/members/upgrade.ts';
 import type { LxdClient } from '#core/lxd/client.ts';
 import type { ListedMember } from '#core/lxd/endpoints.ts';
 import { toEvent } from '#core/lxd/read/events.ts';
@@ -11,6 +10,7 @@ import type { Clock } from '#core/util/clock.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Operation } from '#core/wire/operation.ts';
 import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
+import { canServe } from '../state/can-serve.ts';
 import type { Operations } from '../state/operations.ts';
 import { failedAt, succeededAt } from '../state/part.ts';
 import { withSlowPollState } from '../state/snapshot.ts';
@@ -29,10 +29,6 @@ const DEFAULT_PROJECT_ONLY: Failure = {
   kind: 'forbidden',
   message: 'the server allows a subscription only to the default project',
 };
-
-/** A list would hang without the database, or if a load balancer passes it to a member that waits for an upgrade. */
-const canServe = ({ parts, members }: ClusterSnapshot): boolean =>
-  parts.members.status !== 'failed' && !members.some(waitsUnprobed);
 
 export type EventDispatcherDeps = {
   client: LxdClient;

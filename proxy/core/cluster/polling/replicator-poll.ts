@@ -12,6 +12,7 @@ import {
 import type { Clock } from '#core/util/clock.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { ClusterSnapshot, Failure } from '#core/wire/snapshot.ts';
+import { canServe } from '../state/can-serve.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import type { ReplicatorList } from '../state/replicators.ts';
 import type { PollFailures } from './poll-failures.ts';
@@ -65,7 +66,7 @@ export function startReplicatorPoll(deps: ReplicatorPollDeps): ReplicatorPoll {
     everyMs: () => (isRunning() ? WHILE_RUNNING_MS : EVERY_MS),
     maxMs: () => MAX_INTERVAL_MS,
     costShare: COST_SHARE,
-    ready: () => deps.extensions() !== null && deps.snapshot().parts.members.status === 'ok',
+    ready: () => deps.extensions() !== null && canServe(deps.snapshot()),
     async run(isRoutine) {
       const [origin] = deps.candidates();
       if (deps.extensions()?.has(REPLICATORS_EXTENSION) !== true) {

@@ -5,6 +5,7 @@ import { CLUSTER } from '#core/domain/problems/kind.ts';
 import type { Symptom } from '#core/domain/problems/sensor-reading.ts';
 import { DAY_MS, HOUR_MS, SECOND_MS } from '#core/domain/time.ts';
 import type { ClientNames } from '../polling/client-names.ts';
+import { canServe } from '../state/can-serve.ts';
 import type { Sensor } from './sensor.ts';
 
 /** It applies after the expiry too. Nobody has missed a client that has been locked out for longer. */
@@ -16,11 +17,12 @@ const MAX_REPORTED = 100;
 
 export function createClientSensor(clients: Pick<ClientNames, 'listed' | 'reload'>): Sensor {
   let requestedAtMs: number | undefined;
-  return ({ certificates, parts, observedAtMs: nowMs }) => {
+  return (snapshot) => {
+    const { certificates, observedAtMs: nowMs } = snapshot;
     const listed = clients.listed();
     // The first request is that of the event subscription.
     requestedAtMs ??= nowMs;
-    if (parts.members.status === 'ok' && Math.abs(nowMs - requestedAtMs) >= (listed ? EVERY_MS : RETRY_MS)) {
+    if (canServe(snapshot) && Math.abs(nowMs - requestedAtMs) >= (listed ? EVERY_MS : RETRY_MS)) {
       requestedAtMs = nowMs;
       clients.reload();
     }
