@@ -21,11 +21,13 @@ function toEntry(incident: Incident, toMs: number): Entry {
   // A past title is about hosts and instances, if any were down.
   const ofCluster =
     isResolved && pastTitle && worst?.subject.kind === 'cluster' ? (worst.pastText ?? worst.text) : '';
-  // The title of an instance's incident does not follow a host that fails later.
+  // The past title of an instance's incident does not follow a host that fails later.
   const host =
-    problems[0]?.subject.kind === 'instance' && problems.find(({ subject }) => subject.kind === 'member');
+    isResolved &&
+    problems[0]?.subject.kind === 'instance' &&
+    problems.find(({ subject }) => subject.kind === 'member');
   const isNamed = !host || predicate.includes(host.subject.name ?? '');
-  const ofHost = isNamed ? '' : `later, ${(isResolved && host.pastText) || host.text}`;
+  const ofHost = isNamed ? '' : `later, ${host.pastText ?? host.text}`;
   const note = [ofCluster, ofHost]
     .filter((text) => !predicate.toLowerCase().includes(text.toLowerCase()))
     .concat(isResolved ? [] : 'not resolved')
