@@ -52,11 +52,11 @@ export function WorthALook({ digest, board, nameOf }: WorthALookProps): ReactNod
         before={
           board &&
           notices.slice(0, max).map(({ item, code }) => (
-            <LabeledLine key={item.key} label={topicOfNotice(code)}>
-              <Suspense>
+            <Suspense key={item.key}>
+              <LabeledLine label={topicOfNotice(code)}>
                 <Notice board={board} item={item} />
-              </Suspense>
-            </LabeledLine>
+              </LabeledLine>
+            </Suspense>
           ))
         }
         after={
