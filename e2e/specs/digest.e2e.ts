@@ -5,7 +5,8 @@ import { expect, expectAccessible, test } from '../fixtures.ts';
 
 const panelOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 
-test.use({ certificate: 'admin', plans: { prod: { members: 3 } } });
+// With more instances, one is in Error, and its notice would join the list.
+test.use({ certificate: 'admin', plans: { prod: { members: 3, instances: 6 } } });
 
 test('a short digest moves nothing, stays text and links to its evidence', async ({ board, page }) => {
   const released = Promise.withResolvers<void>();
@@ -16,7 +17,7 @@ test('a short digest moves nothing, stays text and links to its evidence', async
   // A forecast needs days of history.
   await page.route('**/api/digest?*', async (route) => {
     const response = await route.fetch();
-    const worthALook = { lines: [{ cluster: 'prod', topic: 'Space', parts }], notes: [] };
+    const worthALook = { lines: [{ cluster: 'prod', topic: 'Space', parts }], more: [], count: 1, notes: [] };
     const happened = { lines: [], notes: [[{ text: 'No incidents.' }]] };
     await released.promise;
     await route.fulfill({ response, json: { ...(await response.json()), worthALook, happened } });

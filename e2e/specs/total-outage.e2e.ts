@@ -41,7 +41,7 @@ test.describe('on the home page', () => {
     const step = page.getByRole('note', { name: 'Next step' });
     const unreachable = page.getByRole('row', { name: /^node-\d Unreachable/ });
     await page.goto('/');
-    await expect(board.verdict).toContainText('fine');
+    await expect(board.verdict).toContainText('All servers are up.');
     for (const { name } of await sim.control.members()) await sim.control.cutPower(name);
     await expect(board.verdict).toContainText('Unreachable · prod', { timeout: 60_000 });
     await expect(step).toContainText('Check');
