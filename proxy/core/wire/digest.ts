@@ -41,7 +41,7 @@ export const DigestEvent = z.extend(DigestLine, {
 });
 export type DigestEvent = z.infer<typeof DigestEvent>;
 
-/** Each note is a sentence. It counts what has no line, says what is unknown, or says that there is nothing. */
+/** Sentences below a section: the number of omitted lines, missing data, or the text of an empty section. */
 const Notes = z.array(z.array(DigestPart));
 
 /** Response to `GET /api/digest`. A section without lines has at least one note. */

@@ -58,7 +58,7 @@ export type Slots = {
   BandIncident: ComponentType<{ incident: IncidentSummary }>;
   BandOutlook: ComponentType<{ cluster: string; member: string }>;
   Digest: ComponentType<DigestProps>;
-  /** Counts what is worth a look, after `prefix`. It is empty if there is nothing. */
+  /** Renders `prefix` and the number of lines in "Worth a look", unless that number is 0. */
   LookCount: ComponentType<Omit<DigestProps, 'nowMs'> & { prefix: string }>;
   HeaderTools: ComponentType<HeaderProps>;
   HeaderNote: ComponentType<{ cluster: string; member: string | null; instance?: InstanceRef }>;

@@ -25,7 +25,7 @@ export function collectLooks(digest: Digest | undefined, board: DigestProps['boa
     notices,
     lines: others,
     count: count - all.length + others.length + notices.length,
-    // Without lines, the note says that there is nothing.
+    // An empty digest has the note "Nothing needs a look", which a newer notice would contradict.
     notes: count === 0 && notices.length > 0 ? [] : notes,
   };
 }

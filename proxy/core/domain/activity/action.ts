@@ -96,10 +96,10 @@ const isVerb = (verb: string): verb is Verb => Object.hasOwn(VERBS, verb);
 
 /** Returns a sentence such as `ana evacuated node-3: 5 instances moved, 2 stopped`. */
 export const describeAction = (action: DescribedAction): string =>
-  `${action.by ?? 'An operator'} ${describeDeed(action)}`;
+  `${action.by ?? 'An operator'} ${describePredicate(action)}`;
 
 /** Returns that sentence without its person. */
-export function describeDeed(action: DescribedAction): string {
+export function describePredicate(action: DescribedAction): string {
   const { verb, what, state, aborted } = action;
   const [infinitive, progressive, done] = isVerb(verb) ? VERBS[verb] : [verb, verb, verb];
   if (state === 'running') return `${progressive} ${what}`;

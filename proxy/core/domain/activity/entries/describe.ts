@@ -4,7 +4,7 @@ import { MIGRATED } from '#core/domain/instances/instance-events.ts';
 import { decodePathSegment } from '#core/domain/text/path-segment.ts';
 import type { LifecycleEvent } from '#core/wire/event.ts';
 import type { Operation } from '#core/wire/operation.ts';
-import { describeDeed, describeInstanceOutcomes } from '../action.ts';
+import { describeInstanceOutcomes, describePredicate } from '../action.ts';
 import { describeEvent, parseAction } from '../format-event.ts';
 import { describeRepeats } from '../operation.ts';
 import { type ProductOfVersion, describeStoredChange } from './describe-change.ts';
@@ -64,7 +64,7 @@ const IN_INSTANCE: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** What a person did in the events whose subject has no name. */
-const DEEDS: ReadonlyMap<string, string> = new Map([
+const PREDICATES: ReadonlyMap<string, string> = new Map([
   ['cluster-certificate-updated', 'changed the cluster certificate'],
   ['cluster-token-created', 'created a join token'],
   ['config-updated', 'changed the server configuration'],
@@ -146,8 +146,8 @@ function describeSuccess(joined: JoinedAction): Wording {
     const after = describeDetails(joined, event, pool);
     return { subject, phrase: { verb, ...(after && { after }) }, ...more };
   }
-  const deed = main.people.length > 0 && DEEDS.get(action);
-  if (deed) return { subject: null, phrase: { predicate: deed, isDeed: true } };
+  const byPerson = main.people.length > 0 && PREDICATES.get(action);
+  if (byPerson) return { subject: null, phrase: { predicate: byPerson, followsPerson: true } };
   if (name === '') return { subject: null, phrase: { predicate: before }, ...more };
   // Without a known verb, `name` begins with the server's name of the event.
   const lead = before === '' && predicate === '' ? action : before;
@@ -229,7 +229,7 @@ export function describe(joined: JoinedAction, productOf: ProductOfVersion): Wor
       const { message } = source.action;
       return {
         subject: null,
-        phrase: { predicate: describeDeed(source.action), isDeed: true },
+        phrase: { predicate: describePredicate(source.action), followsPerson: true },
         ...(message && { quote: message }),
       };
     }

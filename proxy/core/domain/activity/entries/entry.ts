@@ -17,14 +17,15 @@ export type VerbPhrase = { verb: string; after?: string };
 
 /**
  * What happened to the subject, as in "the start of db failed". Without `plural`, the entries of different subjects
- * share no row. `page` has the path segments of a page that the predicate links to. With `isDeed`, the predicate follows the person.
+ * share no row. `page` has the path segments of a page that the predicate links to.
  */
 export type StatePhrase = {
   lead?: string;
   predicate: string;
   plural?: string;
   page?: string[];
-  isDeed?: true;
+  /** Set if the person is the grammatical subject, as in "ana created a join token". */
+  followsPerson?: true;
 };
 
 export const state = (predicate: string, plural = predicate): StatePhrase => ({ predicate, plural });

@@ -29,7 +29,7 @@ import { OPERATION_CANCELED, TOKEN_ENDED, changeIn, eventIn, isTransfer, operati
 /** A client sends the requests of one command within this time, as for `lxc delete --force`. */
 const SAME_COMMAND_MS = 10 * SECOND_MS;
 
-/** The time at which Rollcall found a difference says nothing about an operation, and a profile starts none. */
+/** An edit that polling detected has no exact time to match, and an edit inherited from a profile has no operation. */
 function canHaveOperation({ main }: JoinedAction): boolean {
   const event = eventIn(main);
   return event !== undefined && event.sinceMs === undefined && !event.edit?.inherited;
@@ -109,7 +109,7 @@ function isStepOf(part: JoinedAction, whole: JoinedAction): boolean {
   if (!STEPS.get(whole.main.action)?.test(action) || whole.main.isSideEffect) return false;
   if (isTransfer(whole.main) && !hasFailed(whole)) return false;
   if (hasFailed(part)) return hasFailed(whole) && whole.main.action === MIGRATED && overlap(part, whole);
-  // Somebody has asked for a pause that has an operation.
+  // A pause or resume with its own operation was requested, so it is not a side effect.
   if (/-(?:paused|resumed)$/.test(action) && hasOperation(part)) return false;
   if (isSideEffect) return true;
   // A stop after a successful start is a crash.

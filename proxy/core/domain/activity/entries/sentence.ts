@@ -148,9 +148,9 @@ function describeState(
   { isProse, viewedAtMs = null }: SentenceOptions,
 ): Clause {
   const { subjects, isPlural, startsWithName, by } = terms;
-  const { lead = '', predicate, plural = predicate, page, isDeed } = phrase;
+  const { lead = '', predicate, plural = predicate, page, followsPerson } = phrase;
   const text = isPlural ? plural : predicate;
-  if (isDeed)
+  if (followsPerson)
     return {
       parts: [{ text: isProse && by !== null ? leading(actorClause(by, text)) : capitalize(text) }],
       link: 'and',
