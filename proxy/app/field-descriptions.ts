@@ -228,7 +228,7 @@ export function registerFieldDescriptions(): void {
     newestBackup:
       'The newest backup that the server stores. Omitted at earlier times, and while the backups have not been read.',
     exportedAtMs:
-      'When a client last requested an export while Rollcall was watching. The client may not have saved it.',
+      'The creation time of the newest backup that a client requested while Rollcall was watching. The client may not have saved it.',
     replica:
       'The newest copy that a replicator has made, and the name of its cluster link. Omitted at earlier times.',
     ignore: '`user.rollcall.ignore`, cut to 200 characters. It can have entries that are not valid codes.',

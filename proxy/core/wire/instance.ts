@@ -34,7 +34,7 @@ export const Instance = z.object({
   newestSnapshot: z.exactOptional(NewestReading),
   /** The newest backup that the server stores. */
   newestBackup: z.exactOptional(NewestReading),
-  /** When a client last requested an export while Rollcall was watching. It may not have saved it. */
+  /** The creation time of the newest backup that a client requested. The client may not have saved it. */
   exportedAtMs: z.exactOptional(z.number()),
   /** The newest copy that a replicator has made. It has the state of `atMs`, and `link` names the other cluster. */
   replica: z.exactOptional(z.object({ link: z.string(), atMs: z.number(), finishedAtMs: z.number() })),

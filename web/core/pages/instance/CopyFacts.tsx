@@ -47,8 +47,8 @@ export function CopyFacts({ instance, nowMs }: { instance: Instance; nowMs: numb
       <ReadingFact label="Newest snapshot" reading={newestSnapshot} nowMs={nowMs} />
       {newestBackup?.value && <ReadingFact label="Newest backup" reading={newestBackup} nowMs={nowMs} />}
       {exportedAtMs !== undefined && (
-        <Fact label="Last export">
-          Requested <Timestamp atMs={exportedAtMs} nowMs={nowMs} />
+        <Fact label="Newest export">
+          Requested, with data from <Timestamp atMs={exportedAtMs} nowMs={nowMs} />
         </Fact>
       )}
       {replica && (
