@@ -97,7 +97,8 @@ function describePart({ findings, fromMs, toMs, madeAtMs }: Report): Passage[] {
   const [worst] = findings.episodes;
   if (worst === undefined || (worst.since.atMs >= fromMs && Math.min(endOf(worst), madeAtMs) <= toMs))
     return [];
-  const down = describeDowntimes(findings.instances);
+  // The downtimes are those of the whole range.
+  const down = findings.episodes.length === 1 ? describeDowntimes(findings.instances) : null;
   const within = down === null ? '' : ` Within this range, ${down}.`;
   return [{ text: `This report covers only part of the incident.${within} The whole incident:` }];
 }

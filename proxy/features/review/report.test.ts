@@ -17,6 +17,7 @@ import {
 import { span, statusHistoryOf } from '#core/domain/testing/status-history.ts';
 import { assess } from '#core/domain/verdict/assess.ts';
 import { ok } from '#core/util/result.ts';
+import type { InstanceSpans } from '#core/wire/instance-history.ts';
 import type { Occurrence } from '#core/wire/occurrence.ts';
 import type { ProblemRecord } from '#core/wire/problem.ts';
 import { type Findings, investigate } from './findings.ts';
@@ -97,7 +98,10 @@ function incident(differs: Partial<Report> = {}): Report {
   };
 }
 
-async function reportOf(differs: Partial<Report> = {}): Promise<string> {
+async function reportOf(
+  differs: Partial<Report> = {},
+  histories: InstanceSpans['instances'] = [],
+): Promise<string> {
   const whole = incident(differs);
   const { fromMs, toMs, rangeHistory } = whole;
   const within = <T extends { atMs: number; kind: string }>(
@@ -126,7 +130,7 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
     instances: async (member: string) =>
       ok({ part: well.parts.members, value: (RUNNING[member] ?? []).map((name) => instance(name, member)) }),
     allInstances: async () => ok({ part: well.parts.members, value: [] }),
-    spans: async () => ok({ fromMs, toMs, instances: [], omitted: 0 }),
+    spans: async () => ok({ fromMs, toMs, instances: histories, omitted: 0 }),
     transitions: async () => ok({ interruptions: [], members: [] }),
     changes: async (query: Parameters<typeof within>[1]) => within(rangeHistory.changes, query),
     occurrences: async (query: Parameters<typeof within>[1]) => within(rangeHistory.occurrences, query),
@@ -336,13 +340,21 @@ describe('a report', () => {
 
 describe('the first paragraph', () => {
   const at = (minutes: number, seconds = 0): number => FROM_MS + minutes * MINUTE + seconds * 1000;
-  const reportWith = (problems: ProblemRecord[], differs: Partial<Report> = {}, changes = [change(0)]) => {
+  const reportWith = (
+    problems: ProblemRecord[],
+    differs: Partial<Report> = {},
+    changes = [change(0)],
+    histories: InstanceSpans['instances'] = [],
+  ) => {
     const statusHistory = statusHistoryOf({ nowMs: TO_MS, toMs: TO_MS, firstMs: 0, problems });
-    return reportOf({
-      rangeHistory: { statusHistory, changes, occurrences: [], notes: [] },
-      zone: 'UTC',
-      ...differs,
-    });
+    return reportOf(
+      {
+        rangeHistory: { statusHistory, changes, occurrences: [], notes: [] },
+        zone: 'UTC',
+        ...differs,
+      },
+      histories,
+    );
   };
   const first = async (...args: Parameters<typeof reportWith>) =>
     (await reportWith(...args)).split('\n\n')[1];
@@ -374,6 +386,41 @@ describe('the first paragraph', () => {
     expect(await first(lost, { fromMs: at(12), toMs: at(13, 25) }, signs)).toBe(QUORUM);
     expect(await first(lost, { fromMs: at(12, 30), toMs: at(13) }, signs)).toBe(
       `This report covers only part of the incident. The whole incident: ${QUORUM}`,
+    );
+  });
+
+  it('credits a cut incident only with its own downtime', async () => {
+    const outages = [
+      ['db', at(1), at(11)],
+      ['web', at(20), at(23)],
+    ] as const;
+    const cutReport = async (count: number) => {
+      const problems = outages
+        .slice(0, count)
+        .map(([name, ...times]) =>
+          problemInterval('instance-stopped', { kind: 'instance', name, member: 'node-1' }, ...times),
+        );
+      const histories = outages.slice(0, count).map(([name, fromMs, toMs]) => ({
+        project: 'default',
+        name,
+        formerNames: [],
+        spans: [
+          {
+            fromMs,
+            toMs,
+            state: 'observed',
+            status: 'Stopped',
+            member: 'node-1',
+            condition: 'down',
+            downtime: { startedAtMs: fromMs, endedAtMs: toMs, witnessed: true },
+          } as const,
+        ],
+      }));
+      return first(problems, { fromMs: at(10) }, [], histories);
+    };
+    expect(await cutReport(1)).toContain('Within this range, 1 instance was down for 1 min.');
+    expect(await cutReport(2)).toMatch(
+      /^This report covers only part of the incident\. The whole incident: /,
     );
   });
 
