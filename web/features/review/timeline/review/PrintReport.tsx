@@ -95,12 +95,12 @@ function ReportDocument(props: PrintReportProps) {
       {data === '' && (
         <p>{error?.message} The report is not loaded. To print it, select Export, then Print report.</p>
       )}
-      <ReportText markdown={opening} isPrinted />
+      <ReportText markdown={opening} />
       <h2>Lanes</h2>
       <div>
         <PrintLanes statusHistory={props.statusHistory} bounds={props.range} />
       </div>
-      <ReportText markdown={sections.join('')} isPrinted />
+      <ReportText markdown={sections.join('')} />
     </article>
   );
 }

@@ -9,6 +9,12 @@ it('prints escaped names as text, and the headings of a note within its quote', 
   expect(html).toMatch(/<blockquote.*<h4.*Cause.*&lt;img src=x&gt;.*<\/blockquote>/);
 });
 
+it('keeps the address of a link out of its sentence', () => {
+  const html = renderToStaticMarkup(<ReportText markdown="[db](<https://example.org/db>) was changed." />);
+  expect(html).toContain('href="https://example.org/db"');
+  expect(html.replaceAll(/<.*?>/g, '')).toBe('db was changed.');
+});
+
 it('prints a note as Markdown although the report has it in a code block', () => {
   const markdown = '> ````markdown\n> **Run** `lxc start <name>`\n> ````\n';
   const html = renderToStaticMarkup(<ReportText markdown={markdown} />);

@@ -8,20 +8,14 @@ import { TextAnchor } from '#web/ui/TextLink.tsx';
 const MAX_ROWS = 1000;
 
 /** Renders the server's Markdown report. Its quotes are notes, which look as they do on the timeline. */
-export const ReportText = ({
-  markdown,
-  isPrinted = false,
-}: {
-  markdown: string;
-  isPrinted?: boolean;
-}): ReactNode =>
+export const ReportText = ({ markdown }: { markdown: string }): ReactNode =>
   markdown.split('\n\n').map((block, index) =>
     block.startsWith('>') ? (
       <blockquote key={index} className="border-l-2 border-edge pl-3">
         <Markdown text={noteOf(block)} />
       </blockquote>
     ) : (
-      <MarkdownTokens key={index} tokens={lexer(block)} rules={isPrinted ? RULES : SCREEN_RULES} />
+      <MarkdownTokens key={index} tokens={lexer(block)} rules={RULES} />
     ),
   );
 
@@ -33,34 +27,24 @@ function noteOf(quote: string): string {
 
 const RULES: MarkdownRules = { classNames: {}, renderOther };
 
-/** The server escapes all text from clusters and users, so every link is its own. */
-const SCREEN_RULES: MarkdownRules = {
-  classNames: {},
-  renderOther: (token, children) =>
-    token.type === 'link' && /^https?:/.test(token.href) && token.raw.startsWith('[') ? (
-      <TextAnchor href={token.href}>{children}</TextAnchor>
-    ) : token.type === 'table' ? (
-      <div tabIndex={0} role="group" aria-label="Table" className="overflow-x-auto">
-        <Table {...token} />
-      </div>
-    ) : (
-      renderOther(token, children)
-    ),
-};
-
 function renderOther(token: MarkedToken, children: ReactNode): ReactNode {
   switch (token.type) {
     case 'heading':
       return token.depth === 1 ? <h1>{children}</h1> : <h2>{children}</h2>;
     case 'table':
-      return <Table {...token} />;
+      return (
+        <div tabIndex={0} role="group" aria-label="Table" className="overflow-x-auto">
+          <Table {...token} />
+        </div>
+      );
     case 'codespan':
       return token.text;
     case 'link':
-      return (
-        <>
-          {children}: {token.href}
-        </>
+      // The server escapes all text from clusters and users, so every link in brackets is its own.
+      return /^https?:/.test(token.href) && token.raw.startsWith('[') ? (
+        <TextAnchor href={token.href}>{children}</TextAnchor>
+      ) : (
+        token.raw
       );
     default:
       return token.raw;
