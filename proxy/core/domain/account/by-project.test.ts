@@ -52,6 +52,17 @@ it('counts each project, largest first, including the names that are not recorde
   ]);
 });
 
+it('names an instance that is still down before those that are back', () => {
+  const reboot = problemInterval('rebooted', 'h3', 0, MINUTE, {
+    params: listParams('restarted', ['app', 'cache', 'mail']),
+  });
+  const down = problemInterval('instance-stopped', { kind: 'instance', name: 'web', member: 'h3' }, 0, null);
+  expect(incidentRowOf(accountOf([reboot, down].map(fromRecord)))).toMatchObject({
+    down: ['web', 'app', 'cache'],
+    downCount: 4,
+  });
+});
+
 it('tells a team only of its own projects', () => {
   expect(instanceList(groupsOf(limited(rack, 'shop', 'analytics')))).toBe(
     '70 instances (54 in shop and 16 in analytics)',

@@ -14,7 +14,7 @@ import { actorClauses } from './outcome.ts';
 import { clusterOutageOf } from './past-title.ts';
 import { compareSeriousness } from './seriousness.ts';
 import { eventsOf } from './summary-events.ts';
-import { type Alike, clauseOfAlike, instanceClause, membersOf, pastPredicate } from './topics.ts';
+import { type Alike, clauseOfAlike, inState, instanceClause, membersOf, pastPredicate } from './topics.ts';
 import { isUnexpectedStop } from './why-down.ts';
 
 /** The row counts the others. */
@@ -66,10 +66,11 @@ function causeOf(account: Account): string | null {
 export function incidentRowOf(account: Account): IncidentRow {
   const lost = lostInstances(account);
   const [{ names, total }, projects] = [tally(lost), projectsOf(lost)];
+  const stillDown = tally(inState(account, 'down')).names;
   const [action] = actorClauses(account);
   return {
     cause: causeOf(account),
-    down: names.slice(0, MAX_NAMES),
+    down: [...new Set([...stillDown, ...names])].slice(0, MAX_NAMES),
     downCount: total,
     ...(isListedByProject({ total, projects }) && { downByProject: projects.slice(0, MAX_NAMES) }),
     otherInstances: describeOtherInstances(account).join(', '),
