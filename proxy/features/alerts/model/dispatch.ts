@@ -3,6 +3,7 @@
 import { pastTitleOf } from '#core/domain/account/past-title.ts';
 import { titleOf } from '#core/domain/account/title.ts';
 import { limitProblem, limitSituation } from '#core/domain/problems/project-view.ts';
+import { isMemberOutage } from '#core/domain/problems/record.ts';
 import { leading, paragraph } from '#core/domain/text/clause.ts';
 import type { LastSent, TrackedProblem } from '#core/history/stored/incident-state.ts';
 import type { Account, AccountProblem } from '#core/wire/account.ts';
@@ -41,7 +42,8 @@ export const isConcerned = (channel: Recipient, problem: TrackedProblem, dispatc
 
 /**
  * A channel reads the whole incident as context, except for other projects and for silenced problems that it never
- * knew of. A silenced member still explains a lost quorum. Every sentence for a channel is written from this report.
+ * knew of. A silenced member still explains a lost quorum, and a host whose outage was notified is not back with all its
+ * instances while a silenced one is down. Every sentence for a channel is written from this report.
  */
 export function reportFor(
   channel: Recipient,
@@ -50,8 +52,12 @@ export function reportFor(
 ): Report {
   const { projects } = channel;
   const team = { ...channel, levels: null, members: null };
+  const notifiedHosts = membersOf(knownTo(channel, [...dispatch.open, ...ended]).filter(isMemberOutage));
   const isMuted = (problem: TrackedProblem): boolean =>
-    problem.isSilenced && problem.subject.kind !== 'member' && notifiedRevision(problem, channel) === 0;
+    problem.isSilenced &&
+    problem.subject.kind !== 'member' &&
+    notifiedRevision(problem, channel) === 0 &&
+    !(problem.subject.kind === 'instance' && notifiedHosts.includes(problem.subject.member ?? ''));
   const isShown = (problem: TrackedProblem): boolean =>
     !isMuted(problem) && (projects === null || isConcerned(team, problem, dispatch));
   const report = { ...dispatch, open: dispatch.open.filter(isShown), ended: ended.filter(isShown) };
