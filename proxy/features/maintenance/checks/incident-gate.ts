@@ -73,7 +73,8 @@ export function incidentGate(
     };
 
   const situation = situationOf(polled, nowMs);
-  const open = openProblems(situation).filter(
+  const all = openProblems(situation);
+  const open = all.filter(
     ({ code, subject }) =>
       !isExempt(subject.member) && !(OWN_EVACUATION.has(code) && subject.member === member),
   );
@@ -90,7 +91,10 @@ export function incidentGate(
   const textsOf = (...levels: string[]): string[] =>
     reasons.flatMap(({ level, text }) => (levels.includes(level) ? text : []));
   const problems = textsOf('critical', 'degraded');
-  const isExplained = polled.parked?.explainIncident === true && polled.parked.names.every(isExempt);
+  const isExplained =
+    (polled.parked?.explainIncident === true && polled.parked.names.every(isExempt)) ||
+    // The incident of a failed evacuation lasts until the second attempt. Its other problems are checked below.
+    all.some(({ code, subject }) => code === 'evacuation-incomplete' && subject.member === member);
   if (polled.incident !== undefined && !isExplained) {
     const remedy = problems.length === 0 ? 'Wait until it is resolved.' : 'Resolve it first.';
     return {
