@@ -77,6 +77,12 @@ it('offers to restore a healed member whose evacuation is incomplete', () => {
   expect(headline?.nextStep?.action).toEqual({ kind: 'restore', member: 'node-2' });
 });
 
+it('keeps the warning not to power off a member whose evacuation is incomplete', () => {
+  const members = [one, evacuated('node-2', MINUTE, { leftRunning: 1 }), three];
+  const [headline] = briefingOf({ members, problems: [problemOf('evacuation-incomplete')] });
+  expect(headline?.detail).toContain('Do not power it off.');
+});
+
 it('states a loss of quorum and its members as one item', () => {
   const [headline, ...others] = briefingOf(listFailing('timeout', 1, MINUTE));
   expect(headline).toMatchObject({ level: 'critical', members: ['node-2', 'node-3'] });

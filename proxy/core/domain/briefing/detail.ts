@@ -65,6 +65,8 @@ function describeReason(
   if (code === 'healed') return `${product} evacuated ${nameList(reason.members)} after a failure.`;
   // A long title only counts the instances that wait.
   if (code === 'evacuated-too-long' && first.state === 'present') return reason.text;
+  // The title does not say that instances still run there, and that the host must stay on.
+  if (code === 'evacuation-incomplete' && first.state === 'present') return reason.text;
   if (problem?.host !== undefined && isNotResponding(problem)) return '';
   // The title of these problems does not say why Rollcall reports them.
   const needsReason = subject.kind === 'cluster' || (problem !== undefined && isMemberOutage(problem));
