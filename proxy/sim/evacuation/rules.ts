@@ -128,6 +128,7 @@ const lxd521: EvacuationRules = {
   requiresReadyPools: true,
   rejectsMoveToEvacuated: true,
   movesByCopy: false,
+  localVolumeFails: 'start',
   requestors: { ...lxd50.requestors, migration: 'empty' },
 };
 

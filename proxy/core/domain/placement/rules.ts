@@ -76,6 +76,8 @@ export type PlacementRules = {
    * target.
    */
   missingVolumeFails: 'move' | 'start';
+  /** A request to stop a Frozen instance fails unless it is forced. See `doInstanceStatePut` in lxd/instance_state.go. */
+  rejectsFrozenShutdown: boolean;
   /** A restore accepts `mode: skip`, even if no API extension announces it. */
   restoreWithoutInstances: boolean;
   /** The server rejects an evacuation or restore while a storage pool is unavailable on the member. */
@@ -112,6 +114,7 @@ const LXD_5_0: PlacementRules = {
   readyOrFrozenInRestore: 'restart',
   evacuationDeletesBackups: true,
   missingVolumeFails: 'move',
+  rejectsFrozenShutdown: false,
   restoreWithoutInstances: false,
   requiresReadyPools: false,
   exclusiveMaintenance: [],
@@ -121,6 +124,8 @@ const LXD_5_21: PlacementRules = {
   ...LXD_5_0,
   readyOrFrozenInRestore: 'unknown',
   evacuationDeletesBackups: false,
+  missingVolumeFails: 'start',
+  rejectsFrozenShutdown: true,
   migratesManagedParent: true,
   autostartsOnTarget: 'unless-live',
   projectGroups: 'filter',

@@ -53,8 +53,8 @@ export type PlacementState = {
   /** The instances of all members and projects. */
   instances: readonly PlacementInstance[];
   pools: readonly { name: string; remote: boolean | null }[];
-  /** The networks of the default project. */
-  networks: readonly { name: string; type: string; managed: boolean }[] | null;
+  /** The networks of the default project. `hasDns` is only needed for the preview of a move. */
+  networks: readonly { name: string; type: string; managed: boolean; hasDns?: boolean }[] | null;
   projects: readonly { name: string; config: StringMap }[] | null;
   placementGroups: readonly PlacementGroup[] | null;
   hasScriptlet: boolean | null;

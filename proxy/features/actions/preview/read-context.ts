@@ -38,7 +38,14 @@ const Instances = responseListOf(
   }),
 );
 const Pools = responseListOf(z.object({ name: z.string(), driver: text() }));
-const Networks = responseListOf(z.object({ name: z.string(), type: text(), managed: z.boolean() }));
+const Networks = responseListOf(
+  z
+    .object({ name: z.string(), type: text(), managed: z.boolean(), config: stringMap })
+    .transform(({ config, ...network }) => ({
+      ...network,
+      hasDns: network.managed && config['dns.mode'] !== 'none',
+    })),
+);
 const Configured = responseListOf(
   z.object({ name: z.string(), project: text('default'), config: stringMap }),
 );

@@ -153,7 +153,7 @@ describe('a forced move with a volume on a local pool', () => {
     expect(planOf('LXD 5.0', instance('db', options))).toMatchObject({ outcome: 'fails', eligible: [] });
   });
 
-  it.each(['Incus 6', 'Incus 7'] as const)('fails after the move on %s', (server) => {
+  it.each(['LXD 6.10', 'Incus 6', 'Incus 7'] as const)('fails after the move on %s', (server) => {
     const plan = planOf(server, instance('db', options));
     expect(plan).toMatchObject({ outcome: 'fails', eligible: ['node-1', 'node-2'] });
   });
@@ -168,6 +168,23 @@ describe('a forced move with a volume on a local pool', () => {
       });
     },
   );
+});
+
+describe('an instance of the same name in another project, on the only target', () => {
+  const devices = { eth0: { type: 'nic', network: 'managed' } };
+  it.each([
+    ['on the same bridge', {}, devices, true, 'fails'],
+    ['on a bridge without DNS', {}, devices, false, 'restarts'],
+    ['on another network', {}, { eth0: { type: 'nic', network: 'ovn' } }, true, 'restarts'],
+    ['if this one is stopped', { status: 'Stopped' }, devices, true, 'moves-stopped'],
+  ])('%s', (_, own, otherDevices, hasDns, outcome) => {
+    const other = instance('web', { project: 'shop', location: 'node-1', devices: otherDevices });
+    const plan = evacuate('LXD 6.10', [instance('web', { devices, ...own }), other], {
+      members: [member('node-1'), member('node-3')],
+      networks: [{ name: 'managed', type: 'bridge', managed: true, hasDns }],
+    });
+    expect(outcomesOf(plan)).toEqual({ web: outcome });
+  });
 });
 
 describe('after an error', () => {

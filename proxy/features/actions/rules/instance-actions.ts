@@ -64,7 +64,14 @@ export function planStateChange(
       const advice = isInError(instance) ? ' Force it to stop first.' : '';
       return planned(instance, 'unknown', `The server reports the instance as Error.${advice}`);
     }
-    if (change === 'stop') return stop(instance);
+    if (change === 'stop')
+      return instance.status === 'Frozen' && !isForced && rulesFor(state.server).rejectsFrozenShutdown
+        ? planned(
+            instance,
+            'fails',
+            'This server cannot shut down a frozen instance. Unfreeze it first, or force the stop.',
+          )
+        : stop(instance);
     if (isProtected && isRunning(instance) === (change === 'restart')) {
       const result = change === 'restart' ? ' The instance is left stopped.' : '';
       return planned(instance, 'fails', `${START_PROTECTED_REASON}${result}`, { cause: 'start-protected' });

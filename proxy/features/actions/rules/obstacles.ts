@@ -82,7 +82,35 @@ export function targetObstacle(
   if (!projectAllows(instance, target, state, rules))
     return `Project ${instance.project} is restricted to cluster groups that do not include ${name}.`;
   const pool = unavailablePoolOf(instance, target);
-  return pool === undefined ? null : `Pool ${pool} is unavailable on ${name}.`;
+  if (pool !== undefined) return `Pool ${pool} is unavailable on ${name}.`;
+  return isRunning(instance) ? nameConflict(instance, name, state) : null;
+}
+
+/** Returns the managed bridges that give the instance a DNS name, each with its VLAN. */
+function dnsBridgesOf(instance: PlacementInstance, { networks }: PlacementState): string[] {
+  return Object.values(instance.expanded_devices).flatMap(({ type, network, nictype, parent, vlan = '' }) => {
+    const name = nictype === 'bridged' ? parent : network;
+    const bridge = networks?.find((each) => each.name === name && each.type === 'bridge');
+    return type === 'nic' && bridge?.hasDns === true ? `${name} ${vlan}` : [];
+  });
+}
+
+/**
+ * The server checks DNS names for each member, across projects, so the move succeeds and the start fails.
+ * See `checkAddressConflict` in lxd/device/nic_bridged.go.
+ */
+function nameConflict(instance: PlacementInstance, target: string, state: PlacementState): string | null {
+  const bridges = dnsBridgesOf(instance, state);
+  const other = (bridges.length === 0 ? [] : state.instances).find(
+    (each) =>
+      each.location === target &&
+      each.name === instance.name &&
+      each.project !== instance.project &&
+      dnsBridgesOf(each, state).some((bridge) => bridges.includes(bridge)),
+  );
+  return other === undefined
+    ? null
+    : `It cannot start on ${target}, where ${other.project}/${other.name} has the same name on the same bridge.`;
 }
 
 /** Returns a warning for a forced migration of an instance that has a host-specific device. */

@@ -131,3 +131,12 @@ describe('a VM in Error', () => {
     });
   });
 });
+
+it.each([
+  ['LXD 6.10', false, 'fails'],
+  ['LXD 6.10', true, 'stops'],
+  ['LXD 5.0', false, 'stops'],
+] as const)('the stop of a frozen instance on %s (forced: %s) %s', (server, isForced, outcome) => {
+  const all = [instance('a', { status: 'Frozen' })];
+  expect(outcomesOf(planStateChange(stateOf(server, all), all, 'stop', isForced))).toEqual({ a: outcome });
+});
