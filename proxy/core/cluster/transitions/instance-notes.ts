@@ -31,10 +31,15 @@ const isStopped = ({ status, lastKnown }: Instance): boolean =>
 /** `saved` are the instances from history. A record ends soon after its stop, so the reason lives on here. */
 export function keepNotes(saved: readonly Instance[]): NoteKeeper {
   const stops = new Map<string, InstanceReason | null>();
+  /** The last start before each saved stop. After a later one, the saved reason is that of another stop. */
+  const savedStarts = new Map<string, number>();
   const former = new Map<string, NonNullable<Instance['formerly']>>();
   for (const instance of saved) {
     const { reason = { kind: 'unrecorded' }, formerly } = instance;
-    if (isStopped(instance)) stops.set(instanceId(instance), reason);
+    if (isStopped(instance)) {
+      stops.set(instanceId(instance), reason);
+      savedStarts.set(instanceId(instance), instance.lastUsedAtMs ?? 0);
+    }
     if (formerly) former.set(instanceId(instance), formerly);
   }
   let notes: InstanceNotes = new Map();
@@ -54,14 +59,19 @@ export function keepNotes(saved: readonly Instance[]): NoteKeeper {
       if (listed === last?.listed && jsonEqual(changing, last.changing)) return notes;
       last = { listed, changing };
 
-      for (const [id, reason] of recorded) stops.set(id, reason);
-      for (const known of [stops, former])
+      for (const [id, reason] of recorded) {
+        stops.set(id, reason);
+        savedStarts.delete(id);
+      }
+      for (const known of [stops, savedStarts, former])
         for (const id of known.keys()) if (!listed.has(id) && !mayReturn(id)) known.delete(id);
       const freezes = new Map(changing[1]);
       const next = new Map<string, Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>>();
       for (const [id, instance] of listed) {
         if (!isStopped(instance)) stops.delete(id);
         else if (!stops.has(id)) stops.set(id, { kind: 'never-seen-running' });
+        else if ((instance.lastUsedAtMs ?? 0) > (savedStarts.get(id) ?? Infinity))
+          stops.set(id, { kind: 'unrecorded' });
         const [reason, formerly] = [stops.has(id) ? stops.get(id) : freezes.get(id), former.get(id)];
         if (reason !== undefined || formerly)
           next.set(id, { ...(reason !== undefined && { reason }), ...(formerly && { formerly }) });
