@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { InstanceSpan } from '#core/wire/instance-history.ts';
-import { lengthOfOutage, outagesOf } from './spans.ts';
+import { includesPredecessor, lengthOfOutage, outagesOf } from './spans.ts';
 
 const down = (fromMs: number, toMs: number): InstanceSpan => ({
   fromMs,
@@ -25,6 +25,21 @@ function lengthsWith(startedAtMs: number): number[] {
   ];
   return outagesOf(spans).map((outage) => lengthOfOutage(outage, 100_000).minMs);
 }
+
+it('finds an earlier instance of the same name only before a lasting absence', () => {
+  const absent = (fromMs: number, toMs: number): InstanceSpan => ({
+    ...down(fromMs, toMs),
+    state: 'absent',
+    condition: 'absent',
+  });
+  const histories = [
+    [down(0, 5000), absent(5000, 30_000), down(30_000, 40_000)],
+    [down(0, 5000), absent(5000, 6000), down(6000, 40_000)],
+    [absent(0, 30_000), down(30_000, 40_000)],
+    [down(0, 5000), absent(5000, 30_000)],
+  ];
+  expect(histories.map(includesPredecessor)).toEqual([true, false, false, false]);
+});
 
 it('counts an outage once if the instance was missing from a list during it', () => {
   expect(lengthsWith(0)).toEqual([78_000]);

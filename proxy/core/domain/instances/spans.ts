@@ -41,6 +41,18 @@ function isMissingWhileDown(spans: readonly InstanceSpan[], index: number): bool
   return false;
 }
 
+/** History is kept by name. A move can also take an instance off the list, but only for a moment. */
+export const includesPredecessor = (spans: readonly InstanceSpan[]): boolean =>
+  spans.some(
+    (span, index) =>
+      span.condition === 'absent' &&
+      lengthOf(span) >= MIN_DOUBT_MS &&
+      !isMissingWhileDown(spans, index) &&
+      [spans.slice(0, index), spans.slice(index)].every((part) =>
+        part.some(({ state }) => state === 'observed'),
+      ),
+  );
+
 /** Oldest first. */
 export function outagesOf(spans: readonly InstanceSpan[]): InstanceOutage[] {
   const outages: InstanceOutage[] = [];

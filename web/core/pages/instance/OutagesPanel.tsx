@@ -5,6 +5,7 @@ import {
   describeCause,
   describeEnding,
   describeLength,
+  includesPredecessor,
   outagesOf,
   timeIn,
   timeLeftPaused,
@@ -54,6 +55,7 @@ export function OutagesPanel({ cluster, instance, history, nowMs, tools }: Outag
     outages.length === 0 &&
       (availability === null ? 'The instance was not seen running in this time range.' : 'No outages.'),
     pausedMs > 0 && `It was left paused for ${formatDuration(pausedMs)}, which counts as unavailable.`,
+    includesPredecessor(spans) && 'This range includes a deleted instance of the same name.',
     bounds.fromMs > history.fromMs && `The history covers only ${formatDuration(toMs - bounds.fromMs)}.`,
     unknownMs >= 1000 &&
       `The state was unknown for ${formatDuration(unknownMs)}, which does not count toward availability.`,
