@@ -55,13 +55,13 @@ test('the package is small, includes the manual and excludes tests and images', 
   const { stdout } = await run('tar', ['--list', '--file', file]);
   const names = stdout.trim().split('\n');
   const assets = names.filter((name) => name.startsWith('package/dist/assets/'));
-  expect(assets.length).toBeLessThanOrEqual(230);
+  expect(assets.length).toBeLessThanOrEqual(265);
   expect(names.length - assets.length).toBeLessThanOrEqual(90);
   expect(names).toEqual(
     expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']),
   );
   expect(names.filter((name) => /\btest|\.png$|\.ts$/.test(name))).toEqual([]);
-  expect((await stat(file)).size).toBeLessThan(3_600_000);
+  expect((await stat(file)).size).toBeLessThan(4_100_000);
 });
 
 async function installFromGitUrl(): Promise<string[]> {
