@@ -65,9 +65,15 @@ export function SnapshotFacts({ instance, snapshots, nowMs }: SnapshotFactsProps
       {nextAtMs !== null && (
         <Fact label="Next snapshot">
           <Timestamp atMs={nextAtMs} nowMs={nowMs} />
-          <Note>{schedule.includes(' ') ? 'Estimated for a server in UTC' : 'Estimated'}</Note>
+          <Note>{describeEstimate(schedule, lastAtMs)}</Note>
         </Fact>
       )}
     </>
   );
+}
+
+/** The server does not report when it runs an alias such as `@daily`, or which snapshots were scheduled. */
+function describeEstimate(schedule: string, lastAtMs: number | null): string {
+  if (schedule.includes(' ')) return 'Estimated for a server in UTC';
+  return lastAtMs === null ? 'At the latest' : 'If the last one was scheduled';
 }
