@@ -65,7 +65,9 @@ function createTopics({
     return isRequested && isWatched(instance, watch) && atMs - (instance.createdAtMs ?? 0) > SHORT_LIFE_MS;
   };
   return (group) => {
-    const [{ kind, action, atMs, untilMs }] = group;
+    const [{ kind, action, atMs, untilMs, isPartlyOver }] = group;
+    // The band has only what is still wrong.
+    if (isPartlyOver) return 'failed';
     if (action === 'incident') return untilMs === undefined ? null : 'incident';
     if (action === 'data-gap') return (untilMs ?? atMs) - atMs >= LONG_GAP_MS ? 'gap' : null;
     if (group.every((entry) => isStillOpen(entry, snapshot))) return null;

@@ -54,7 +54,7 @@ function incidentsMatch(evidence: Evidence, digest: Stated, range: Exports, asse
   );
   const lines = linesOf(digest, 'incident');
   const counted = digest.counted.filter(
-    ({ action, parts }) => action === 'incident' && !textOf(parts).endsWith(': not resolved'),
+    ({ action, parts }) => action === 'incident' && !textOf(parts).includes(': not resolved'),
   );
   const stated = new Set([...lines, ...counted].map(({ parts }) => parts[0]?.path)).size;
   const detail = `the digest has ${stated} of ${resolved.length} resolved incidents`;

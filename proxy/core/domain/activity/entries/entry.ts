@@ -54,6 +54,8 @@ export type Entry = Facets & {
   startedAtMs?: number;
   /** The end of a data gap, or of a resolved incident. */
   untilMs?: number;
+  /** Set for an open incident in which an outage has ended. */
+  isPartlyOver?: true;
   kind: ActivityKind;
   action: string;
   result: ActivityResult;

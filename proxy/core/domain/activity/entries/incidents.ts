@@ -1,7 +1,8 @@
 /** Makes an entry of each incident, which takes in the changes of status that it consists of. */
 
+import { compareSeriousness } from '#core/domain/account/seriousness.ts';
 import { qualifiedName } from '#core/domain/instances/instance-name.ts';
-import { uniqueOf } from '#core/domain/summary/phrases.ts';
+import { counted, uniqueOf } from '#core/domain/summary/phrases.ts';
 import { MINUTE_MS } from '#core/domain/time.ts';
 import type { Incident, Problem } from '#core/wire/incident.ts';
 import type { Entry } from './entry.ts';
@@ -11,32 +12,68 @@ export const entryIdOfIncident = (id: string): string => `incident-${id}`;
 const instanceOf = ({ subject: { kind, name, project } }: Problem): string | null =>
   kind === 'instance' && name !== null ? qualifiedName({ ...(project && { project }), name }) : null;
 
+type Description = Pick<Entry, 'atMs' | 'untilMs' | 'isPartlyOver'> & { predicate: string; note: string };
+
+/** The note counts the other problems that have ended. */
+const MAX_ENDED = 2;
+
+const pastTextOf = ({ pastText, text }: Problem): string => pastText ?? text;
+
 /** An incident can begin with a small problem, days before the one that mattered. */
-function toEntry(incident: Incident, toMs: number): Entry {
-  const { id, title, pastTitle, severity, startedAtMs, endedAtMs } = incident;
-  const problems = incident.problems.filter((each) => each.startedAtMs < toMs);
+function describeResolved(incident: Incident, problems: readonly Problem[], untilMs: number): Description {
+  const { title, pastTitle, severity, startedAtMs } = incident;
   const worst = problems.find((each) => each.severity === severity);
-  const isResolved = endedAtMs !== null && endedAtMs <= toMs;
-  const predicate = isResolved ? (pastTitle ?? title) : title;
+  const predicate = pastTitle ?? title;
   // A past title is about hosts and instances, if any were down.
-  const ofCluster =
-    isResolved && pastTitle && worst?.subject.kind === 'cluster' ? (worst.pastText ?? worst.text) : '';
+  const ofCluster = pastTitle && worst?.subject.kind === 'cluster' ? pastTextOf(worst) : '';
   // The past title of an instance's incident does not follow a host that fails later.
   const host =
-    isResolved &&
-    problems[0]?.subject.kind === 'instance' &&
-    problems.find(({ subject }) => subject.kind === 'member');
+    problems[0]?.subject.kind === 'instance' && problems.find(({ subject }) => subject.kind === 'member');
   const isNamed = !host || predicate.includes(host.subject.name ?? '');
-  const ofHost = isNamed ? '' : `later, ${host.pastText ?? host.text}`;
+  const ofHost = isNamed ? '' : `later, ${pastTextOf(host)}`;
   const note = [ofCluster, ofHost]
     .filter((text) => !predicate.toLowerCase().includes(text.toLowerCase()))
-    .concat(isResolved ? [] : 'not resolved')
     .join(', ');
-  const isLaterWorse = problems[0] !== undefined && problems[0].severity !== severity;
+  const atMs = worst === undefined || worst === problems[0] ? startedAtMs : worst.startedAtMs;
+  return { atMs, untilMs, predicate, note };
+}
+
+/** The row and its time are those of what is still wrong at `toMs`. One lasting problem must not hide a past outage. */
+function describeOpen(incident: Incident, problems: readonly Problem[], toMs: number): Description {
+  const { open = [], ended = [] } = Object.groupBy(problems.toSorted(compareSeriousness), ({ endedAtMs }) =>
+    endedAtMs === null || endedAtMs > toMs ? 'open' : 'ended',
+  );
+  const [worst] = open;
+  const first = problems.find((each) => open.includes(each) && each.severity === worst?.severity);
+  const isCurrent = incident.problems.every(
+    ({ startedAtMs, endedAtMs }) => Math.max(startedAtMs, endedAtMs ?? 0) <= toMs,
+  );
+  // Without an open problem, the incident only waits for its recovery to be confirmed.
+  const outages = worst === undefined ? [] : ended.filter(isOutageOfItsOwn);
+  const texts = uniqueOf(outages.map(pastTextOf));
+  const more = texts.length > MAX_ENDED ? [counted(texts.length - MAX_ENDED, 'more problem')] : [];
+  const over = [...texts.slice(0, MAX_ENDED), ...more].join(' · ');
+  return {
+    atMs: first === undefined || first === problems[0] ? incident.startedAtMs : first.startedAtMs,
+    predicate: isCurrent ? incident.title : (worst?.text ?? incident.title),
+    note: over === '' ? 'not resolved' : `not resolved. Already over: ${over}`,
+    ...(over !== '' && { isPartlyOver: true }),
+  };
+}
+
+const isOutageOfItsOwn = ({ causedBy, cause, severity }: Problem): boolean =>
+  severity === 'critical' || (causedBy === undefined && cause !== 'workload-down');
+
+function toEntry(incident: Incident, toMs: number): Entry {
+  const { id, endedAtMs } = incident;
+  const problems = incident.problems.filter((each) => each.startedAtMs < toMs);
+  const { predicate, note, ...times } =
+    endedAtMs !== null && endedAtMs <= toMs
+      ? describeResolved(incident, problems, endedAtMs)
+      : describeOpen(incident, problems, toMs);
   return {
     id: entryIdOfIncident(id),
-    atMs: isLaterWorse && worst ? worst.startedAtMs : startedAtMs,
-    ...(isResolved && { untilMs: endedAtMs }),
+    ...times,
     kind: 'failed',
     action: 'incident',
     result: 'failed',
