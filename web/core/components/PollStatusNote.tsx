@@ -33,7 +33,8 @@ export function PollStatusNote({
   return (
     <p className={className}>
       {view && explainingOutage(part, view.snapshot) ? outageMessage(topic, subject) : message}
-      {part.status === 'failed' && part.observedAtMs !== null && (
+      {/* The time of the events is that of the connection, not of the last event. */}
+      {part.status === 'failed' && topic !== 'events' && part.observedAtMs !== null && (
         <>
           {' '}
           Last updated at <Timestamp atMs={part.observedAtMs} nowMs={nowMs} />.
@@ -43,7 +44,7 @@ export function PollStatusNote({
         <>
           {' '}
           {part.failure?.kind === 'untrusted' ? (
-            <DocLink page="troubleshooting#common-problems">Troubleshoot</DocLink>
+            <DocLink page="enrollment#renew-the-client-certificate">How to renew the certificate</DocLink>
           ) : (
             <DocLink page="enrollment#which-token">How to grant access</DocLink>
           )}
