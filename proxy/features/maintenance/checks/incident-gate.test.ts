@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
+import { openProblems } from '#core/domain/problems/reasons.ts';
+import { situationOf } from '#core/domain/problems/situation.ts';
 import { one, three, two } from '#core/domain/testing/reasons.ts';
 import { MINUTE, NOW_MS, blocked, evacuated, snapshotOf } from '#core/domain/testing/snapshots.ts';
-import type { ClusterSnapshot, Member } from '#core/wire/snapshot.ts';
+import type { Member } from '#core/wire/snapshot.ts';
 import { incidentGate } from './incident-gate.ts';
 
 const stateOf = (...members: Member[]) =>
@@ -21,13 +23,30 @@ it('quotes the server about a Blocked member of a cluster that works', () => {
   });
 });
 
-it('lets only its own member be evacuated again during the incident of a failed evacuation', () => {
-  const members = [one, two, three, evacuated('node-4', MINUTE, { roles: [], leftRunning: 1 })];
-  const incident = { id: 'a', title: 'node-4 is incompletely evacuated', severity: 'degraded' };
-  const snapshot = { ...snapshotOf({ members }), incident } as ClusterSnapshot;
-  const stateFor = (member: string) => incidentGate(member, snapshot, members, new Map(), NOW_MS).state;
-  expect(['node-4', 'node-1'].map(stateFor)).toEqual(['passed', 'failed']);
-});
+it.each([
+  ['node-4', [], 'passed'],
+  ['node-4', ['member-down/node-2'], 'failed'],
+  ['node-1', [], 'failed'],
+])(
+  'during the incident of a failed evacuation of node-4, the gate of %s with %j has %s',
+  (member, others, state) => {
+    const members = [one, two, three, evacuated('node-4', MINUTE, { roles: [], leftRunning: 1 })];
+    const own = openProblems(situationOf(snapshotOf({ members }), NOW_MS)).map(({ key }) => key);
+    const incident = {
+      id: 'a',
+      cluster: 'prod',
+      severity: 'degraded' as const,
+      currentSeverity: 'degraded' as const,
+      startedAtMs: NOW_MS,
+      endedAtMs: null,
+      acknowledgment: null,
+      title: 'node-4 is incompletely evacuated',
+      openProblems: [...own, ...others],
+    };
+    const snapshot = { ...snapshotOf({ members }), incident };
+    expect(incidentGate(member, snapshot, members, new Map(), NOW_MS).state).toBe(state);
+  },
+);
 
 it('passes if another member has taken over that vote', () => {
   expect(stateOf(one, two, three, demoted)).toBe('passed');

@@ -91,10 +91,14 @@ export function incidentGate(
   const textsOf = (...levels: string[]): string[] =>
     reasons.flatMap(({ level, text }) => (levels.includes(level) ? text : []));
   const problems = textsOf('critical', 'degraded');
+  // The incident of a failed evacuation lasts until the second attempt. It can also have a problem that is not open
+  // at this moment, such as a member that is flapping.
+  const excused = all.filter((each) => !open.includes(each));
+  const isRetry =
+    excused.some(({ code, subject }) => code === 'evacuation-incomplete' && subject.member === member) &&
+    polled.incident?.openProblems?.every((key) => excused.some((each) => each.key === key)) === true;
   const isExplained =
-    (polled.parked?.explainIncident === true && polled.parked.names.every(isExempt)) ||
-    // The incident of a failed evacuation lasts until the second attempt. Its other problems are checked below.
-    all.some(({ code, subject }) => code === 'evacuation-incomplete' && subject.member === member);
+    isRetry || (polled.parked?.explainIncident === true && polled.parked.names.every(isExempt));
   if (polled.incident !== undefined && !isExplained) {
     const remedy = problems.length === 0 ? 'Wait until it is resolved.' : 'Resolve it first.';
     return {
@@ -125,8 +129,9 @@ export function incidentGate(
     : {
         ...GATE,
         state: 'passed',
-        message:
-          outOfService.length === 0
+        message: isRetry
+          ? `The open incident is that of the failed evacuation of ${member}.`
+          : outOfService.length === 0
             ? 'The cluster has no open incident or current problem.'
             : `${namesWithBe(outOfService)} out of service (evacuated and silenced). The cluster has no other problem.`,
       };
