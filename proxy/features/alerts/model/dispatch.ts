@@ -52,12 +52,15 @@ export function reportFor(
 ): Report {
   const { projects } = channel;
   const team = { ...channel, levels: null, members: null };
-  const notifiedHosts = membersOf(knownTo(channel, [...dispatch.open, ...ended]).filter(isMemberOutage));
+  const outages = knownTo(channel, [...dispatch.open, ...ended]).filter(isMemberOutage);
+  const wasNotifiedWithHost = ({ code, subject, firstSeenMs }: TrackedProblem): boolean =>
+    code === 'instance-not-restarted' &&
+    outages.some((each) => each.subject.member === subject.member && each.startedAtMs <= firstSeenMs);
   const isMuted = (problem: TrackedProblem): boolean =>
     problem.isSilenced &&
     problem.subject.kind !== 'member' &&
     notifiedRevision(problem, channel) === 0 &&
-    !(problem.subject.kind === 'instance' && notifiedHosts.includes(problem.subject.member ?? ''));
+    !wasNotifiedWithHost(problem);
   const isShown = (problem: TrackedProblem): boolean =>
     !isMuted(problem) && (projects === null || isConcerned(team, problem, dispatch));
   const report = { ...dispatch, open: dispatch.open.filter(isShown), ended: ended.filter(isShown) };

@@ -55,6 +55,17 @@ it('reports the return of a member that was notified before its silence', () => 
   expect(cluster.run(20)).toMatchObject([{ kind: 'ended', text: expect.stringContaining('node-4') }]);
 });
 
+it('does not mention a silenced instance that had stopped before its host failed', () => {
+  const cluster = new Scenario().silence(900, { instance: { project: 'default', name: 'db' } });
+  expect(stopInstance(cluster).run(120)).toEqual([]);
+  const messages = [
+    ...cluster.stop('node-1').run(30),
+    ...cluster.silence(600, { member: 'node-1' }).start('node-1').run(90),
+  ];
+  expect(messages).toHaveLength(2);
+  expect(messages.map(({ title, text }) => title + text).join()).not.toMatch(/\bdb\b/);
+});
+
 it('logs the author, the reason and the end of each silence', () => {
   const cluster = new Scenario()
     .silence(60, { member: 'node-4', by: 'ana', why: 'New disks' })
