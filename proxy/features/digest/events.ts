@@ -87,7 +87,7 @@ function selectEntries(
   if (projects === null) return entries;
   const matches = createMatcher({ projects });
   const titles = new Map(incidents.map(({ id, pastTitle }) => [entryIdOfIncident(id), pastTitle]));
-  return entries.flatMap(({ note, ...entry }): Entry[] => {
+  return entries.flatMap(({ note, isPartlyOver: _ofAllProjects, ...entry }): Entry[] => {
     if (entry.action !== 'incident') return matches(entry) ? [{ ...entry, ...(note && { note }) }] : [];
     const predicate = titles.get(entry.id);
     return predicate === undefined ? [] : [{ ...entry, phrase: { ...entry.phrase, predicate } }];

@@ -88,7 +88,7 @@ export async function readStoredActivity(
   }
   const incidents = await readIncidents(store, query);
   const gaps = dataGapsOf(await unwrap(store.over(cluster, ['watch'], fromMs, toMs)), unreadable);
-  const all = [...withIncidents(entries.flat(), incidents, toMs), ...listGaps(gaps, incidents, query)];
+  const all = [...withIncidents(entries.flat(), incidents, query), ...listGaps(gaps, incidents, query)];
   return {
     entries: all.toSorted((a, b) => a.atMs - b.atMs),
     routine: routine.flat(),

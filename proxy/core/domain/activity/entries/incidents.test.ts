@@ -24,7 +24,7 @@ const crash: Problem = {
   endedAtMs: null,
 };
 
-function entryAt(toMs: number, ...problems: Problem[]) {
+function entryIn(fromMs: number, toMs: number, ...problems: Problem[]) {
   const incident: Incident = {
     id: 'a',
     cluster: 'prod',
@@ -37,11 +37,11 @@ function entryAt(toMs: number, ...problems: Problem[]) {
     problems,
     history: [],
   };
-  return withIncidents([], [incident], toMs)[0];
+  return withIncidents([], [incident], { fromMs, toMs })[0];
 }
 
 it('dates an open incident by what is still wrong, and names or counts what is over', () => {
-  expect(entryAt(500, host('h1'), host('h2'), host('h3'), crash)).toMatchObject({
+  expect(entryIn(0, 500, host('h1'), host('h2'), host('h3'), crash)).toMatchObject({
     atMs: 200,
     phrase: { predicate: 'db stopped unexpectedly' },
     note: 'not resolved. Already over: h1 was offline · h2 was offline · 1 more problem',
@@ -50,7 +50,7 @@ it('dates an open incident by what is still wrong, and names or counts what is o
 });
 
 it('names no problem that began after the range', () => {
-  expect(entryAt(150, host('h1'), crash)).toMatchObject({
+  expect(entryIn(0, 150, host('h1'), crash)).toMatchObject({
     atMs: 100,
     phrase: { predicate: 'h1 is offline' },
     note: 'not resolved',
@@ -59,5 +59,9 @@ it('names no problem that began after the range', () => {
 
 it('does not list the consequence of an outage as one that is over', () => {
   const election = { ...host('h2'), key: 'database', causedBy: 'member-down/h1' };
-  expect(entryAt(500, { ...host('h1'), endedAtMs: null }, election)?.note).toBe('not resolved');
+  expect(entryIn(0, 500, { ...host('h1'), endedAtMs: null }, election)?.note).toBe('not resolved');
+});
+
+it('omits what was over before the range', () => {
+  expect(entryIn(450, 500, host('h1'), crash)?.note).toBe('not resolved');
 });

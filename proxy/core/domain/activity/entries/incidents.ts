@@ -12,6 +12,7 @@ export const entryIdOfIncident = (id: string): string => `incident-${id}`;
 const instanceOf = ({ subject: { kind, name, project } }: Problem): string | null =>
   kind === 'instance' && name !== null ? qualifiedName({ ...(project && { project }), name }) : null;
 
+type Range = { fromMs: number; toMs: number };
 type Description = Pick<Entry, 'atMs' | 'untilMs' | 'isPartlyOver'> & { predicate: string; note: string };
 
 /** The note counts the other problems that have ended. */
@@ -39,7 +40,11 @@ function describeResolved(incident: Incident, problems: readonly Problem[], unti
 }
 
 /** The row and its time are those of what is still wrong at `toMs`. One lasting problem must not hide a past outage. */
-function describeOpen(incident: Incident, problems: readonly Problem[], toMs: number): Description {
+function describeOpen(
+  incident: Incident,
+  problems: readonly Problem[],
+  { fromMs, toMs }: Range,
+): Description {
   const { open = [], ended = [] } = Object.groupBy(problems.toSorted(compareSeriousness), ({ endedAtMs }) =>
     endedAtMs === null || endedAtMs > toMs ? 'open' : 'ended',
   );
@@ -49,7 +54,10 @@ function describeOpen(incident: Incident, problems: readonly Problem[], toMs: nu
     ({ startedAtMs, endedAtMs }) => Math.max(startedAtMs, endedAtMs ?? 0) <= toMs,
   );
   // Without an open problem, the incident only waits for its recovery to be confirmed.
-  const outages = worst === undefined ? [] : ended.filter(isOutageOfItsOwn);
+  const outages =
+    worst === undefined
+      ? []
+      : ended.filter((each) => (each.endedAtMs ?? toMs) >= fromMs && isOutageOfItsOwn(each));
   const texts = uniqueOf(outages.map(pastTextOf));
   const more = texts.length > MAX_ENDED ? [counted(texts.length - MAX_ENDED, 'more problem')] : [];
   const over = [...texts.slice(0, MAX_ENDED), ...more].join(' · ');
@@ -64,13 +72,14 @@ function describeOpen(incident: Incident, problems: readonly Problem[], toMs: nu
 const isOutageOfItsOwn = ({ causedBy, cause, severity }: Problem): boolean =>
   severity === 'critical' || (causedBy === undefined && cause !== 'workload-down');
 
-function toEntry(incident: Incident, toMs: number): Entry {
+function toEntry(incident: Incident, range: Range): Entry {
+  const { toMs } = range;
   const { id, endedAtMs } = incident;
   const problems = incident.problems.filter((each) => each.startedAtMs < toMs);
   const { predicate, note, ...times } =
     endedAtMs !== null && endedAtMs <= toMs
       ? describeResolved(incident, problems, endedAtMs)
-      : describeOpen(incident, problems, toMs);
+      : describeOpen(incident, problems, range);
   return {
     id: entryIdOfIncident(id),
     ...times,
@@ -112,11 +121,11 @@ function isSymptomOf(
   }
 }
 
-/** `toMs` is the end of the range. The result is not sorted. */
+/** The result is not sorted. */
 export function withIncidents(
   entries: readonly Entry[],
   incidents: readonly Incident[],
-  toMs: number,
+  range: Range,
 ): Entry[] {
   const marked = entries.map((entry) => {
     const incident =
@@ -124,5 +133,5 @@ export function withIncidents(
       incidents.find(({ problems }) => problems.some((each) => isSymptomOf(entry, each)));
     return incident ? { ...entry, partOf: entryIdOfIncident(incident.id) } : entry;
   });
-  return [...marked, ...incidents.map((each) => toEntry(each, toMs))];
+  return [...marked, ...incidents.map((each) => toEntry(each, range))];
 }
