@@ -43,7 +43,8 @@ const Networks = responseListOf(
     .object({ name: z.string(), type: text(), managed: z.boolean(), config: stringMap })
     .transform(({ config, ...network }) => ({
       ...network,
-      hasDns: network.managed && config['dns.mode'] !== 'none',
+      // The server sends no settings to an identity that may not edit the network.
+      hasDns: network.managed && Object.keys(config).length > 0 && config['dns.mode'] !== 'none',
     })),
 );
 const Configured = responseListOf(

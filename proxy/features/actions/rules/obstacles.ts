@@ -86,8 +86,15 @@ export function targetObstacle(
   return isRunning(instance) ? nameConflict(instance, name, state) : null;
 }
 
+const dnsNameOf = ({ name }: PlacementInstance): string => name.toLowerCase();
+
+/** A plan checks each instance against each member. */
+const instancesByName = new WeakMap<readonly PlacementInstance[], Map<string, PlacementInstance[]>>();
+
 /** Returns the managed bridges that give the instance a DNS name, each with its VLAN. */
-function dnsBridgesOf(instance: PlacementInstance, { networks }: PlacementState): string[] {
+function dnsBridgesOf(instance: PlacementInstance, { networks, projects }: PlacementState): string[] {
+  const project = projects?.find(({ name }) => name === instance.project);
+  if (instance.project !== 'default' && isTrue(project?.config['features.networks'])) return [];
   return Object.values(instance.expanded_devices).flatMap(({ type, network, nictype, parent, vlan = '' }) => {
     const name = nictype === 'bridged' ? parent : network;
     const bridge = networks?.find((each) => each.name === name && each.type === 'bridge');
@@ -100,14 +107,16 @@ function dnsBridgesOf(instance: PlacementInstance, { networks }: PlacementState)
  * See `checkAddressConflict` in lxd/device/nic_bridged.go.
  */
 function nameConflict(instance: PlacementInstance, target: string, state: PlacementState): string | null {
-  const bridges = dnsBridgesOf(instance, state);
-  const other = (bridges.length === 0 ? [] : state.instances).find(
-    (each) =>
-      each.location === target &&
-      each.name === instance.name &&
-      each.project !== instance.project &&
-      dnsBridgesOf(each, state).some((bridge) => bridges.includes(bridge)),
-  );
+  const byName = instancesByName.get(state.instances) ?? Map.groupBy(state.instances, dnsNameOf);
+  instancesByName.set(state.instances, byName);
+  const other = byName
+    .get(dnsNameOf(instance))
+    ?.find(
+      (each) =>
+        each.location === target &&
+        each.project !== instance.project &&
+        dnsBridgesOf(each, state).some((bridge) => dnsBridgesOf(instance, state).includes(bridge)),
+    );
   return other === undefined
     ? null
     : `It cannot start on ${target}, where ${other.project}/${other.name} has the same name on the same bridge.`;
