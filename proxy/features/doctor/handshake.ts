@@ -49,7 +49,7 @@ const OTHER_CERTIFICATE =
   'compare with certificate_fingerprint in `lxc info` or `incus info` on a member: if the cluster has a new certificate, accept it with ' +
   `${INVOCATION.command} enroll --accept FINGERPRINT --name NAME; otherwise remove the endpoint, which belongs to another service or a former member`;
 const FROZEN =
-  'the daemon is hung or overloaded: check it on that machine (systemctl status, journalctl); to restart it without stopping instances, see docs/problems.md';
+  'the daemon is hung or overloaded: check it on that machine (systemctl status, journalctl); to restart it without stopping instances, see docs/runbooks.md#restart-a-daemon';
 const PLAIN = 'connect directly to the daemon (core.https_address), not through a proxy that terminates TLS';
 const OTHER_SERVICE = 'correct the port: see core.https_address on that member';
 

@@ -32,7 +32,7 @@ export async function examinePort(
       return reporter.problem(
         'tcp',
         `TCP failed: no route to host (${message})`,
-        'correct the address, or the routes of this machine',
+        'correct the address, or the routes of this machine, or override the URL of the member (docs/configuration.md#separate-cluster-networks)',
       );
     case 'timeout':
       return reporter.problem(
