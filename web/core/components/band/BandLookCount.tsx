@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { LookCount } from '../slots.tsx';
 import type { ClusterDashboard } from '../useDashboard.ts';
 
-/** Ends the line below an overview's headline. A fault keeps rewriting that line, which would move the link. */
+/** Ends the line below an overview's headline. An incident keeps rewriting that line, which would move the link. */
 export function BandLookCount({
   board,
   followsSentence,
@@ -11,7 +11,7 @@ export function BandLookCount({
   followsSentence: boolean;
 }): ReactNode {
   const { cluster, incident } = board.view.snapshot;
-  if (board.verdict.level !== 'ok') return null;
+  if (board.verdict.level !== 'ok' || incident !== undefined) return null;
   return (
     <LookCount
       prefix={followsSentence ? ' ' : ' · '}
