@@ -47,6 +47,8 @@ export function digestAgrees(evidence: Evidence, assert: Assert): void {
     retirementsMatch(evidence, whole.digest, whole.range, kind, assert);
 }
 
+const NOT_RESOLVED = /: not resolved(?:$|\. Already over: )/;
+
 function incidentsMatch(evidence: Evidence, digest: Stated, range: Exports, assert: Assert): void {
   const { toMs } = digest;
   const resolved = evidence.statedIncidents.filter(
@@ -54,7 +56,7 @@ function incidentsMatch(evidence: Evidence, digest: Stated, range: Exports, asse
   );
   const lines = linesOf(digest, 'incident');
   const counted = digest.counted.filter(
-    ({ action, parts }) => action === 'incident' && !textOf(parts).includes(': not resolved'),
+    ({ action, parts }) => action === 'incident' && !NOT_RESOLVED.test(textOf(parts)),
   );
   const stated = new Set([...lines, ...counted].map(({ parts }) => parts[0]?.path)).size;
   const detail = `the digest has ${stated} of ${resolved.length} resolved incidents`;
