@@ -87,7 +87,7 @@ async function startApp(container: HTMLElement, page: FirstPage | null): Promise
     history.replaceState(history.state, '', withBasePath(page.url));
     // If a chunk fails to load, the router retries and shows the error.
     hydrationData = await loadPage(routes, pagePath()).catch(() => null);
-    // Nothing observes the data until hydration ends, and without it the page would not match its HTML.
+    // The query has no observer until hydration ends. Evicting it earlier causes a hydration mismatch.
     seedQueryCache(queryClient, page, { gcTime: HYDRATION_TIMEOUT_MS + 1000 });
     setLocalZone(document.documentElement.dataset['zone']);
   }

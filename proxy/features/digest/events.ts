@@ -66,7 +66,7 @@ function createTopics({
   };
   return (group) => {
     const [{ kind, action, atMs, untilMs, isPartlyOver }] = group;
-    // The band has only what is still wrong.
+    // The band shows only open problems, so an outage that has ended needs a line here.
     if (isPartlyOver) return 'failed';
     if (action === 'incident') return untilMs === undefined ? null : 'incident';
     if (action === 'data-gap') return (untilMs ?? atMs) - atMs >= LONG_GAP_MS ? 'gap' : null;
