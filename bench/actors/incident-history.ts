@@ -48,10 +48,11 @@ function moved(recording: Recording, startMs: number): Recording {
   return JSON.parse(JSON.stringify(recording), move);
 }
 
+/** Latency and load are high, because the page draws no chart for a line that is low and flat. */
 const READINGS = [
   ['answered', 1],
-  ['latency', 3],
-  ['load1', 2],
+  ['latency', 80],
+  ['load1', 64],
   ['memoryUsed', 2 ** 32],
   ['memoryFree', 2 ** 32],
 ] as const;

@@ -4,8 +4,7 @@
  */
 export function reportCharts(label: string): void {
   const check = (): void => {
-    if (document.querySelector('main svg[role="img"][aria-label^="Memory of"] g path') === null)
-      requestAnimationFrame(check);
+    if (document.querySelector('main svg[role="img"] g path') === null) requestAnimationFrame(check);
     // Element Timing ignores SVG paths. A task that is queued here runs after the frame has been rendered.
     else setTimeout(() => console.debug(`${label} ${performance.now()}`));
   };
