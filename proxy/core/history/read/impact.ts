@@ -2,7 +2,7 @@
 
 import { instanceKey } from '#core/domain/instances/instance-events.ts';
 import { DETECTION_MS } from '#core/domain/members/reboot.ts';
-import { indexByKey, overlaps } from '#core/domain/problems/interval.ts';
+import { indexByKey, indexProblems } from '#core/domain/problems/interval.ts';
 import {
   UPGRADE_KEY,
   endOf,
@@ -52,14 +52,13 @@ function memberOutages(
     ...problems.filter((each) => isMemberOutage(each) || each.code === 'rebooted'),
     ...withoutOutage,
   ];
+  const workloadsIn = indexProblems(workloads);
   return outages.map((outage) => {
     const member = outage.subject.member ?? '';
     const fromMs = outage.since.atMs;
     // The instances of a host that rebooted in a data gap are first read after its return.
     const untilMs = endOf(outage) + (outage.code === 'rebooted' ? DETECTION_MS : 0);
-    const related = workloads.filter(
-      (each) => each.subject.member === member && overlaps(each, fromMs, untilMs),
-    );
+    const related = workloadsIn(fromMs, untilMs).filter((each) => each.subject.member === member);
     const toMs = Math.min(nowMs, Math.max(...[outage, ...related].map(endOf)) + SETTLE_MS);
     return { fromMs, toMs, outage, related, downtime: { member, fromMs, toMs: knownUntil(outage, nowMs) } };
   });

@@ -30,6 +30,7 @@ export type Interruption = {
 };
 
 const CompiledState = lazilyCompiled(InstanceStateFact);
+const CompiledMember = lazilyCompiled(MemberFact);
 
 /** Takes records of kind `instance-state`. Those of one instance must be added in time order. */
 function collectInterruptions(unreadable: UnreadableRow[]): { add(fact: Fact): void; all(): Interruption[] } {
@@ -77,7 +78,8 @@ export async function transitionsOf(
   for await (const facts of pages)
     for (const fact of facts) {
       if (fact.kind === 'instance-state') interruptions.add(fact);
-      const member = fact.kind === 'member' && fact.value !== null && readRow(MemberFact, fact, unreadable);
+      const member =
+        fact.kind === 'member' && fact.value !== null && readRow(CompiledMember, fact, unreadable);
       if (member) members.push({ fromMs: fact.fromMs, member });
     }
   return { interruptions: interruptions.all(), members };
