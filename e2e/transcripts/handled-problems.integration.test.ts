@@ -95,23 +95,29 @@ describe('a silenced member that is powered off', () => {
     expect(texts.slice(1).join()).not.toContain('Check the power');
   });
 
-  test('is not back with all its instances while one of them stays down', async () => {
-    const { titles, texts } = await play(
-      [
-        { kind: 'power-loss', atS: 10, members: ['node-2'], forS: 90 },
-        { kind: 'silence', atS: 45, member: 'node-2', forS: 900 },
-        { kind: 'start', atS: 300, instance: 'dns-2' },
-      ],
-      {
-        instances: base.setup.instances.map((each) =>
-          each.id === 'dns-2' ? { ...each, autostart: false } : each,
-        ),
-      },
-    );
-    expect(titles).toHaveLength(3);
-    expect(titles[1]).not.toMatch(/its \d+ instances/);
-    for (const text of texts.slice(1)) expect(text).toContain('dns-2');
-  });
+  test.each([
+    ['alone', ['node-2']],
+    ['with the quorum', ['node-2', 'node-3']],
+  ])(
+    'is not back with all its instances while one of them stays down, if it failed %s',
+    async (_, members) => {
+      const { titles, texts } = await play(
+        [
+          { kind: 'power-loss', atS: 10, members, forS: 90 },
+          { kind: 'silence', atS: 45, member: 'node-2', forS: 900 },
+          { kind: 'start', atS: 300, instance: 'dns-2' },
+        ],
+        {
+          instances: base.setup.instances.map((each) =>
+            each.id === 'dns-2' ? { ...each, autostart: false } : each,
+          ),
+        },
+      );
+      expect(titles).toHaveLength(3);
+      expect(titles[1]).not.toMatch(/(its|their) \d+ instances/);
+      for (const text of texts.slice(1)) expect(text).toContain('dns-2');
+    },
+  );
 
   test('is left out of the advice for another failed host', async () => {
     const { titles, texts } = await play(

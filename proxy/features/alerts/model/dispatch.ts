@@ -52,7 +52,10 @@ export function reportFor(
 ): Report {
   const { projects } = channel;
   const team = { ...channel, levels: null, members: null };
-  const outages = knownTo(channel, [...dispatch.open, ...ended]).filter(isMemberOutage);
+  // A lost quorum or an unreachable cluster is recorded by member only for the workloads.
+  const outages = knownTo(channel, [...dispatch.open, ...ended]).filter(
+    (each) => isMemberOutage(each) || each.code === 'workload-down',
+  );
   const wasNotifiedWithHost = ({ code, subject, firstSeenMs }: TrackedProblem): boolean =>
     code === 'instance-not-restarted' &&
     outages.some((each) => each.subject.member === subject.member && each.startedAtMs <= firstSeenMs);
