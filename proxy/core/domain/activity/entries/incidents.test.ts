@@ -57,6 +57,11 @@ it('names no problem that began after the range', () => {
   });
 });
 
+it('dates the problem that it names, if an earlier one is also open at the end of the range', () => {
+  const later = { ...host('h1'), startedAtMs: 250 };
+  expect(entryIn(0, 300, crash, later)).toMatchObject({ atMs: 250, phrase: { predicate: 'h1 is offline' } });
+});
+
 it('does not list the consequence of an outage as one that is over', () => {
   const election = { ...host('h2'), key: 'database', causedBy: 'member-down/h1' };
   expect(entryIn(0, 500, { ...host('h1'), endedAtMs: null }, election)?.note).toBe('not resolved');

@@ -49,10 +49,13 @@ function describeOpen(
     endedAtMs === null || endedAtMs > toMs ? 'open' : 'ended',
   );
   const [worst] = open;
-  const first = problems.find((each) => open.includes(each) && each.severity === worst?.severity);
   const isCurrent = incident.problems.every(
     ({ startedAtMs, endedAtMs }) => Math.max(startedAtMs, endedAtMs ?? 0) <= toMs,
   );
+  // The incident's title describes it as it is now, and can cover several problems.
+  const first = isCurrent
+    ? problems.find((each) => open.includes(each) && each.severity === worst?.severity)
+    : worst;
   // Without an open problem, the incident only waits for its recovery to be confirmed.
   const outages =
     worst === undefined
