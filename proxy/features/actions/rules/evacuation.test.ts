@@ -177,6 +177,13 @@ describe('an instance of the same name in another project, on the only target', 
     ['on a bridge without DNS', {}, devices, false, 'restarts'],
     ['on another network', {}, { eth0: { type: 'nic', network: 'ovn' } }, true, 'restarts'],
     ['if this one is stopped', { status: 'Stopped' }, devices, true, 'moves-stopped'],
+    [
+      'if this one autostarts',
+      { status: 'Stopped', config: { 'boot.autostart': 'true' } },
+      devices,
+      true,
+      'fails',
+    ],
   ])('%s', (_, own, otherDevices, hasDns, outcome) => {
     const other = instance('web', { project: 'shop', location: 'node-1', devices: otherDevices });
     const plan = evacuate('LXD 6.10', [instance('web', { devices, ...own }), other], {

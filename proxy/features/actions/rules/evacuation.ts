@@ -144,9 +144,14 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
     isForced: grouped.isForced || state.hasScriptlet !== false,
   };
   const possibleTargets = predictor.possibleTargets(choice);
+  const autostarts =
+    rules.autostartsOnTarget === 'always' ||
+    (rules.autostartsOnTarget === 'unless-live' && method.kind === 'migrate');
+  const isSkipped = isStartProtected(instance) && !rules.autostartsProtected;
+  const startsOnTarget = isRunning(instance) || (autostarts && shouldAutostart(instance) && !isSkipped);
   // The server chooses a target without checking whether the move can succeed, so check every candidate.
   const obstacles = new Map(
-    members.map((each) => [each.server_name, targetObstacle(instance, each, state, rules)]),
+    members.map((each) => [each.server_name, targetObstacle(instance, each, state, rules, startsOnTarget)]),
   );
   const eligible = grouped.members.filter((name) => obstacles.get(name) === null);
   const failingTargets = possibleTargets.filter((name) => !eligible.includes(name));
@@ -162,12 +167,7 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
 
   const caveat = hostDeviceCaveat(instance, state, rules) ?? groupCaveat(instance, possibleTargets, state);
   const move = { eligible, possibleTargets, caveat };
-  const autostarts =
-    rules.autostartsOnTarget === 'always' ||
-    (rules.autostartsOnTarget === 'unless-live' && method.kind === 'migrate');
-  const isSkipped = isStartProtected(instance) && !rules.autostartsProtected;
-  if (!isRunning(instance) && !(autostarts && shouldAutostart(instance) && !isSkipped))
-    return planned(instance, 'moves-stopped', method.reason, move);
+  if (!startsOnTarget) return planned(instance, 'moves-stopped', method.reason, move);
   const noStart =
     startObstacle(instance) ?? obstacleOf('local-volume', localVolumeObstacle(instance, state, rules));
   if (noStart !== null)

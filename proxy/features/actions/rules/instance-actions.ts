@@ -20,7 +20,7 @@ import type {
   PlannedInstance,
 } from '#core/domain/placement/types.ts';
 import { backupLimits, backupObstacle } from './backups.ts';
-import { hostDeviceCaveat, sourceObstacle, targetObstacle } from './obstacles.ts';
+import { hostDeviceCaveat, sourceObstacle, startObstacleOn, targetObstacle } from './obstacles.ts';
 
 export function planMove(
   state: PlacementState,
@@ -72,9 +72,10 @@ export function planStateChange(
             'This server cannot shut down a frozen instance. Unfreeze it first, or force the stop.',
           )
         : stop(instance);
-    if (isProtected && isRunning(instance) === (change === 'restart')) {
+    const noStart = startObstacleOn(instance, instance.location, state);
+    if (noStart !== null && isRunning(instance) === (change === 'restart')) {
       const result = change === 'restart' ? ' The instance is left stopped.' : '';
-      return planned(instance, 'fails', `${START_PROTECTED_REASON}${result}`, { cause: 'start-protected' });
+      return planned(instance, 'fails', `${noStart.text}${result}`, { cause: noStart.cause });
     }
     if (change === 'restart')
       return isRunning(instance)

@@ -26,6 +26,12 @@ export const obstacleOf = (cause: PlanCause, text: string | null): Obstacle | nu
 export const startObstacle = (instance: PlacementInstance): Obstacle | null =>
   isStartProtected(instance) ? { cause: 'start-protected', text: START_PROTECTED_REASON } : null;
 
+export const startObstacleOn = (
+  instance: PlacementInstance,
+  member: string,
+  state: PlacementState,
+): Obstacle | null => startObstacle(instance) ?? obstacleOf('target', nameConflict(instance, member, state));
+
 export function liveMigrationObstacle(instance: PlacementInstance, rules: PlacementRules): Obstacle | null {
   if (!isRunning(instance)) return null;
   const cause = 'live-migration';
@@ -76,6 +82,7 @@ export function targetObstacle(
   target: PlacementMember,
   state: PlacementState,
   rules: PlacementRules,
+  startsThere = isRunning(instance),
 ): string | null {
   const name = target.server_name;
   if (!canRunOn(instance, target)) return `${name} cannot run ${instance.architecture}.`;
@@ -83,7 +90,7 @@ export function targetObstacle(
     return `Project ${instance.project} is restricted to cluster groups that do not include ${name}.`;
   const pool = unavailablePoolOf(instance, target);
   if (pool !== undefined) return `Pool ${pool} is unavailable on ${name}.`;
-  return isRunning(instance) ? nameConflict(instance, name, state) : null;
+  return startsThere ? nameConflict(instance, name, state) : null;
 }
 
 const dnsNameOf = ({ name }: PlacementInstance): string => name.toLowerCase();

@@ -29,6 +29,7 @@ import {
   obstacleOf,
   sourceObstacle,
   startObstacle,
+  startObstacleOn,
   targetObstacle,
 } from './obstacles.ts';
 import { inServerOrder, interruptAtError, skipAfterError } from './order.ts';
@@ -47,7 +48,7 @@ export function planRestore(state: PlacementState, member: string, isLeftStopped
     isUnordered: !rules.restoresInOrder,
     allInstances: state.instances,
   };
-  const local = stoppedOn(state, member).map(planStart);
+  const local = stoppedOn(state, member).map((instance) => planStart(instance, member, state));
   const starts = rules.restoresLocalFirst ? interruptAtError(local, interruption) : local;
   const failsBeforeMoves = rules.restoresLocalFirst && starts.some(({ breaksOperation }) => breaksOperation);
   const returns = failsBeforeMoves
@@ -126,12 +127,13 @@ const stoppedOn = (
     ),
   );
 
-const planStart = (instance: PlacementInstance): PlannedInstance =>
-  isStartProtected(instance)
-    ? planned(instance, 'fails', `${START_PROTECTED_REASON} Unset it before the restore.`, {
-        cause: 'start-protected',
-      })
-    : planned(instance, 'starts', WAS_RUNNING);
+function planStart(instance: PlacementInstance, member: string, state: PlacementState): PlannedInstance {
+  const noStart = startObstacleOn(instance, member, state);
+  if (noStart === null) return planned(instance, 'starts', WAS_RUNNING);
+  const { cause, text } = noStart;
+  const advice = cause === 'start-protected' ? ' Unset it before the restore.' : '';
+  return planned(instance, 'fails', `${text}${advice}`, { cause });
+}
 
 const displacedFrom = ({ instances }: PlacementState, member: string): PlacementInstance[] =>
   inServerOrder(
@@ -218,7 +220,7 @@ export function planReturn(
       : planned(instance, 'fails', `${text} The instance is left stopped.`, { cause, ...toMember(member) });
   }
   if (rules.restoreStartsLeftStopped && wasRunning(instance)) {
-    const start = { ...planStart(instance), ...toMember(member) };
+    const start = { ...planStart(instance, member, state), ...toMember(member) };
     return start.breaksOperation ? start : { ...start, startedByServer: true };
   }
   if (handling === 'unknown')

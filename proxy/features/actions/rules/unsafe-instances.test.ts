@@ -140,3 +140,30 @@ it.each([
   const all = [instance('a', { status: 'Frozen' })];
   expect(outcomesOf(planStateChange(stateOf(server, all), all, 'stop', isForced))).toEqual({ a: outcome });
 });
+
+describe.each([
+  ['on its member', 'node-3', ['fails', 'fails', 'fails']],
+  ['on another member', 'node-1', ['starts', 'restarts', 'starts']],
+])('an instance with a namesake on the same bridge, %s', (_, location, [start, restart, restore]) => {
+  const devices = { eth0: { type: 'nic', network: 'managed' } };
+  const other = instance('web', { project: 'shop', location, devices });
+  const stateWith = (own: PlacementInstance) =>
+    stateOf('LXD 6.10', [own, other], {
+      networks: [{ name: 'managed', type: 'bridge', managed: true, hasDns: true }],
+    });
+  const running = instance('web', { devices });
+  const stopped = instance('web', {
+    devices,
+    status: 'Stopped',
+    config: WAS_RUNNING,
+  });
+
+  it(`${start} in a start`, () =>
+    expect(outcomesOf(planStateChange(stateWith(stopped), [stopped], 'start'))).toEqual({ web: start }));
+
+  it(`${restart} in a restart`, () =>
+    expect(outcomesOf(planStateChange(stateWith(running), [running], 'restart'))).toEqual({ web: restart }));
+
+  it(`${restore} in a restore`, () =>
+    expect(outcomesOf(planRestore(stateWith(stopped), 'node-3'))).toEqual({ web: restore }));
+});
