@@ -1,4 +1,4 @@
-/** What a channel knows and reads of an incident, and the form of a message to it. */
+/** Selects the parts of an incident that a channel may see, and builds its messages. */
 
 import { pastTitleOf } from '#core/domain/account/past-title.ts';
 import { titleOf } from '#core/domain/account/title.ts';
@@ -52,7 +52,7 @@ export function reportFor(
 ): Report {
   const { projects } = channel;
   const team = { ...channel, levels: null, members: null };
-  // A lost quorum or an unreachable cluster is recorded by member only for the workloads.
+  // Without quorum, or if the whole cluster is unreachable, only `workload-down` identifies the failed host.
   const outages = knownTo(channel, [...dispatch.open, ...ended]).filter(
     (each) => isMemberOutage(each) || each.code === 'workload-down',
   );

@@ -39,7 +39,7 @@ function describeResolved(incident: Incident, problems: readonly Problem[], unti
   return { atMs, untilMs, predicate, note };
 }
 
-/** The row and its time are those of what is still wrong at `toMs`. One lasting problem must not hide a past outage. */
+/** Describes the problems that are open at `toMs`. The note lists ended outages, which they would otherwise hide. */
 function describeOpen(
   incident: Incident,
   problems: readonly Problem[],
